@@ -18,7 +18,7 @@ import { assertError } from './testCluster.ts';
 const topicId = 'AAAAAAAAAAAAAAAAAAAABA';
 
 /** Node 1 holds the one partition of __consumer_offsets; nodes 1 and 2 are in sync. */
-class Node {
+class CoordinatorNode {
   readonly timers = new Timers(0);
   readonly purgatory = new Purgatory(this.timers);
   readonly image = new MetadataImage();
@@ -62,7 +62,7 @@ class Node {
   }
 
   /** What an earlier coordinator wrote. */
-  has(offset: number): void {
+  appendOffset(offset: number): void {
     const committed = {
       offset,
       leaderEpoch: -1,
@@ -75,7 +75,7 @@ class Node {
     this.partition.log.appendAsLeader(encodeBatch({ records: [record] }), 0, 0, 'coordinator');
   }
 
-  leads(leader: number, leaderEpoch: number): void {
+  setLeader(leader: number, leaderEpoch: number): void {
     const registration = {
       replicas: [1, 2],
       isr: [1, 2],
@@ -98,32 +98,34 @@ class Node {
   }
 
   get committed(): number | undefined {
-    let found: number | undefined;
-    const asked = { groupId: 'g', memberId: null, memberEpoch: -1, topics: null };
-    this.groups.find('g').shard?.fetchOffsets(asked, { apiVersion: 8, requireStable: false }, (answer) => {
-      found = answer.topics[0]?.partitions[0]?.committedOffset;
-    });
-    return found;
+    let offset: number | undefined;
+    const request = { groupId: 'g', memberId: null, memberEpoch: -1, topics: null };
+    this.groups
+      .find('g')
+      .shard?.fetchOffsets(request, { apiVersion: 8, requireStable: false }, (response) => {
+        offset = response.topics[0]?.partitions[0]?.committedOffset;
+      });
+    return offset;
   }
 }
 
 describe('GroupCoordinator', () => {
   it('coordinates what its node leads, and nothing else', () => {
-    const node = new Node();
+    const node = new CoordinatorNode();
     assertError(node.error, 'NOT_COORDINATOR');
-    node.leads(2, 1);
+    node.setLeader(2, 1);
     assertError(node.error, 'NOT_COORDINATOR');
-    node.leads(1, 2);
+    node.setLeader(1, 2);
     assert.equal(node.error, undefined);
-    node.leads(2, 3);
+    node.setLeader(2, 3);
     assertError(node.error, 'NOT_COORDINATOR');
   });
 
   it('tells nothing that might still be lost: it waits until what it found is committed', () => {
-    const node = new Node();
-    node.has(5);
-    node.has(9);
-    node.leads(1, 1);
+    const node = new CoordinatorNode();
+    node.appendOffset(5);
+    node.appendOffset(9);
+    node.setLeader(1, 1);
     assertError(node.error, 'COORDINATOR_LOAD_IN_PROGRESS');
     assert.ok(node.groups.isLoading);
     node.partition.recordFollowerFetch(2, 0, 1, 0);
@@ -134,20 +136,20 @@ describe('GroupCoordinator', () => {
   });
 
   it('loads nothing any more when the leadership is lost before', () => {
-    const node = new Node();
-    node.has(5);
-    node.leads(1, 1);
-    node.leads(2, 2);
+    const node = new CoordinatorNode();
+    node.appendOffset(5);
+    node.setLeader(1, 1);
+    node.setLeader(2, 2);
     assertError(node.error, 'NOT_COORDINATOR');
     assert.equal(node.purgatory.watchedKeys, 0);
   });
 
   it('loads anew in each epoch, also when the leader stays the same', () => {
-    const node = new Node();
-    node.leads(1, 1);
+    const node = new CoordinatorNode();
+    node.setLeader(1, 1);
     node.partition.recordFollowerFetch(2, 0, 0, 0);
     const before = node.groups.find('g').shard;
-    node.leads(1, 2);
+    node.setLeader(1, 2);
     node.partition.recordFollowerFetch(2, 0, 0, 0);
     assert.notEqual(node.groups.find('g').shard, before);
     assert.equal([...node.groups.shards()].length, 1);

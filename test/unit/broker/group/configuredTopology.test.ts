@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { configureTopology } from '../../../../src/broker/group/streams/configuredTopology.ts';
 import type { Topology } from '../../../../src/broker/group/streams/records.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { internal, subtopology, Topics } from './streamsOnDesk.ts';
+import { FakeTopics, internal, subtopology } from './streamsOnDesk.ts';
 
 type Subtopologies = Topology['subtopologies'];
 
@@ -14,7 +14,7 @@ function configure(topics: Readonly<Record<string, number>>, ...subtopologies: S
     missingTopics,
     problem,
     subtopologies: configured,
-  } = configureTopology({ epoch: 0, subtopologies }, new Topics(topics).directory);
+  } = configureTopology({ epoch: 0, subtopologies }, new FakeTopics(topics).directory);
   return {
     missing: Object.fromEntries(missingTopics.map(({ name, partitions }) => [name, partitions])),
     tasks: Array.from(configured?.values() ?? [], ({ tasks }) => tasks),

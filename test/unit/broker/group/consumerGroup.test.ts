@@ -3,23 +3,23 @@ import assert from 'node:assert/strict';
 import { readAssignment, writeAssignment } from '../../../../src/broker/group/consumer/consumerProtocol.ts';
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
 import { errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
-import { MemberOnDesk } from './memberOnDesk.ts';
+import { TestConsumerMember } from './memberOnDesk.ts';
 import { commitErrors, directory, groupId, ShardHarness, topicIds } from './shardHarness.ts';
 
-const id = (name: string): string => topicIds.get(name) ?? '';
-const all = (...names: string[]): string[] =>
-  names.flatMap((name) => [0, 1, 2].map((index) => partitionKey(id(name), index)));
+const getTopicId = (name: string): string => topicIds.get(name) ?? '';
+const allPartitions = (...names: string[]): string[] =>
+  names.flatMap((name) => [0, 1, 2].map((index) => partitionKey(getTopicId(name), index)));
 
 /** Heartbeats of everybody until nothing moves any more. */
-function settle(...members: readonly MemberOnDesk[]): void {
-  for (let round = 0; round < 6; round += 1) for (const member of members) member.beat();
+function settle(...members: readonly TestConsumerMember[]): void {
+  for (let round = 0; round < 6; round += 1) for (const member of members) member.heartbeat();
 }
 
 describe('a group of the new protocol', () => {
   it('gives its only member everything at once', () => {
     const harness = new ShardHarness();
-    const member = new MemberOnDesk(harness, 'a', ['created', 'shipped']);
-    assert.deepEqual(member.owned, all('created', 'shipped'));
+    const member = new TestConsumerMember(harness, 'a', ['created', 'shipped']);
+    assert.deepEqual(member.owned, allPartitions('created', 'shipped'));
     assert.equal(member.epoch, 1);
     const [listed] = harness.shard.listGroups({ states: [], types: ['Consumer'] });
     assert.deepEqual(listed, {
@@ -34,18 +34,18 @@ describe('a group of the new protocol', () => {
 
   it('gives a partition to another member only when it was given up', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created', 'shipped']);
-    const second = new MemberOnDesk(harness, 'b', ['created', 'shipped']);
+    const first = new TestConsumerMember(harness, 'a', ['created', 'shipped']);
+    const second = new TestConsumerMember(harness, 'b', ['created', 'shipped']);
     assert.deepEqual(second.owned, []);
-    first.answersOnly = true;
-    first.beat();
-    second.beat();
+    first.skipsAcknowledgement = true;
+    first.heartbeat();
+    second.heartbeat();
     assert.deepEqual(second.owned, [], 'the first member has not acknowledged the revocation');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).groupState, 'Reconciling');
-    first.answersOnly = false;
+    first.skipsAcknowledgement = false;
     settle(first, second);
     assert.deepEqual([first.owned.length, second.owned.length], [3, 3]);
-    assert.deepEqual([...first.owned, ...second.owned].sort(), all('created', 'shipped'));
+    assert.deepEqual([...first.owned, ...second.owned].sort(), allPartitions('created', 'shipped'));
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).groupState, 'Stable');
   });
 
@@ -53,8 +53,8 @@ describe('a group of the new protocol', () => {
     const getGroupConfig = (_groupId: string, name: string): string | undefined =>
       name === 'consumer.assignment.interval.ms' ? '2000' : undefined;
     const harness = new ShardHarness({ configs: { getGroupConfig } });
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    const second = new MemberOnDesk(harness, 'b', ['created']);
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    const second = new TestConsumerMember(harness, 'b', ['created']);
     settle(first, second);
     assert.deepEqual([first.owned.length, second.owned.length], [3, 0]);
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).groupState, 'Assigning');
@@ -65,23 +65,23 @@ describe('a group of the new protocol', () => {
 
   it('takes out who does not give up partitions in time, however often it is heard of', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    const second = new MemberOnDesk(harness, 'b', ['created']);
-    first.answersOnly = true;
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    const second = new TestConsumerMember(harness, 'b', ['created']);
+    first.skipsAcknowledgement = true;
     for (let round = 0; round < 13; round += 1) {
-      first.beat();
-      second.beat();
+      first.heartbeat();
+      second.heartbeat();
       harness.advance(5_000);
     }
     assert.equal(first.error, 'UNKNOWN_MEMBER_ID');
-    second.beat();
-    assert.deepEqual(second.owned, all('created'));
+    second.heartbeat();
+    assert.deepEqual(second.owned, allPartitions('created'));
   });
 
   it('shares out what a member had that leaves, or is silent for too long', () => {
     const harness = new ShardHarness();
-    const members = ['a', 'b', 'c'].map((name) => new MemberOnDesk(harness, name, ['created']));
-    const [a, b, c] = members as [MemberOnDesk, MemberOnDesk, MemberOnDesk];
+    const members = ['a', 'b', 'c'].map((name) => new TestConsumerMember(harness, name, ['created']));
+    const [a, b, c] = members as [TestConsumerMember, TestConsumerMember, TestConsumerMember];
     settle(a, b, c);
     assert.deepEqual(
       members.map(({ owned }) => owned.length),
@@ -91,100 +91,106 @@ describe('a group of the new protocol', () => {
     settle(b, c);
     assert.equal(b.owned.length + c.owned.length, 3);
     harness.advance(30_000);
-    b.beat();
+    b.heartbeat();
     harness.advance(30_000);
     settle(b);
-    assert.deepEqual(b.owned, all('created'));
-    c.beat();
+    assert.deepEqual(b.owned, allPartitions('created'));
+    c.heartbeat();
     assert.equal(c.error, 'UNKNOWN_MEMBER_ID');
   });
 
   it('goes on under the next coordinator as if nothing had happened', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    const second = new MemberOnDesk(harness, 'b', ['created']);
-    first.answersOnly = true;
-    first.beat();
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    const second = new TestConsumerMember(harness, 'b', ['created']);
+    first.skipsAcknowledgement = true;
+    first.heartbeat();
     const described = harness.shard.describeConsumerGroup(groupId, false);
     const next = harness.restart();
     assert.deepEqual(next.shard.describeConsumerGroup(groupId, false), described);
-    first.answersOnly = false;
+    first.skipsAcknowledgement = false;
     for (const member of [first, second]) member.harness = next;
     settle(first, second);
     assert.deepEqual([first.owned.length, second.owned.length].sort(), [1, 2]);
-    assert.deepEqual([...first.owned, ...second.owned].sort(), all('created'));
+    assert.deepEqual([...first.owned, ...second.owned].sort(), allPartitions('created'));
     next.advance(60_000);
     assert.equal(next.shard.describeConsumerGroup(groupId, false).groupState, 'Empty');
   });
 
   it('fences epochs that are not its own, but for one whose answer was lost', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    const second = new MemberOnDesk(harness, 'b', ['created']);
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    const second = new TestConsumerMember(harness, 'b', ['created']);
     settle(first, second);
     const { epoch } = first;
     first.epoch = epoch + 1;
-    first.beat();
+    first.heartbeat();
     assert.equal(first.error, 'FENCED_MEMBER_EPOCH');
     first.epoch = epoch - 1;
-    first.beat();
+    first.heartbeat();
     assert.equal(first.error, 'NONE');
     assert.equal(first.epoch, epoch);
     first.epoch = epoch - 1;
-    first.owned = all('created');
-    first.beat();
+    first.owned = allPartitions('created');
+    first.heartbeat();
     assert.equal(first.error, 'FENCED_MEMBER_EPOCH', 'it owns partitions outside its assignment');
   });
 
   it('keeps the partitions of a static member that will be back', () => {
     const harness = new ShardHarness();
-    const other = new MemberOnDesk(harness, 'b', ['created']);
-    const before = new MemberOnDesk(harness, 'a', ['created'], { instanceId: 'one' });
+    const other = new TestConsumerMember(harness, 'b', ['created']);
+    const before = new TestConsumerMember(harness, 'a', ['created'], { instanceId: 'one' });
     settle(before, other);
-    const twin = new MemberOnDesk(harness, 'c', ['created'], { instanceId: 'one' });
-    assert.equal(twin.error, 'UNRELEASED_INSTANCE_ID');
+    const duplicate = new TestConsumerMember(harness, 'c', ['created'], { instanceId: 'one' });
+    assert.equal(duplicate.error, 'UNRELEASED_INSTANCE_ID');
     before.leave(-2);
-    other.beat();
+    other.heartbeat();
     assert.equal(other.owned.length + before.owned.length, 3);
-    const after = new MemberOnDesk(harness, 'c', ['created'], { instanceId: 'one' });
+    const after = new TestConsumerMember(harness, 'c', ['created'], { instanceId: 'one' });
     assert.deepEqual([after.error, after.owned], ['NONE', before.owned]);
-    before.beat();
+    before.heartbeat();
     assert.equal(before.error, 'FENCED_INSTANCE_ID');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 2);
   });
 
   it('reads topics by regular expression', () => {
     const harness = new ShardHarness();
-    const member = new MemberOnDesk(harness, 'a', null, { subscribedTopicRegex: 'ship.*' });
-    assert.deepEqual(member.owned, all('shipped'));
-    const wrong = new MemberOnDesk(harness, 'b', null, { subscribedTopicRegex: '(ship' });
-    assert.equal(wrong.error, 'INVALID_REGULAR_EXPRESSION');
+    const member = new TestConsumerMember(harness, 'a', null, { subscribedTopicRegex: 'ship.*' });
+    assert.deepEqual(member.owned, allPartitions('shipped'));
+    const invalid = new TestConsumerMember(harness, 'b', null, { subscribedTopicRegex: '(ship' });
+    assert.equal(invalid.error, 'INVALID_REGULAR_EXPRESSION');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 1);
   });
 
   it('reads only topics by regular expression that the member may know of', () => {
-    const rights = {
+    const permissions = {
       allows: (_operation: string, _type: string, name: string) => name !== 'created',
       allowsAny: () => true,
     };
-    const member = new MemberOnDesk(new ShardHarness(), 'a', null, { subscribedTopicRegex: '.*' }, rights);
-    assert.deepEqual(member.owned, all('shipped'));
+    const member = new TestConsumerMember(
+      new ShardHarness(),
+      'a',
+      null,
+      { subscribedTopicRegex: '.*' },
+      permissions,
+    );
+    assert.deepEqual(member.owned, allPartitions('shipped'));
   });
 
   it('says what is wrong with a request', () => {
     const harness = new ShardHarness();
-    const errorOf = (request: ConstructorParameters<typeof MemberOnDesk>[3]): string =>
-      new MemberOnDesk(harness, 'a', ['created'], request).error;
-    assert.equal(errorOf({ rebalanceTimeoutMs: -1 }), 'INVALID_REQUEST');
-    assert.equal(errorOf({ topicPartitions: null }), 'INVALID_REQUEST');
-    assert.equal(errorOf({ memberId: '' }), 'INVALID_REQUEST');
-    assert.equal(errorOf({ serverAssignor: 'mine' }), 'UNSUPPORTED_ASSIGNOR');
-    assert.equal(errorOf({ memberEpoch: 3 }), 'GROUP_ID_NOT_FOUND');
+    const joinError = (request: ConstructorParameters<typeof TestConsumerMember>[3]): string =>
+      new TestConsumerMember(harness, 'a', ['created'], request).error;
+    assert.equal(joinError({ rebalanceTimeoutMs: -1 }), 'INVALID_REQUEST');
+    assert.equal(joinError({ topicPartitions: null }), 'INVALID_REQUEST');
+    assert.equal(joinError({ memberId: '' }), 'INVALID_REQUEST');
+    assert.equal(joinError({ serverAssignor: 'mine' }), 'UNSUPPORTED_ASSIGNOR');
+    assert.equal(joinError({ memberEpoch: 3 }), 'GROUP_ID_NOT_FOUND');
   });
 
   it('takes offsets of its members, in their epochs', () => {
     const harness = new ShardHarness();
-    const member = new MemberOnDesk(harness, 'a', ['created']);
+    const member = new TestConsumerMember(harness, 'a', ['created']);
     const commit = (memberId: string, epoch: number, partition = 0) =>
       commitErrors(
         harness.commitOffsets({ [partition]: 7 }, { memberId, generationIdOrMemberEpoch: epoch }).value,
@@ -193,7 +199,7 @@ describe('a group of the new protocol', () => {
     assert.equal(commit('a', 2), 'STALE_MEMBER_EPOCH');
     assert.equal(commit('b', 1), 'UNKNOWN_MEMBER_ID');
     assert.equal(commit('', -1), 'UNKNOWN_MEMBER_ID');
-    const other = new MemberOnDesk(harness, 'b', ['created']);
+    const other = new TestConsumerMember(harness, 'b', ['created']);
     settle(member, other);
     const results = [0, 1, 2].map((partition) => commit('a', 1, partition)).sort();
     assert.deepEqual(
@@ -208,13 +214,13 @@ describe('a group of the new protocol', () => {
 
   it('gives way to a classic group when it is empty, and the other way round, with its offsets', () => {
     const harness = new ShardHarness();
-    const member = new MemberOnDesk(harness, 'a', ['created']);
+    const member = new TestConsumerMember(harness, 'a', ['created']);
     harness.commitOffsets({ 1: 7 }, { memberId: 'a', generationIdOrMemberEpoch: 1 });
     member.leave();
     const { ids } = harness.stable(1);
     harness.leave([{ memberId: ids[0] ?? '' }]);
-    const back = new MemberOnDesk(harness, 'b', ['created']);
-    assert.deepEqual([back.error, back.owned], ['NONE', all('created')]);
+    const returning = new TestConsumerMember(harness, 'b', ['created']);
+    assert.deepEqual([returning.error, returning.owned], ['NONE', allPartitions('created')]);
     const next = harness.restart();
     assert.equal(next.offset(1), 7);
     assert.deepEqual(
@@ -228,55 +234,56 @@ describe('a group of the new protocol', () => {
     const { id: memberId, joined } = harness.joinNew();
     harness.waitOutInitialDelay();
     const { generationId: generation } = joined.value;
-    const assignments = [{ memberId, assignment: writeAssignment(all('created'), directory) }];
+    const assignments = [{ memberId, assignment: writeAssignment(allPartitions('created'), directory) }];
     harness.sync({ memberId, generationId: generation, assignments });
-    const newer = new MemberOnDesk(harness, 'b', ['created']);
+    const newer = new TestConsumerMember(harness, 'b', ['created']);
     assert.deepEqual([newer.error, newer.owned], ['NONE', []], 'the classic member owns all partitions');
-    const beat = (generationId: number) => errorByCode(harness.heartbeat({ memberId, generationId })).name;
-    assert.equal(beat(generation), 'REBALANCE_IN_PROGRESS');
+    const classicHeartbeat = (generationId: number) =>
+      errorByCode(harness.heartbeat({ memberId, generationId })).name;
+    assert.equal(classicHeartbeat(generation), 'REBALANCE_IN_PROGRESS');
     const { errorCode, generationId, leader } = harness.join({ memberId }).value;
     assert.deepEqual([errorCode, leader], [0, '']);
-    assert.equal(beat(generation), 'ILLEGAL_GENERATION');
-    assert.equal(beat(generationId), 'NONE');
+    assert.equal(classicHeartbeat(generation), 'ILLEGAL_GENERATION');
+    assert.equal(classicHeartbeat(generationId), 'NONE');
     settle(newer);
     const { assignment } = harness.sync({ memberId, generationId }).value;
-    const own = readAssignment(assignment, directory) ?? new Set();
-    assert.deepEqual([...own, ...newer.owned].sort(), all('created'));
-    assert.deepEqual([own.size, newer.owned.length].sort(), [1, 2]);
+    const classicPartitions = readAssignment(assignment, directory) ?? new Set();
+    assert.deepEqual([...classicPartitions, ...newer.owned].sort(), allPartitions('created'));
+    assert.deepEqual([classicPartitions.size, newer.owned.length].sort(), [1, 2]);
     const { members } = harness.shard.describeConsumerGroup(groupId, false);
     assert.deepEqual(members.map(({ memberType }) => memberType).sort(), [0, 1]);
     assert.equal(harness.leave([{ memberId }]).members[0]?.errorCode, 0);
     settle(newer);
-    assert.deepEqual(newer.owned, all('created'));
+    assert.deepEqual(newer.owned, allPartitions('created'));
   });
 
   it('is deleted when it is empty', () => {
     const harness = new ShardHarness();
-    const member = new MemberOnDesk(harness, 'a', ['created']);
-    const deletion = (): string => {
+    const member = new TestConsumerMember(harness, 'a', ['created']);
+    const deleteGroup = (): string => {
       const [deleted] = harness.deleteGroups(groupId).value;
       return errorByCode(deleted?.errorCode ?? -1).name;
     };
-    assert.equal(deletion(), 'NON_EMPTY_GROUP');
+    assert.equal(deleteGroup(), 'NON_EMPTY_GROUP');
     member.leave();
-    assert.equal(deletion(), 'NONE');
+    assert.equal(deleteGroup(), 'NONE');
     assert.deepEqual(harness.restart().shard.listGroups({ states: [], types: [] }), []);
   });
 
   it('tells its story as classic groups do', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    const second = new MemberOnDesk(harness, 'b', ['created']);
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    const second = new TestConsumerMember(harness, 'b', ['created']);
     settle(first, second);
     second.leave();
     settle(first);
     harness.advance(60_000);
-    const told = harness.events.map((event) =>
+    const eventNames = harness.events.map((event) =>
       event.type === 'rebalance'
         ? event.reason.type
         : `${event.type} ${'generation' in event && event.generation}`,
     );
-    assert.deepEqual(told, [
+    assert.deepEqual(eventNames, [
       ...['memberJoined', 'generation 1', 'stable 1'],
       ...['memberJoined', 'generation 2', 'stable 2'],
       ...['memberLeft', 'generation 3', 'stable 3'],
@@ -286,19 +293,19 @@ describe('a group of the new protocol', () => {
 
   it('has changed nothing when the log refuses its records', () => {
     const harness = new ShardHarness();
-    const first = new MemberOnDesk(harness, 'a', ['created']);
-    harness.refuses = errorCodes.NOT_ENOUGH_REPLICAS;
-    const second = new MemberOnDesk(harness, 'b', ['created']);
+    const first = new TestConsumerMember(harness, 'a', ['created']);
+    harness.appendErrorCode = errorCodes.NOT_ENOUGH_REPLICAS;
+    const second = new TestConsumerMember(harness, 'b', ['created']);
     assert.equal(second.error, 'COORDINATOR_NOT_AVAILABLE');
-    harness.refuses = 0;
-    first.beat();
-    assert.deepEqual([first.epoch, first.owned], [1, all('created')]);
+    harness.appendErrorCode = 0;
+    first.heartbeat();
+    assert.deepEqual([first.epoch, first.owned], [1, allPartitions('created')]);
   });
 
   it('tells nobody of an assignment that is not committed yet', () => {
     const harness = new ShardHarness({ manual: true });
-    const member = new MemberOnDesk(harness, 'a', ['created']);
-    member.beat();
+    const member = new TestConsumerMember(harness, 'a', ['created']);
+    member.heartbeat();
     assert.equal(member.epoch, 0);
     harness.commit();
     assert.equal(member.epoch, 1);

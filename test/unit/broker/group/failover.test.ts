@@ -55,8 +55,8 @@ describe('when the node of the coordinator dies', () => {
     before.advance(3_000);
     before.settle([{ id: joined.value.memberId, joined }]);
     const next = before.restart();
-    const back = next.join({ groupInstanceId: 'pod-1' }).value;
-    assert.equal(back.generationId, 1);
+    const rejoined = next.join({ groupInstanceId: 'pod-1' }).value;
+    assert.equal(rejoined.generationId, 1);
     assertError(
       next.heartbeat({ memberId: joined.value.memberId, groupInstanceId: 'pod-1' }),
       'FENCED_INSTANCE_ID',
@@ -68,8 +68,8 @@ describe('when the node of the coordinator dies', () => {
     const both = protocols('range', 'sticky');
     const { ids, leader } = before.stable(2, { protocols: both });
     const follower = ids.find((id) => id !== leader) ?? '';
-    assert.ok(before.join({ memberId: follower, protocols: both }).isThere);
-    assert.ok(!before.restart().join({ memberId: follower, protocols: both }).isThere);
+    assert.ok(before.join({ memberId: follower, protocols: both }).hasResponse);
+    assert.ok(!before.restart().join({ memberId: follower, protocols: both }).hasResponse);
   });
 
   it('subscriptions are known again', () => {
@@ -91,8 +91,8 @@ describe('when the node of the coordinator dies', () => {
       type: 'overCapacity',
       size: 3,
     });
-    const answers = ids.map((memberId) => next.join({ memberId }));
-    assertError(answers[2]?.value.errorCode ?? 0, 'GROUP_MAX_SIZE_REACHED');
+    const responses = ids.map((memberId) => next.join({ memberId }));
+    assertError(responses[2]?.value.errorCode ?? 0, 'GROUP_MAX_SIZE_REACHED');
   });
 
   it('an offset that was not committed is not there', () => {

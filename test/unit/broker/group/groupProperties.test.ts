@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import type { JoinGroupResponse, SyncGroupResponse } from '../../../../src/broker/group/messageTypes.ts';
 import { decodeClassicGroupRecord } from '../../../../src/broker/group/records.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { type Answer, assertError, groupId, protocols, ShardHarness } from './shardHarness.ts';
+import { assertError, groupId, protocols, type ResponseCapture, ShardHarness } from './shardHarness.ts';
 
 const partitionCount = 6;
 const sessionTimeoutMs = 6_000;
@@ -55,16 +55,16 @@ interface Client {
   /** Under which name it waits for its assignment. */
   owner: string;
   protocols: ReturnType<typeof protocols>;
-  joining: Answer<JoinGroupResponse> | undefined;
-  syncing: Answer<SyncGroupResponse> | undefined;
+  joining: ResponseCapture<JoinGroupResponse> | undefined;
+  syncing: ResponseCapture<SyncGroupResponse> | undefined;
 }
 
-interface Waiting {
-  readonly answer: { readonly all: readonly unknown[]; readonly isThere: boolean };
-  readonly since: number;
+interface PendingRequest {
+  readonly response: { readonly all: readonly unknown[]; readonly isThere: boolean };
+  readonly startMs: number;
 }
 
-class World {
+class GroupSimulation {
   harness = new ShardHarness({ manual: true });
   readonly clients: Client[] = Array.from({ length: 5 }, (_, index) => ({
     instanceId: index < 2 ? `instance-${index}` : null,
@@ -75,7 +75,7 @@ class World {
     joining: undefined,
     syncing: undefined,
   }));
-  #waiting: Waiting[] = [];
+  #waiting: PendingRequest[] = [];
   /** generation → partition → owner */
   readonly #owners = new Map<number, Map<number, string>>();
   #hasFailedAppends = false;
@@ -87,11 +87,11 @@ class World {
         this.#join(client);
         break;
       case 'work':
-        for (const each of this.clients) this.#work(each);
+        for (const peer of this.clients) this.#processResponses(peer);
         break;
       case 'heartbeat':
         // One of them is silent each time, so that sessions end as well.
-        for (const each of this.clients) if (each !== client) this.#heartbeat(each);
+        for (const peer of this.clients) if (peer !== client) this.#heartbeat(peer);
         break;
       case 'leave':
         this.harness.leave([{ memberId: client.memberId, groupInstanceId: client.instanceId }]);
@@ -114,7 +114,7 @@ class World {
         this.harness.timeOut();
         break;
       case 'failAppends':
-        this.#hasFailedAppends ||= this.harness.underWay.length > 0;
+        this.#hasFailedAppends ||= this.harness.pendingAppends.length > 0;
         this.harness.fail(errorCodes.NOT_ENOUGH_REPLICAS);
         break;
       case 'failOver':
@@ -125,19 +125,19 @@ class World {
 
   /** What must hold at any time. */
   check(): void {
-    for (const { answer, since } of this.#waiting) {
-      assert.ok(answer.all.length <= 1, 'a request gets one response');
+    for (const { response, startMs } of this.#waiting) {
+      assert.ok(response.all.length <= 1, 'a request gets one response');
       const limit = Math.max(rebalanceTimeoutMs, 3_000);
       assert.ok(
-        answer.isThere || this.harness.now - since <= limit,
+        response.isThere || this.harness.now - startMs <= limit,
         'a request waits no longer than a rebalance',
       );
     }
-    this.#waiting = this.#waiting.filter(({ answer }) => !answer.isThere);
+    this.#waiting = this.#waiting.filter(({ response }) => !response.isThere);
     this.#checkGenerations();
     const { groupState } = this.harness.describe();
-    const isAtRest = groupState === 'Stable' || groupState === 'Empty';
-    if (isAtRest && this.harness.underWay.length === 0 && !this.#hasFailedAppends) {
+    const isSettled = groupState === 'Stable' || groupState === 'Empty';
+    if (isSettled && this.harness.pendingAppends.length === 0 && !this.#hasFailedAppends) {
       assert.deepEqual(
         this.harness.restart().describe(),
         this.harness.describe(),
@@ -150,41 +150,41 @@ class World {
   end(): void {
     this.harness.shard.onUnloaded();
     this.harness.fail(errorCodes.NOT_COORDINATOR);
-    for (const { answer } of this.#waiting)
-      assert.equal(answer.all.length, 1, 'every request has a response');
+    for (const { response } of this.#waiting)
+      assert.equal(response.all.length, 1, 'every request has a response');
     assert.equal(this.harness.timers.nextDeadline(), undefined);
   }
 
   #join(client: Client): void {
-    const answer = this.harness.join({
+    const response = this.harness.join({
       memberId: client.memberId,
       groupInstanceId: client.instanceId,
       protocols: client.protocols,
       sessionTimeoutMs,
       rebalanceTimeoutMs,
     });
-    client.joining = this.#wait(answer);
+    client.joining = this.#track(response);
     client.syncing = undefined;
   }
 
   /** Takes up what came back: the answer to a join, to a sync. */
-  #work(client: Client): void {
-    const joined = client.joining?.all[0];
-    const synced = client.syncing?.all[0];
+  #processResponses(client: Client): void {
+    const joined = client.joining?.responses[0];
+    const synced = client.syncing?.responses[0];
     if (joined !== undefined) {
       client.joining = undefined;
       if (joined.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
         client.memberId = joined.memberId;
         this.#join(client);
-      } else if (joined.errorCode === errorCodes.NONE) this.#joined(client, joined);
+      } else if (joined.errorCode === errorCodes.NONE) this.#onJoined(client, joined);
       else if (joined.errorCode !== errorCodes.REBALANCE_IN_PROGRESS) client.memberId = '';
     } else if (synced !== undefined) {
       client.syncing = undefined;
-      if (synced.errorCode === errorCodes.NONE) this.#own(client, synced.assignment);
+      if (synced.errorCode === errorCodes.NONE) this.#recordOwnership(client, synced.assignment);
     }
   }
 
-  #joined(
+  #onJoined(
     client: Client,
     { memberId, generationId, leader, members, skipAssignment }: JoinGroupResponse,
   ): void {
@@ -200,7 +200,7 @@ class World {
           ),
         }))
       : [];
-    const answer = this.harness.sync(
+    const response = this.harness.sync(
       {
         memberId,
         groupInstanceId: client.instanceId,
@@ -210,10 +210,10 @@ class World {
       },
       4,
     );
-    client.syncing = this.#wait(answer);
+    client.syncing = this.#track(response);
   }
 
-  #own(client: Client, assignment: Buffer): void {
+  #recordOwnership(client: Client, assignment: Buffer): void {
     const { owner } = client;
     let owners = this.#owners.get(client.generation);
     if (owners === undefined) {
@@ -245,18 +245,21 @@ class World {
     }
   }
 
-  #wait<T>(answer: Answer<T>): Answer<T> {
-    this.#waiting.push({ answer, since: this.harness.now });
-    return answer;
+  #track<T>(response: ResponseCapture<T>): ResponseCapture<T> {
+    this.#waiting.push({ response, startMs: this.harness.now });
+    return response;
   }
 
   /** Each is one higher than the last, in the life of a coordinator; those in the log never go back. */
   #checkGenerations(): void {
-    const begun = this.harness.events.flatMap((event) =>
+    const generations = this.harness.events.flatMap((event) =>
       event.type === 'generation' ? [event.generation] : [],
     );
-    for (const [index, generation] of begun.entries()) {
-      assert.ok(index === 0 || generation === (begun[index - 1] ?? 0) + 1, 'a generation follows the last');
+    for (const [index, generation] of generations.entries()) {
+      assert.ok(
+        index === 0 || generation === (generations[index - 1] ?? 0) + 1,
+        'a generation follows the last',
+      );
     }
     let last = 0;
     for (const { key, value } of this.harness.log) {
@@ -272,12 +275,12 @@ describe('a group, whatever happens to it', () => {
   it('never gives a partition two owners in a generation, never goes back, and lets nobody wait for ever', () => {
     fc.assert(
       fc.property(actions, (steps) => {
-        const world = new World();
+        const simulation = new GroupSimulation();
         for (const step of steps) {
-          world.act(step);
-          world.check();
+          simulation.act(step);
+          simulation.check();
         }
-        world.end();
+        simulation.end();
       }),
       { numRuns: 150 },
     );

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { assertError, commitTopic, errorNames, groupId, ShardHarness, subscription } from './shardHarness.ts';
 
-const minute = 60_000;
-const week = 10_080 * minute;
-const check = 10 * minute;
+const minuteMs = 60_000;
+const weekMs = 10_080 * minuteMs;
+const checkIntervalMs = 10 * minuteMs;
 
 describe('DeleteGroups', () => {
   it('removes groups without members, with all their offsets', () => {
@@ -65,9 +65,9 @@ describe('DeleteGroups', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
-    const answer = harness.deleteGroups(groupId);
+    const response = harness.deleteGroups(groupId);
     harness.timeOut();
-    assertError(answer.value[0]?.errorCode ?? 0, 'COORDINATOR_NOT_AVAILABLE');
+    assertError(response.value[0]?.errorCode ?? 0, 'COORDINATOR_NOT_AVAILABLE');
     assert.deepEqual(harness.describe(), harness.restart().describe());
     assert.equal(harness.offset(0), -1);
   });
@@ -76,9 +76,9 @@ describe('DeleteGroups', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
-    const answer = harness.deleteGroups(groupId, 'other');
+    const response = harness.deleteGroups(groupId, 'other');
     harness.fail(errorCodes.NOT_ENOUGH_REPLICAS);
-    assert.deepEqual(errorNames(answer.value.map(({ errorCode }) => errorCode)), [
+    assert.deepEqual(errorNames(response.value.map(({ errorCode }) => errorCode)), [
       'COORDINATOR_NOT_AVAILABLE',
       'GROUP_ID_NOT_FOUND',
     ]);
@@ -91,11 +91,11 @@ describe('the retention of offsets', () => {
   it('counts for a group without members ever from each commit', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
-    harness.advance(week / 2);
+    harness.advance(weekMs / 2);
     harness.commitOffsets({ 1: 2 });
-    harness.advance(week / 2 + check);
+    harness.advance(weekMs / 2 + checkIntervalMs);
     assert.deepEqual([harness.offset(0), harness.offset(1)], [-1, 2]);
-    harness.advance(week / 2);
+    harness.advance(weekMs / 2);
     assertError(harness.describe().errorCode, 'GROUP_ID_NOT_FOUND');
     assert.deepEqual(harness.restart().fetch(null).value.topics, []);
   });
@@ -104,25 +104,25 @@ describe('the retention of offsets', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     harness.commitOffsets({ 0: 1 }, { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 });
-    for (let elapsed = 0; elapsed < week; elapsed += 1_800_000) {
+    for (let elapsed = 0; elapsed < weekMs; elapsed += 1_800_000) {
       harness.advance(9_000);
       harness.heartbeat({ memberId: ids[0] ?? '' });
     }
     harness.leave([{ memberId: ids[0] ?? '' }]);
-    harness.advance(week - check);
+    harness.advance(weekMs - checkIntervalMs);
     assert.equal(harness.offset(0), 1);
-    harness.advance(2 * check);
+    harness.advance(2 * checkIntervalMs);
     assert.equal(harness.offset(0), -1);
     assertError(harness.describe().errorCode, 'GROUP_ID_NOT_FOUND');
   });
 
   it('does not count for topics that a stable group reads, and does for those it no longer reads', () => {
-    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minute } });
+    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minuteMs } });
     const { ids } = harness.stable(1, { protocols: [{ name: 'range', metadata: subscription('created') }] });
     const byMember = { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 };
     harness.commitOffsets({ 0: 1 }, byMember);
     harness.commitOffsets({}, { ...byMember, topics: [commitTopic('shipped', { 0: 5 })] });
-    for (let elapsed = 0; elapsed < 40 * minute; elapsed += 5_000) {
+    for (let elapsed = 0; elapsed < 40 * minuteMs; elapsed += 5_000) {
       harness.heartbeat({ memberId: ids[0] ?? '' });
       harness.advance(5_000);
     }
@@ -135,14 +135,14 @@ describe('the retention of offsets', () => {
   });
 
   it('does not count for a group that hides its topics', () => {
-    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minute } });
+    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minuteMs } });
     const opaque = { protocolType: 'connect', protocols: [{ name: 'range', metadata: Buffer.from([1]) }] };
     const joined = harness.join(opaque, 3);
     harness.advance(3_000);
     const { memberId } = joined.value;
     harness.sync({ memberId, protocolType: 'connect' });
     harness.commitOffsets({ 0: 1 }, { memberId, generationIdOrMemberEpoch: 1 });
-    for (let elapsed = 0; elapsed < 40 * minute; elapsed += 5_000) {
+    for (let elapsed = 0; elapsed < 40 * minuteMs; elapsed += 5_000) {
       harness.heartbeat({ memberId });
       harness.advance(5_000);
     }
@@ -151,22 +151,22 @@ describe('the retention of offsets', () => {
 
   it('is what the commit itself asks for, in versions 2 to 4', () => {
     const harness = new ShardHarness();
-    harness.commitOffsets({ 0: 1 }, { retentionTimeMs: 30 * minute }, 4);
+    harness.commitOffsets({ 0: 1 }, { retentionTimeMs: 30 * minuteMs }, 4);
     harness.commitOffsets({ 1: 1 });
-    harness.advance(29 * minute);
+    harness.advance(29 * minuteMs);
     assert.equal(harness.offset(0), 1);
     const next = harness.restart();
-    next.advance(2 * check);
+    next.advance(2 * checkIntervalMs);
     assert.deepEqual([next.offset(0), next.offset(1)], [-1, 1]);
   });
 
   it('spares a partition with a commit under way', () => {
-    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 5 * minute } });
+    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 5 * minuteMs } });
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
     harness.commitOffsets({ 0: 2 });
-    harness.advance(check);
-    assert.equal(harness.underWay.length, 1);
+    harness.advance(checkIntervalMs);
+    assert.equal(harness.pendingAppends.length, 1);
     harness.commit();
     assert.equal(harness.offset(0), 2);
   });
@@ -175,7 +175,7 @@ describe('the retention of offsets', () => {
     const harness = new ShardHarness();
     harness.join({ protocols: [] });
     assert.equal(harness.describe().groupState, 'Empty');
-    harness.advance(check);
+    harness.advance(checkIntervalMs);
     assertError(harness.describe().errorCode, 'GROUP_ID_NOT_FOUND');
   });
 });

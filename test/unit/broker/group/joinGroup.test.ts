@@ -3,7 +3,7 @@ import type { JoinGroupRequest } from '../../../../src/broker/group/messageTypes
 import { type ErrorName, errorCodes } from '../../../../src/protocol/errors.ts';
 import { assertError, groupId, protocols, ShardHarness } from './shardHarness.ts';
 
-const refusals: readonly [what: string, request: Partial<JoinGroupRequest>, error: ErrorName][] = [
+const rejections: readonly [what: string, request: Partial<JoinGroupRequest>, error: ErrorName][] = [
   ['an empty group id', { groupId: '' }, 'INVALID_GROUP_ID'],
   ['a session timeout below the minimum', { sessionTimeoutMs: 5_999 }, 'INVALID_SESSION_TIMEOUT'],
   ['a session timeout above the maximum', { sessionTimeoutMs: 1_800_001 }, 'INVALID_SESSION_TIMEOUT'],
@@ -13,7 +13,7 @@ const refusals: readonly [what: string, request: Partial<JoinGroupRequest>, erro
 ];
 
 describe('JoinGroup: who may join', () => {
-  for (const [what, request, error] of refusals) {
+  for (const [what, request, error] of rejections) {
     it(`refuses ${what} with ${error}`, () => {
       const { errorCode, memberId, generationId } = new ShardHarness().join(request).value;
       assertError(errorCode, error);
@@ -50,21 +50,21 @@ describe('JoinGroup: who may join', () => {
 
   it('refuses a new member of a full group, and forgets the id it was given', () => {
     const harness = new ShardHarness({ configs: { maxSize: 2 } });
-    const given = harness.join().value.memberId;
+    const pendingMemberId = harness.join().value.memberId;
     harness.stable(2);
-    const refused = harness.join({ memberId: given }).value;
-    assertError(refused.errorCode, 'GROUP_MAX_SIZE_REACHED');
-    assert.equal(refused.memberId, '');
+    const rejected = harness.join({ memberId: pendingMemberId }).value;
+    assertError(rejected.errorCode, 'GROUP_MAX_SIZE_REACHED');
+    assert.equal(rejected.memberId, '');
     harness.leave([{ memberId: harness.describe().members[0]?.memberId ?? '' }]);
-    assertError(harness.join({ memberId: given }).value.errorCode, 'UNKNOWN_MEMBER_ID');
+    assertError(harness.join({ memberId: pendingMemberId }).value.errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
   it('counts those who wait, not the members, while a full group rebalances', () => {
     const harness = new ShardHarness({ configs: { maxSize: 2 } });
     const { ids } = harness.stable(2);
     const first = harness.join({ memberId: ids[0] ?? '' });
-    const stranger = harness.join({}, 3);
-    assert.ok(!first.isThere && !stranger.isThere);
+    const newMember = harness.join({}, 3);
+    assert.ok(!first.hasResponse && !newMember.hasResponse);
     assertError(harness.join({ memberId: ids[1] ?? '' }).value.errorCode, 'GROUP_MAX_SIZE_REACHED');
   });
 });
@@ -79,7 +79,7 @@ describe('JoinGroup: member ids', () => {
   it('takes it in at once before v4', () => {
     const harness = new ShardHarness();
     const joined = harness.join({}, 3);
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.advance(3_000);
     assertError(joined.value.errorCode, 'NONE');
     assert.match(joined.value.memberId, /^client-/);
@@ -105,7 +105,7 @@ describe('JoinGroup: member ids', () => {
     const { leader } = harness.stable(1);
     const { memberId } = harness.join({ sessionTimeoutMs: 8_000 }).value;
     const rejoined = harness.join({ memberId: leader });
-    assert.ok(!rejoined.isThere);
+    assert.ok(!rejoined.hasResponse);
     const joined = harness.join({ memberId });
     assert.equal(rejoined.value.generationId, 2);
     assert.equal(joined.value.generationId, 2);
@@ -161,7 +161,7 @@ describe('JoinGroup: a member that is back', () => {
   it('as the leader of a stable group begins a rebalance', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(2);
-    assert.ok(!harness.join({ memberId: leader, reason: 'new partitions' }).isThere);
+    assert.ok(!harness.join({ memberId: leader, reason: 'new partitions' }).hasResponse);
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
     assert.deepEqual(
       harness.events.findLast(({ type }) => type === 'rebalance'),
@@ -183,7 +183,7 @@ describe('JoinGroup: a member that is back', () => {
       const harness = new ShardHarness();
       const { ids, leader } = harness.stable(2);
       const follower = ids.find((id) => id !== leader) ?? '';
-      assert.ok(!harness.join({ memberId: follower, protocols: changed }).isThere);
+      assert.ok(!harness.join({ memberId: follower, protocols: changed }).hasResponse);
       const event = harness.events.findLast(({ type }) => type === 'rebalance');
       assert.equal(event?.type === 'rebalance' && event.reason.type, 'metadataChanged');
     });
@@ -195,7 +195,7 @@ describe('JoinGroup: a member that is back', () => {
     harness.waitOutInitialDelay();
     const [first, second] = joins.map(({ id }) => id) as [string, string];
     const waiting = harness.sync({ memberId: second });
-    assert.ok(!harness.join({ memberId: first, protocols: protocols('range', 'sticky') }).isThere);
+    assert.ok(!harness.join({ memberId: first, protocols: protocols('range', 'sticky') }).hasResponse);
     assertError(waiting.value.errorCode, 'REBALANCE_IN_PROGRESS');
   });
 
@@ -205,7 +205,7 @@ describe('JoinGroup: a member that is back', () => {
     const first = harness.join({ memberId: leader });
     const second = harness.join({ memberId: leader });
     assertError(first.value.errorCode, 'REBALANCE_IN_PROGRESS');
-    assert.ok(!second.isThere);
+    assert.ok(!second.hasResponse);
   });
 });
 
@@ -248,12 +248,12 @@ describe('JoinGroup: the answer', () => {
     harness.waitOutInitialDelay();
     const { memberId } = joined.value;
     harness.settle([{ id: memberId, joined }]);
-    const stranger = harness.join({ sessionTimeoutMs: 6_000, rebalanceTimeoutMs: -1 }, 0);
+    const newMember = harness.join({ sessionTimeoutMs: 6_000, rebalanceTimeoutMs: -1 }, 0);
     harness.advance(69_999);
     harness.heartbeat({ memberId });
-    assert.ok(!stranger.isThere);
+    assert.ok(!newMember.hasResponse);
     harness.advance(1);
-    assert.equal(stranger.value.generationId, 2);
+    assert.equal(newMember.value.generationId, 2);
   });
 });
 

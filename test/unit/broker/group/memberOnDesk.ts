@@ -12,21 +12,21 @@ import { allPermissions, type ClientPermissions } from '../../../../src/broker/s
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { context, groupId, type ShardHarness } from './shardHarness.ts';
 
-export class MemberOnDesk {
+export class TestConsumerMember {
   harness: ShardHarness;
   readonly #memberId: string;
   readonly #instanceId: string | null;
-  readonly #rights: ClientPermissions;
+  readonly #permissions: ClientPermissions;
   epoch = 0;
   /** Partition keys, sorted. */
   owned: readonly string[] = [];
   /** The name of the last answer's error. */
   error = '';
   /** It hears what it shall have, and does nothing about it. */
-  answersOnly = false;
+  skipsAcknowledgement = false;
 
   /** What it shall have, as far as it was told. */
-  #told: readonly string[] = [];
+  #assigned: readonly string[] = [];
 
   /** Joins. */
   constructor(
@@ -34,16 +34,16 @@ export class MemberOnDesk {
     memberId: string,
     topics: readonly string[] | null,
     request: Partial<ConsumerHeartbeatRequest> = {},
-    rights = allPermissions,
+    permissions = allPermissions,
   ) {
-    this.#rights = rights;
+    this.#permissions = permissions;
     this.harness = harness;
     this.#memberId = memberId;
     this.#instanceId = request.instanceId ?? null;
     this.#send({ subscribedTopicNames: topics, rebalanceTimeoutMs: 60_000, ...request });
   }
 
-  beat(): void {
+  heartbeat(): void {
     this.#send({});
   }
 
@@ -52,7 +52,7 @@ export class MemberOnDesk {
   }
 
   #send(request: Partial<ConsumerHeartbeatRequest>): void {
-    const full: ConsumerHeartbeatRequest = {
+    const fullRequest: ConsumerHeartbeatRequest = {
       groupId,
       memberId: this.#memberId,
       memberEpoch: this.epoch,
@@ -65,11 +65,13 @@ export class MemberOnDesk {
       topicPartitions: groupByTopic(this.owned),
       ...request,
     };
-    const refused = validateConsumerHeartbeat(full, 1);
-    if (refused !== undefined) this.#receive(refused);
+    const errorResponse = validateConsumerHeartbeat(fullRequest, 1);
+    if (errorResponse !== undefined) this.#receive(errorResponse);
     else
-      this.harness.shard.consumerHeartbeat(full, { ...context(1), permissions: this.#rights }, (response) =>
-        this.#receive(response),
+      this.harness.shard.consumerHeartbeat(
+        fullRequest,
+        { ...context(1), permissions: this.#permissions },
+        (response) => this.#receive(response),
       );
   }
 
@@ -77,7 +79,7 @@ export class MemberOnDesk {
     this.error = errorByCode(errorCode).name;
     if (errorCode !== 0 || memberEpoch < 0) return;
     this.epoch = memberEpoch;
-    if (assignment) this.#told = [...partitionSet(assignment.topicPartitions)].sort();
-    if (!this.answersOnly) this.owned = this.#told;
+    if (assignment) this.#assigned = [...partitionSet(assignment.topicPartitions)].sort();
+    if (!this.skipsAcknowledgement) this.owned = this.#assigned;
   }
 }

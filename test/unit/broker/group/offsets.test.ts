@@ -18,7 +18,7 @@ import {
 
 type Setup = (harness: ShardHarness) => Partial<OffsetCommitRequest>;
 
-const strangers: Setup = () => ({});
+const nonMember: Setup = () => ({});
 const member = (harness: ShardHarness, generation: number): Partial<OffsetCommitRequest> => ({
   memberId: harness.stable(1).ids[0] ?? '',
   generationIdOrMemberEpoch: generation,
@@ -26,7 +26,7 @@ const member = (harness: ShardHarness, generation: number): Partial<OffsetCommit
 
 /** What Kafka's coordinator answers to a commit, by what the group is and who commits. */
 const rules: readonly [what: string, setup: Setup, apiVersion: number, error: ErrorName][] = [
-  ['without a generation to an unknown group (simple consumer)', strangers, 9, 'NONE'],
+  ['without a generation to an unknown group (simple consumer)', nonMember, 9, 'NONE'],
   [
     'with a generation to an unknown group',
     () => ({ generationIdOrMemberEpoch: 1 }),
@@ -119,11 +119,11 @@ describe('OffsetCommit', () => {
 
   it('is answered, and counts, once it is committed', () => {
     const harness = new ShardHarness({ manual: true });
-    const answer = harness.commitOffsets({ 0: 7 });
-    assert.ok(!answer.isThere);
+    const result = harness.commitOffsets({ 0: 7 });
+    assert.ok(!result.hasResponse);
     assert.equal(harness.offset(0), -1);
     harness.commit();
-    assert.deepEqual(commitErrors(answer.value), ['NONE']);
+    assert.deepEqual(commitErrors(result.value), ['NONE']);
     assert.equal(harness.offset(0), 7);
   });
 
@@ -131,17 +131,17 @@ describe('OffsetCommit', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
-    const answers = [2, 3].map((offset) => harness.commitOffsets({ 0: offset }));
+    const results = [2, 3].map((offset) => harness.commitOffsets({ 0: offset }));
     harness.fail(errorCodes.NOT_LEADER_OR_FOLLOWER);
-    for (const { value } of answers) assert.deepEqual(commitErrors(value), ['NOT_COORDINATOR']);
+    for (const { value } of results) assert.deepEqual(commitErrors(value), ['NOT_COORDINATOR']);
     assert.equal(harness.offset(0), 1);
   });
 
   it('that is written but not replicated in time is an error for the client, and counts: it is in the log', () => {
     const harness = new ShardHarness({ manual: true });
-    const answer = harness.commitOffsets({ 0: 7 });
+    const result = harness.commitOffsets({ 0: 7 });
     harness.timeOut();
-    assert.deepEqual(commitErrors(answer.value), ['COORDINATOR_NOT_AVAILABLE']);
+    assert.deepEqual(commitErrors(result.value), ['COORDINATOR_NOT_AVAILABLE']);
     assert.equal(harness.offset(0), 7);
     assert.equal(harness.restart().offset(0), 7);
   });
@@ -157,12 +157,12 @@ describe('OffsetCommit', () => {
     ['RECORD_LIST_TOO_LARGE', 'UNKNOWN_SERVER_ERROR'],
     ['NOT_COORDINATOR', 'NOT_COORDINATOR'],
   ];
-  for (const [appendError, told] of appendErrors) {
-    it(`tells of ${appendError} as ${told}`, () => {
+  for (const [appendError, expectedError] of appendErrors) {
+    it(`tells of ${appendError} as ${expectedError}`, () => {
       const harness = new ShardHarness({ manual: true });
-      const answer = harness.commitOffsets({ 0: 1 });
+      const result = harness.commitOffsets({ 0: 1 });
       harness.fail(errorCodes[appendError]);
-      assert.deepEqual(commitErrors(answer.value), [told]);
+      assert.deepEqual(commitErrors(result.value), [expectedError]);
     });
   }
 
@@ -275,7 +275,7 @@ describe('OffsetFetch', () => {
     const stable = harness.fetch({ created: [0] }, { requireStable: true });
     const unstable = harness.fetch({ created: [0] });
     harness.commitOffsets({ 0: 2 });
-    assert.ok(!stable.isThere);
+    assert.ok(!stable.hasResponse);
     assert.equal(unstable.value.topics[0]?.partitions[0]?.committedOffset, -1);
     harness.commit(1);
     assert.equal(stable.value.topics[0]?.partitions[0]?.committedOffset, 1);
@@ -289,14 +289,14 @@ describe('OffsetFetch', () => {
     harness.commitOffsets({ 0: 2 });
     const stable = harness.fetch({ created: [0] }, { requireStable: true });
     harness.commit(1);
-    assert.ok(!stable.isThere);
+    assert.ok(!stable.hasResponse);
     harness.commit(1);
     assert.equal(stable.value.topics[0]?.partitions[0]?.committedOffset, 2);
   });
 
   it('is stable at once when nothing is under way, and after a commit that failed', () => {
     const harness = new ShardHarness({ manual: true });
-    assert.ok(harness.fetch(null, { requireStable: true }).isThere);
+    assert.ok(harness.fetch(null, { requireStable: true }).hasResponse);
     harness.commitOffsets({ 0: 1 });
     const stable = harness.fetch({ created: [0] }, { requireStable: true });
     harness.fail(errorCodes.NOT_ENOUGH_REPLICAS);
@@ -374,7 +374,7 @@ describe('OffsetFetch', () => {
 });
 
 describe('OffsetDelete', () => {
-  const errorsOf = (harness: ShardHarness, topics: Record<string, number[]>): ErrorName[] =>
+  const deleteAndGetErrors = (harness: ShardHarness, topics: Record<string, number[]>): ErrorName[] =>
     errorNames(
       harness.deleteOffsets(topics).value.topics.flatMap((t) => t.partitions.map((p) => p.errorCode)),
     );
@@ -382,7 +382,7 @@ describe('OffsetDelete', () => {
   it('forgets offsets of a group without members', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7, 1: 8 });
-    assert.deepEqual(errorsOf(harness, { created: [0, 2], nowhere: [0] }), [
+    assert.deepEqual(deleteAndGetErrors(harness, { created: [0, 2], nowhere: [0] }), [
       'NONE',
       'NONE',
       'UNKNOWN_TOPIC_OR_PARTITION',
@@ -397,7 +397,7 @@ describe('OffsetDelete', () => {
     const byMember = { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 };
     harness.commitOffsets({ 0: 7 }, byMember);
     harness.commitOffsets({}, { ...byMember, topics: [commitTopic('shipped', { 0: 1 })] });
-    assert.deepEqual(errorsOf(harness, { created: [0], shipped: [0] }), [
+    assert.deepEqual(deleteAndGetErrors(harness, { created: [0], shipped: [0] }), [
       'GROUP_SUBSCRIBED_TO_TOPIC',
       'NONE',
     ]);
@@ -407,7 +407,7 @@ describe('OffsetDelete', () => {
   it('takes consumers whose subscription cannot be read for subscribed to all', () => {
     const harness = new ShardHarness();
     harness.stable(1, { protocols: [{ name: 'range', metadata: Buffer.from([0, 0, 0, 0, 0, 9]) }] });
-    assert.deepEqual(errorsOf(harness, { shipped: [0] }), ['GROUP_SUBSCRIBED_TO_TOPIC']);
+    assert.deepEqual(deleteAndGetErrors(harness, { shipped: [0] }), ['GROUP_SUBSCRIBED_TO_TOPIC']);
   });
 
   it('refuses groups of other kinds that have members, unknown groups and the empty id', () => {
@@ -438,9 +438,9 @@ describe('OffsetDelete', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
-    const answer = harness.deleteOffsets({ created: [0] });
+    const result = harness.deleteOffsets({ created: [0] });
     harness.timeOut();
-    assertError(answer.value.errorCode, 'COORDINATOR_NOT_AVAILABLE');
+    assertError(result.value.errorCode, 'COORDINATOR_NOT_AVAILABLE');
     assert.equal(harness.offset(0), harness.restart().offset(0));
   });
 

@@ -7,7 +7,7 @@ describe('first rebalance of an empty group', () => {
     const harness = new ShardHarness();
     const { joined } = harness.joinNew();
     harness.advance(2_999);
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.advance(1);
     assert.equal(joined.value.generationId, 1);
   });
@@ -18,7 +18,7 @@ describe('first rebalance of an empty group', () => {
     harness.advance(2_000);
     harness.joinNew();
     harness.advance(3_999);
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.advance(1);
     assert.equal(joined.value.members.length, 2);
   });
@@ -29,7 +29,7 @@ describe('first rebalance of an empty group', () => {
     for (let elapsed = 1_000; elapsed < 10_000; elapsed += 1_000) {
       harness.advance(1_000);
       harness.joinNew({ rebalanceTimeoutMs: 10_000 });
-      assert.ok(!joined.isThere, `at ${elapsed}`);
+      assert.ok(!joined.hasResponse, `at ${elapsed}`);
     }
     harness.advance(1_000);
     assert.equal(joined.value.members.length, 10);
@@ -49,7 +49,7 @@ describe('first rebalance of an empty group', () => {
     assert.equal(harness.describe().groupState, 'Empty');
     const { joined } = harness.joinNew();
     harness.advance(2_999);
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.advance(1);
     assert.equal(joined.value.generationId, 3);
   });
@@ -59,10 +59,10 @@ describe('a rebalance', () => {
   it('ends as soon as everybody has joined', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
-    const stranger = harness.joinNew();
+    const newMember = harness.joinNew();
     const rejoined = ids.map((memberId) => harness.join({ memberId }));
     assert.deepEqual(
-      [stranger.joined, ...rejoined].map(({ value }) => value.generationId),
+      [newMember.joined, ...rejoined].map(({ value }) => value.generationId),
       [2, 2, 2],
     );
     assert.equal(harness.describe().groupState, 'CompletingRebalance');
@@ -71,20 +71,20 @@ describe('a rebalance', () => {
   it('goes on without those who do not come back within the longest rebalance timeout', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2, { sessionTimeoutMs: 120_000 });
-    const stranger = harness.joinNew({ rebalanceTimeoutMs: 90_000, sessionTimeoutMs: 120_000 });
+    const newMember = harness.joinNew({ rebalanceTimeoutMs: 90_000, sessionTimeoutMs: 120_000 });
     const rejoined = harness.join({ memberId: leader, sessionTimeoutMs: 120_000 });
     harness.advance(89_999);
-    assert.ok(!rejoined.isThere);
+    assert.ok(!rejoined.hasResponse);
     harness.advance(1);
     assert.equal(rejoined.value.generationId, 2);
     assert.deepEqual(
       rejoined.value.members.map(({ memberId }) => memberId),
-      [leader, stranger.id],
+      [leader, newMember.id],
     );
-    const lost = ids.find((id) => id !== leader) ?? '';
-    assertError(harness.heartbeat({ memberId: lost, generationId: 2 }), 'UNKNOWN_MEMBER_ID');
+    const removedId = ids.find((id) => id !== leader) ?? '';
+    assertError(harness.heartbeat({ memberId: removedId, generationId: 2 }), 'UNKNOWN_MEMBER_ID');
     const event = harness.events.findLast(({ type }) => type === 'generation');
-    assert.deepEqual(event?.type === 'generation' && event.removedMemberIds, [lost]);
+    assert.deepEqual(event?.type === 'generation' && event.removedMemberIds, [removedId]);
   });
 
   it('has the oldest member that is there as its leader, when the former leader is not', () => {
@@ -187,7 +187,7 @@ describe('SyncGroup', () => {
         { memberId: second.id, assignment: Buffer.from([2]) },
       ],
     });
-    assert.ok(!follower.isThere && !leader.isThere);
+    assert.ok(!follower.hasResponse && !leader.hasResponse);
     assert.equal(harness.describe().groupState, 'CompletingRebalance');
     harness.commit();
     assert.deepEqual(leader.value, {
@@ -223,9 +223,9 @@ describe('SyncGroup', () => {
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
     harness.manual = true;
-    const answers = [harness.sync({ memberId: second.id }), harness.sync({ memberId: first.id })];
+    const responses = [harness.sync({ memberId: second.id }), harness.sync({ memberId: first.id })];
     harness.fail(errorCodes.NOT_LEADER_OR_FOLLOWER);
-    for (const answer of answers) assertError(answer.value.errorCode, 'NOT_COORDINATOR');
+    for (const response of responses) assertError(response.value.errorCode, 'NOT_COORDINATOR');
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
 
@@ -234,12 +234,12 @@ describe('SyncGroup', () => {
     const { id } = harness.joinNew();
     harness.waitOutInitialDelay();
     harness.manual = true;
-    const answer = harness.sync({
+    const response = harness.sync({
       memberId: id,
       assignments: [{ memberId: id, assignment: Buffer.from([1]) }],
     });
     harness.join({}, 3);
-    assertError(answer.value.errorCode, 'REBALANCE_IN_PROGRESS');
+    assertError(response.value.errorCode, 'REBALANCE_IN_PROGRESS');
     harness.commit();
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
@@ -251,7 +251,7 @@ describe('SyncGroup', () => {
     const first = harness.sync({ memberId: second?.id ?? '' });
     const again = harness.sync({ memberId: second?.id ?? '' });
     assertError(first.value.errorCode, 'REBALANCE_IN_PROGRESS');
-    assert.ok(!again.isThere);
+    assert.ok(!again.hasResponse);
   });
 
   it('removes members that joined and then do not ask for their assignment within the rebalance timeout', () => {
@@ -289,7 +289,7 @@ describe('SyncGroup', () => {
     assertError(follower.value.errorCode, 'REBALANCE_IN_PROGRESS');
   });
 
-  const refusals = [
+  const cases = [
     ['an empty group id', { groupId: '' }, 5, 'INVALID_GROUP_ID'],
     ['an unknown group', { groupId: 'other' }, 5, 'UNKNOWN_MEMBER_ID'],
     ['an unknown member', { memberId: 'ghost' }, 5, 'UNKNOWN_MEMBER_ID'],
@@ -301,7 +301,7 @@ describe('SyncGroup', () => {
     ['no protocol type, from v5 on', { protocolType: null }, 5, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['no protocol before v5', { protocolName: null, protocolType: null }, 4, 'NONE'],
   ] as const;
-  for (const [what, request, version, error] of refusals) {
+  for (const [what, request, version, error] of cases) {
     it(`refuses ${what}`, () => {
       const harness = new ShardHarness();
       const { ids } = harness.stable(1);

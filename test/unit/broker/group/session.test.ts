@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { assertError, context, ShardHarness } from './shardHarness.ts';
 
 describe('Heartbeat', () => {
-  const refusals = [
+  const cases = [
     ['an empty group id', { groupId: '' }, 'INVALID_GROUP_ID'],
     ['an unknown group', { groupId: 'other' }, 'UNKNOWN_MEMBER_ID'],
     ['an unknown member', { memberId: 'ghost' }, 'UNKNOWN_MEMBER_ID'],
     ['another generation', { generationId: 0 }, 'ILLEGAL_GENERATION'],
     ['a valid request', {}, 'NONE'],
   ] as const;
-  for (const [what, request, error] of refusals) {
+  for (const [what, request, error] of cases) {
     it(`refuses ${what}`, () => {
       const harness = new ShardHarness();
       const { ids } = harness.stable(1);
@@ -30,7 +30,7 @@ describe('a session', () => {
   it('lasts as long as heartbeats come', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
-    for (let beat = 0; beat < 10; beat++) {
+    for (let round = 0; round < 10; round++) {
       harness.advance(9_999);
       assertError(harness.heartbeat({ memberId: ids[0] ?? '' }), 'NONE');
     }
@@ -57,7 +57,7 @@ describe('a session', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1, { rebalanceTimeoutMs: 60_000 });
     harness.joinNew();
-    for (let beat = 0; beat < 5; beat++) {
+    for (let round = 0; round < 5; round++) {
       harness.advance(9_999);
       assertError(harness.heartbeat({ memberId: ids[0] ?? '' }), 'REBALANCE_IN_PROGRESS');
     }
@@ -68,11 +68,11 @@ describe('a session', () => {
     const { ids, leader } = harness.stable(2);
     const [other = ''] = ids.filter((id) => id !== leader);
     const waiting = harness.join({ memberId: leader });
-    for (let beat = 0; beat < 5; beat++) {
+    for (let round = 0; round < 5; round++) {
       harness.advance(9_999);
       harness.heartbeat({ memberId: other });
     }
-    assert.ok(!waiting.isThere);
+    assert.ok(!waiting.hasResponse);
     harness.join({ memberId: other });
     assert.equal(waiting.value.generationId, 2);
   });
@@ -82,11 +82,11 @@ describe('a session', () => {
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
     const waiting = harness.sync({ memberId: second.id });
-    for (let beat = 0; beat < 3; beat++) {
+    for (let round = 0; round < 3; round++) {
       harness.advance(9_999);
       harness.heartbeat({ memberId: first.id });
     }
-    assert.ok(!waiting.isThere);
+    assert.ok(!waiting.hasResponse);
     harness.sync({ memberId: first.id });
     assertError(waiting.value.errorCode, 'NONE');
     harness.advance(9_999);
@@ -98,7 +98,7 @@ describe('a session', () => {
     const { ids } = harness.stable(1, { rebalanceTimeoutMs: 900_000 });
     const { id, joined } = harness.joinNew({ rebalanceTimeoutMs: 900_000 });
     for (let elapsed = 0; elapsed < 300_000; elapsed += 5_000) {
-      assert.ok(!joined.isThere, `after ${elapsed}`);
+      assert.ok(!joined.hasResponse, `after ${elapsed}`);
       harness.advance(5_000);
       harness.heartbeat({ memberId: ids[0] ?? '' });
     }
@@ -121,19 +121,19 @@ describe('a session', () => {
     const { ids, leader } = harness.stable(2);
     const waiting = harness.join({ memberId: ids.find((id) => id !== leader) ?? '' });
     harness.join({ memberId: 'nobody' });
-    const stranger = harness.joinNew();
-    assert.ok(!stranger.joined.isThere);
+    const newMember = harness.joinNew();
+    assert.ok(!newMember.joined.hasResponse);
     harness.advance(10_000);
-    assert.equal(stranger.joined.value.generationId, 2);
+    assert.equal(newMember.joined.value.generationId, 2);
     assertError(waiting.value.errorCode, 'NONE');
   });
 
   it('is kept by commits', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
-    for (let beat = 0; beat < 5; beat++) {
+    for (let round = 0; round < 5; round++) {
       harness.advance(9_999);
-      harness.commitOffsets({ 0: beat }, { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 });
+      harness.commitOffsets({ 0: round }, { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 });
     }
     assertError(harness.heartbeat({ memberId: ids[0] ?? '' }), 'NONE');
   });
@@ -214,7 +214,7 @@ describe('LeaveGroup', () => {
     const { leader } = harness.stable(1);
     const { memberId } = harness.join().value;
     const waiting = harness.join({ memberId: leader });
-    assert.ok(!waiting.isThere);
+    assert.ok(!waiting.hasResponse);
     assertError(harness.leave([{ memberId }]).members[0]?.errorCode ?? -1, 'NONE');
     assert.equal(waiting.value.generationId, 2);
   });

@@ -41,23 +41,23 @@ export const noShareStates: ShareStateLifecycle = {
 };
 
 /** An answer that may come later; `value` insists on exactly one. */
-export class Answer<T> {
-  readonly all: T[] = [];
+export class ResponseCapture<T> {
+  readonly responses: T[] = [];
   readonly respond = (response: T): void => {
-    this.all.push(response);
+    this.responses.push(response);
   };
 
-  get isThere(): boolean {
-    return this.all.length > 0;
+  get hasResponse(): boolean {
+    return this.responses.length > 0;
   }
 
   get value(): T {
-    assert.equal(this.all.length, 1, `${this.all.length} responses, one expected`);
-    return this.all[0] as T;
+    assert.equal(this.responses.length, 1, `${this.responses.length} responses, one expected`);
+    return this.responses[0] as T;
   }
 }
 
-export interface AppendUnderWay {
+export interface PendingAppend {
   readonly records: readonly CoordinatorRecord[];
   readonly done: (error: number) => void;
 }
@@ -95,10 +95,10 @@ export class ShardHarness {
   readonly events: GroupEvent[] = [];
   /** What is committed, in order. */
   readonly log: CoordinatorRecord[];
-  readonly underWay: AppendUnderWay[] = [];
+  readonly pendingAppends: PendingAppend[] = [];
   manual: boolean;
   /** The error with which the log takes no records; 0 when it does. */
-  refuses = 0;
+  appendErrorCode = 0;
   #memberIds = 0;
 
   constructor(options: HarnessOptions = {}) {
@@ -107,14 +107,14 @@ export class ShardHarness {
     this.manual = manual;
     this.log = [...log];
     this.shard = new GroupCoordinatorShard({
-      configs: { ...defaultGroupConfigs, getGroupConfig: withoutInterval, ...configs },
+      configs: { ...defaultGroupConfigs, getGroupConfig: noAssignmentInterval, ...configs },
       timers: this.timers,
       append: (records, done) => {
-        if (this.refuses !== 0) {
-          done(this.refuses);
+        if (this.appendErrorCode !== 0) {
+          done(this.appendErrorCode);
           return;
         }
-        this.underWay.push({ records, done });
+        this.pendingAppends.push({ records, done });
         if (!this.manual) this.commit();
       },
       shareStates: noShareStates,
@@ -132,8 +132,8 @@ export class ShardHarness {
   }
 
   /** Lets time pass deadline by deadline, as a host that sleeps until the next one does. */
-  advance(milliseconds: number): void {
-    const end = this.timers.now + milliseconds;
+  advance(durationMs: number): void {
+    const end = this.timers.now + durationMs;
     for (
       let at = this.timers.nextDeadline();
       at !== undefined && at <= end;
@@ -153,20 +153,20 @@ export class ShardHarness {
   }
 
   /** Commits the oldest append under way, or all of them. */
-  commit(count = this.underWay.length): void {
-    for (const { records, done } of this.underWay.splice(0, count)) {
+  commit(count = this.pendingAppends.length): void {
+    for (const { records, done } of this.pendingAppends.splice(0, count)) {
       this.log.push(...records);
       done(0);
     }
   }
 
   fail(error: number): void {
-    for (const { done } of this.underWay.splice(0)) done(error);
+    for (const { done } of this.pendingAppends.splice(0)) done(error);
   }
 
   /** The records are written, but the replicas are too slow for the answer. */
   timeOut(): void {
-    for (const { records, done } of this.underWay.splice(0)) {
+    for (const { records, done } of this.pendingAppends.splice(0)) {
       this.log.push(...records);
       done(errorCodes.REQUEST_TIMED_OUT);
     }
@@ -181,25 +181,25 @@ export class ShardHarness {
     request: Partial<JoinGroupRequest> = {},
     apiVersion = 9,
     clientId = 'client',
-  ): Answer<JoinGroupResponse> {
-    const answer = new Answer<JoinGroupResponse>();
-    this.shard.joinGroup(joinRequest(request), { ...context(apiVersion), clientId }, answer.respond);
-    return answer;
+  ): ResponseCapture<JoinGroupResponse> {
+    const capture = new ResponseCapture<JoinGroupResponse>();
+    this.shard.joinGroup(joinRequest(request), { ...context(apiVersion), clientId }, capture.respond);
+    return capture;
   }
 
   /** Both rounds of a new member's join (KIP-394). */
   joinNew(
     request: Partial<JoinGroupRequest> = {},
     clientId = 'client',
-  ): { id: string; joined: Answer<JoinGroupResponse> } {
+  ): { id: string; joined: ResponseCapture<JoinGroupResponse> } {
     const { memberId: id, errorCode } = this.join(request, 9, clientId).value;
     assertError(errorCode, 'MEMBER_ID_REQUIRED');
     return { id, joined: this.join({ ...request, memberId: id }, 9, clientId) };
   }
 
-  sync(request: Partial<SyncGroupRequest>, apiVersion = 5): Answer<SyncGroupResponse> {
-    const answer = new Answer<SyncGroupResponse>();
-    const full = {
+  sync(request: Partial<SyncGroupRequest>, apiVersion = 5): ResponseCapture<SyncGroupResponse> {
+    const capture = new ResponseCapture<SyncGroupResponse>();
+    const fullRequest = {
       groupId,
       generationId: 1,
       memberId: '',
@@ -209,31 +209,31 @@ export class ShardHarness {
       assignments: [],
       ...request,
     };
-    this.shard.syncGroup(full, context(apiVersion), answer.respond);
-    return answer;
+    this.shard.syncGroup(fullRequest, context(apiVersion), capture.respond);
+    return capture;
   }
 
   heartbeat(request: Partial<HeartbeatRequest>): number {
-    const answer = new Answer<{ errorCode: number }>();
+    const capture = new ResponseCapture<{ errorCode: number }>();
     this.shard.heartbeat(
       { groupId, generationId: 1, memberId: '', groupInstanceId: null, ...request },
-      answer.respond,
+      capture.respond,
     );
-    return answer.value.errorCode;
+    return capture.value.errorCode;
   }
 
   leave(
     members: readonly Partial<LeaveGroupRequest['members'][number]>[],
     apiVersion = 5,
   ): LeaveGroupResponse {
-    const answer = new Answer<LeaveGroupResponse>();
+    const capture = new ResponseCapture<LeaveGroupResponse>();
     const all = members.map((member) => ({ memberId: '', groupInstanceId: null, reason: null, ...member }));
     const request =
       apiVersion >= 3
         ? { groupId, memberId: '', members: all }
         : { groupId, memberId: all[0]?.memberId ?? '', members: [] };
-    this.shard.leaveGroup(request, context(apiVersion), answer.respond);
-    return answer.value;
+    this.shard.leaveGroup(request, context(apiVersion), capture.respond);
+    return capture.value;
   }
 
   /** Commits offsets for `created`, partition by partition. */
@@ -242,9 +242,9 @@ export class ShardHarness {
     request: Partial<OffsetCommitRequest> = {},
     apiVersion = 9,
     writer?: TransactionalWriter,
-  ): Answer<OffsetCommitResponse> {
-    const answer = new Answer<OffsetCommitResponse>();
-    const full = {
+  ): ResponseCapture<OffsetCommitResponse> {
+    const capture = new ResponseCapture<OffsetCommitResponse>();
+    const fullRequest = {
       groupId,
       generationIdOrMemberEpoch: -1,
       memberId: '',
@@ -253,17 +253,17 @@ export class ShardHarness {
       topics: [commitTopic('created', offsets)],
       ...request,
     };
-    this.shard.commitOffsets(full, context(apiVersion), answer.respond, writer);
-    return answer;
+    this.shard.commitOffsets(fullRequest, context(apiVersion), capture.respond, writer);
+    return capture;
   }
 
   fetch(
     topics: Readonly<Record<string, readonly number[]>> | null,
     options: FetchOptions = {},
-  ): Answer<OffsetFetchedGroup> {
+  ): ResponseCapture<OffsetFetchedGroup> {
     const { apiVersion = 9, requireStable = false, group = groupId } = options;
-    const answer = new Answer<OffsetFetchedGroup>();
-    const asked =
+    const capture = new ResponseCapture<OffsetFetchedGroup>();
+    const requestTopics =
       topics &&
       Object.entries(topics).map(([name, partitionIndexes]) => ({
         name: apiVersion >= 10 ? '' : name,
@@ -271,11 +271,11 @@ export class ShardHarness {
         partitionIndexes,
       }));
     this.shard.fetchOffsets(
-      { groupId: group, memberId: null, memberEpoch: -1, topics: asked },
+      { groupId: group, memberId: null, memberEpoch: -1, topics: requestTopics },
       { apiVersion, requireStable },
-      answer.respond,
+      capture.respond,
     );
-    return answer;
+    return capture;
   }
 
   /** The committed offset of one partition of `created`, -1 when there is none. */
@@ -287,14 +287,14 @@ export class ShardHarness {
   deleteOffsets(
     topics: Readonly<Record<string, readonly number[]>>,
     group: string = groupId,
-  ): Answer<OffsetDeleteResponse> {
-    const answer = new Answer<OffsetDeleteResponse>();
-    const asked = Object.entries(topics).map(([name, partitions]) => ({
+  ): ResponseCapture<OffsetDeleteResponse> {
+    const capture = new ResponseCapture<OffsetDeleteResponse>();
+    const requestTopics = Object.entries(topics).map(([name, partitions]) => ({
       name,
       partitions: partitions.map((partitionIndex) => ({ partitionIndex })),
     }));
-    this.shard.deleteOffsets({ groupId: group, topics: asked }, answer.respond);
-    return answer;
+    this.shard.deleteOffsets({ groupId: group, topics: requestTopics }, capture.respond);
+    return capture;
   }
 
   describe(group: string = groupId, apiVersion = 6): DescribedGroup {
@@ -306,10 +306,10 @@ export class ShardHarness {
     return described;
   }
 
-  deleteGroups(...groups: string[]): Answer<readonly DeletedGroup[]> {
-    const answer = new Answer<readonly DeletedGroup[]>();
-    this.shard.deleteGroups(groups, answer.respond);
-    return answer;
+  deleteGroups(...groups: string[]): ResponseCapture<readonly DeletedGroup[]> {
+    const capture = new ResponseCapture<readonly DeletedGroup[]>();
+    this.shard.deleteGroups(groups, capture.respond);
+    return capture;
   }
 
   /** Members that have joined, synced and are stable; the first is the leader. */
@@ -320,7 +320,9 @@ export class ShardHarness {
   }
 
   /** Takes everybody through SyncGroup; member n is assigned the bytes `n`. */
-  settle(joins: readonly { readonly id: string; readonly joined: Answer<JoinGroupResponse> }[]): StableGroup {
+  settle(
+    joins: readonly { readonly id: string; readonly joined: ResponseCapture<JoinGroupResponse> }[],
+  ): StableGroup {
     const generation = joins[0]?.joined.value.generationId ?? -1;
     const leader = joins.find(({ id, joined }) => joined.value.leader === id)?.id ?? '';
     const ids = joins.map(({ id }) => id);
@@ -381,7 +383,7 @@ export function protocols(...names: string[]): JoinGroupRequest['protocols'] {
 }
 
 /** New assignments are made at once. */
-function withoutInterval(_groupId: string, name: string): string | undefined {
+function noAssignmentInterval(_groupId: string, name: string): string | undefined {
   return name === 'consumer.assignment.interval.ms' ? '0' : undefined;
 }
 

@@ -5,27 +5,27 @@ import type {
   ShareHeartbeatResponse,
 } from '../../../../src/broker/group/share/heartbeat.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { Answer, assertError, context, groupId, ShardHarness } from './shardHarness.ts';
+import { assertError, context, groupId, ResponseCapture, ShardHarness } from './shardHarness.ts';
 
-const session = 45_000;
+const sessionTimeoutMs = 45_000;
 
 describe('a share group', () => {
   it('loses a silent member whose leaving the log did not take', () => {
     const harness = new ShardHarness();
-    const joined = beat(harness, { memberEpoch: 0, subscribedTopicNames: ['created'] });
+    const joined = heartbeat(harness, { memberEpoch: 0, subscribedTopicNames: ['created'] });
     assertError(joined.errorCode, 'NONE');
-    harness.refuses = errorCodes.NOT_ENOUGH_REPLICAS;
-    assertError(beat(harness, { memberEpoch: -1 }).errorCode, 'COORDINATOR_NOT_AVAILABLE');
-    harness.refuses = 0;
+    harness.appendErrorCode = errorCodes.NOT_ENOUGH_REPLICAS;
+    assertError(heartbeat(harness, { memberEpoch: -1 }).errorCode, 'COORDINATOR_NOT_AVAILABLE');
+    harness.appendErrorCode = 0;
     assert.equal(harness.shard.describeShareGroup(groupId, false).members.length, 1);
-    harness.advance(session);
+    harness.advance(sessionTimeoutMs);
     assert.equal(harness.shard.describeShareGroup(groupId, false).members.length, 0);
   });
 });
 
-function beat(harness: ShardHarness, request: Partial<ShareHeartbeatRequest>): ShareHeartbeatResponse {
-  const answer = new Answer<ShareHeartbeatResponse>();
-  const full = {
+function heartbeat(harness: ShardHarness, request: Partial<ShareHeartbeatRequest>): ShareHeartbeatResponse {
+  const capture = new ResponseCapture<ShareHeartbeatResponse>();
+  const fullRequest = {
     groupId,
     memberId: 'a',
     memberEpoch: 1,
@@ -33,6 +33,6 @@ function beat(harness: ShardHarness, request: Partial<ShareHeartbeatRequest>): S
     subscribedTopicNames: null,
     ...request,
   };
-  harness.shard.shareHeartbeat(full, context(1), answer.respond);
-  return answer.value;
+  harness.shard.shareHeartbeat(fullRequest, context(1), capture.respond);
+  return capture.value;
 }

@@ -35,7 +35,7 @@ describe('a static member that restarts', () => {
   it('is answered once its new id is committed', () => {
     const { harness } = staticGroup(true);
     const joined = harness.join({ groupInstanceId: 'b' });
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.commit();
     assert.equal(joined.value.generationId, 1);
     const known = harness
@@ -87,9 +87,9 @@ describe('a static member that restarts', () => {
     const joined = harness.join({ groupInstanceId: 'a', protocols: both });
     harness.advance(3_000);
     harness.settle([{ id: joined.value.memberId, joined }]);
-    const back = harness.join({ groupInstanceId: 'a', protocols: protocols('sticky', 'range') });
-    assert.equal(back.value.generationId, 2);
-    assert.equal(back.value.protocolName, 'sticky');
+    const rejoined = harness.join({ groupInstanceId: 'a', protocols: protocols('sticky', 'range') });
+    assert.equal(rejoined.value.generationId, 2);
+    assert.equal(rejoined.value.protocolName, 'sticky');
     const event = harness.events.findLast(({ type }) => type === 'rebalance');
     assert.equal(event?.type === 'rebalance' && event.reason.type, 'staticMemberReplaced');
   });
@@ -104,17 +104,17 @@ describe('a static member that restarts', () => {
     const waiting = harness.sync({ memberId: first.value.memberId.replace('a', 'x') });
     assertError(waiting.value.errorCode, 'UNKNOWN_MEMBER_ID');
     const syncing = harness.sync({ memberId: second.value.memberId });
-    const back = harness.join({ groupInstanceId: 'b' });
+    const rejoined = harness.join({ groupInstanceId: 'b' });
     assertError(syncing.value.errorCode, 'FENCED_INSTANCE_ID');
-    assert.ok(!back.isThere);
+    assert.ok(!rejoined.hasResponse);
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
 
   it('during the join phase just takes its place in it', () => {
     const { harness, ids } = staticGroup();
     harness.join({ memberId: ids.a ?? '', groupInstanceId: 'a' });
-    const back = harness.join({ groupInstanceId: 'b' });
-    assert.equal(back.value.generationId, 2);
+    const rejoined = harness.join({ groupInstanceId: 'b' });
+    assert.equal(rejoined.value.generationId, 2);
   });
 
   it('twice fences the first of its new selves', () => {
@@ -151,7 +151,7 @@ describe('a static member that restarts', () => {
     assert.equal(harness.describe().groupState, 'PreparingRebalance', 'no member has rejoined');
     const joined = harness.join({ groupInstanceId: 'b', ...request });
     harness.advance(19_999);
-    assert.ok(!joined.isThere);
+    assert.ok(!joined.hasResponse);
     harness.advance(1);
     assert.equal(joined.value.generationId, 2);
   });
@@ -196,12 +196,12 @@ describe('the old self of a static member', () => {
           .value.topics[0]?.partitions[0]?.errorCode ?? 0,
     ],
   ];
-  for (const [what, use] of fenced) {
+  for (const [what, send] of fenced) {
     it(`may not ${what}`, () => {
       const group = staticGroup();
       const old = group.ids.b ?? '';
       group.harness.join({ groupInstanceId: 'b' });
-      assertError(use(group, old), 'FENCED_INSTANCE_ID');
+      assertError(send(group, old), 'FENCED_INSTANCE_ID');
       assert.equal(group.harness.describe().members.length, 2);
     });
   }

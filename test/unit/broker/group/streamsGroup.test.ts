@@ -4,21 +4,21 @@
  */
 import assert from 'node:assert/strict';
 import { groupId, ShardHarness } from './shardHarness.ts';
-import { settle, streamsOptions, ThreadOnDesk, Topics, wordCount } from './streamsOnDesk.ts';
+import { FakeTopics, settle, streamsOptions, TestStreamThread, wordCount } from './streamsOnDesk.ts';
 
 const allTasks = ['0_0', '0_1', '1_0', '1_1'];
 
-const stateOf = ({ harness }: ThreadOnDesk): string => {
+const getGroupState = ({ harness }: TestStreamThread): string => {
   const options = { includeAuthorizedOperations: false, includeTopologyDescription: false };
   return harness.shard.describeStreamsGroup(groupId, options).groupState;
 };
 
 describe('a group of Kafka Streams', () => {
   it('has its topics created, and then its tasks assigned', () => {
-    const topics = new Topics({ words: 2 });
-    const thread = new ThreadOnDesk(new ShardHarness(streamsOptions(topics)), 'a');
+    const topics = new FakeTopics({ words: 2 });
+    const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
     assert.deepEqual(thread.active, []);
-    assert.equal(stateOf(thread), 'NotReady');
+    assert.equal(getGroupState(thread), 'NotReady');
     assert.deepEqual(
       topics.created.map(({ name, numPartitions }) => [name, numPartitions]),
       [
@@ -26,75 +26,75 @@ describe('a group of Kafka Streams', () => {
         ['counts', 2],
       ],
     );
-    thread.beat();
+    thread.heartbeat();
     assert.deepEqual(thread.active, allTasks);
-    assert.equal(stateOf(thread), 'Stable');
+    assert.equal(getGroupState(thread), 'Stable');
   });
 
   it('waits for more members when it is new, and then assigns by itself', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(
       streamsOptions(topics, { 'streams.initial.rebalance.delay.ms': '3000' }),
     );
-    const threads = [new ThreadOnDesk(harness, 'a'), new ThreadOnDesk(harness, 'b')];
-    const [first, second] = threads as [ThreadOnDesk, ThreadOnDesk];
-    assert.match(first.answer?.status?.[0]?.statusDetail ?? '', /initial rebalance delay/);
+    const threads = [new TestStreamThread(harness, 'a'), new TestStreamThread(harness, 'b')];
+    const [first, second] = threads as [TestStreamThread, TestStreamThread];
+    assert.match(first.response?.status?.[0]?.statusDetail ?? '', /initial rebalance delay/);
     harness.advance(3_000);
-    first.beat();
-    second.beat();
+    first.heartbeat();
+    second.heartbeat();
     assert.deepEqual([first.active.length, second.active.length], [2, 2], 'nothing had to move');
   });
 
   it('does not assign more often than it may', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics, { 'streams.assignment.interval.ms': '1000' }));
-    const first = new ThreadOnDesk(harness, 'a');
-    const second = new ThreadOnDesk(harness, 'b');
-    assert.match(second.answer?.status?.[0]?.statusDetail ?? '', /assignment interval/);
+    const first = new TestStreamThread(harness, 'a');
+    const second = new TestStreamThread(harness, 'b');
+    assert.match(second.response?.status?.[0]?.statusDetail ?? '', /assignment interval/);
     harness.advance(1_000);
     settle(first, second);
     assert.deepEqual([first.active.length, second.active.length], [2, 2]);
   });
 
   it('assigns anew when a topic gets more partitions', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
-    const thread = new ThreadOnDesk(new ShardHarness(streamsOptions(topics)), 'a');
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
+    const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
     topics.counts.set('words', 3);
-    thread.beat();
-    assert.equal(thread.answer?.status?.[0]?.statusCode, 2, 'the internal topics have too few partitions');
+    thread.heartbeat();
+    assert.equal(thread.response?.status?.[0]?.statusCode, 2, 'the internal topics have too few partitions');
     for (const name of ['by-word', 'counts']) topics.counts.set(name, 3);
-    thread.beat();
+    thread.heartbeat();
     assert.deepEqual(thread.active, ['0_0', '0_1', '0_2', '1_0', '1_1', '1_2']);
   });
 
   it('takes out who is not heard of, and who does not return tasks in time', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
-    const silent = new ThreadOnDesk(harness, 'a');
-    const stubborn = new ThreadOnDesk(harness, 'b');
-    settle(silent, stubborn);
+    const silent = new TestStreamThread(harness, 'a');
+    const nonRevoking = new TestStreamThread(harness, 'b');
+    settle(silent, nonRevoking);
     for (let round = 0; round < 10; round += 1) {
-      stubborn.beat();
+      nonRevoking.heartbeat();
       harness.advance(5_000);
     }
-    stubborn.beat();
-    assert.deepEqual(stubborn.active, allTasks);
-    const third = new ThreadOnDesk(harness, 'c');
-    stubborn.answersOnly = true;
+    nonRevoking.heartbeat();
+    assert.deepEqual(nonRevoking.active, allTasks);
+    const third = new TestStreamThread(harness, 'c');
+    nonRevoking.skipsAcknowledgement = true;
     for (let round = 0; round < 13; round += 1) {
-      stubborn.beat();
-      third.beat();
+      nonRevoking.heartbeat();
+      third.heartbeat();
       harness.advance(5_000);
     }
-    assert.equal(stubborn.error, 'UNKNOWN_MEMBER_ID');
+    assert.equal(nonRevoking.error, 'UNKNOWN_MEMBER_ID');
     assert.deepEqual(third.active, allTasks);
   });
 
   it('is the same for the next coordinator', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const options = streamsOptions(topics, { 'streams.num.standby.replicas': '1' });
     const harness = new ShardHarness(options);
-    const threads = [new ThreadOnDesk(harness, 'a'), new ThreadOnDesk(harness, 'b')];
+    const threads = [new TestStreamThread(harness, 'a'), new TestStreamThread(harness, 'b')];
     settle(...threads);
     const before = threads.map(({ epoch, active, standby }) => ({ epoch, active, standby }));
     const next = harness.restart(options);
@@ -107,61 +107,61 @@ describe('a group of Kafka Streams', () => {
   });
 
   it('leaves nothing behind that the log did not take', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
-    harness.refuses = 19;
-    const thread = new ThreadOnDesk(harness, 'a');
+    harness.appendErrorCode = 19;
+    const thread = new TestStreamThread(harness, 'a');
     assert.equal(thread.error, 'COORDINATOR_NOT_AVAILABLE');
     assert.deepEqual(harness.shard.listGroups({ states: [], types: [] }), []);
-    harness.refuses = 0;
-    thread.beat({ topology: wordCount, rebalanceTimeoutMs: 1 });
+    harness.appendErrorCode = 0;
+    thread.heartbeat({ topology: wordCount, rebalanceTimeoutMs: 1 });
     assert.deepEqual(thread.active, allTasks);
   });
 
   it('tells a member again what it may not have heard', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
-    const first = new ThreadOnDesk(harness, 'a');
-    const second = new ThreadOnDesk(harness, 'b');
-    first.beat();
+    const first = new TestStreamThread(harness, 'a');
+    const second = new TestStreamThread(harness, 'b');
+    first.heartbeat();
     const { epoch } = first;
-    const owned = { activeTasks: first.answer?.activeTasks ?? [], standbyTasks: [], warmupTasks: [] };
-    first.beat();
+    const owned = { activeTasks: first.response?.activeTasks ?? [], standbyTasks: [], warmupTasks: [] };
+    first.heartbeat();
     assert.ok(first.epoch > epoch);
-    first.beat({ memberEpoch: epoch, ...owned });
-    assert.deepEqual([first.error, first.answer?.activeTasks], ['NONE', owned.activeTasks]);
+    first.heartbeat({ memberEpoch: epoch, ...owned });
+    assert.deepEqual([first.error, first.response?.activeTasks], ['NONE', owned.activeTasks]);
     settle(first, second);
-    assert.equal(stateOf(first), 'Stable');
+    assert.equal(getGroupState(first), 'Stable');
   });
 
   it('takes another topology only from a new group', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
-    const first = new ThreadOnDesk(harness, 'a');
+    const first = new TestStreamThread(harness, 'a');
     const [reading] = wordCount.subtopologies;
     assert.ok(reading);
     const other = { epoch: 0, subtopologies: [{ ...reading, repartitionSinkTopics: [] }] };
-    const second = new ThreadOnDesk(harness, 'b', { topology: other });
+    const second = new TestStreamThread(harness, 'b', { topology: other });
     assert.deepEqual(
-      [second.error, second.answer?.errorMessage],
+      [second.error, second.response?.errorMessage],
       ['INVALID_REQUEST', 'Topology updates are not supported yet.'],
     );
     const swapped = { ...wordCount, subtopologies: wordCount.subtopologies.toReversed() };
-    assert.equal(new ThreadOnDesk(harness, 'c', { topology: swapped }).error, 'NONE');
+    assert.equal(new TestStreamThread(harness, 'c', { topology: swapped }).error, 'NONE');
     first.leave();
   });
 
   it('refuses tasks that there are not, and offsets that are told twice', () => {
-    const topics = new Topics({ words: 2, 'by-word': 2, counts: 2 });
-    const thread = new ThreadOnDesk(new ShardHarness(streamsOptions(topics)), 'a');
-    const own = (subtopologyId: string, partition: number) =>
-      thread.beat({ activeTasks: [{ subtopologyId, partitions: [partition] }] });
-    own('9', 0);
-    assert.equal(thread.answer?.errorMessage, 'Subtopology 9 does not exist in the topology.');
-    own('1', 2);
-    assert.match(thread.answer?.errorMessage ?? '', /^Task 2 for subtopology 1 is invalid/);
+    const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
+    const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
+    const reportTask = (subtopologyId: string, partition: number) =>
+      thread.heartbeat({ activeTasks: [{ subtopologyId, partitions: [partition] }] });
+    reportTask('9', 0);
+    assert.equal(thread.response?.errorMessage, 'Subtopology 9 does not exist in the topology.');
+    reportTask('1', 2);
+    assert.match(thread.response?.errorMessage ?? '', /^Task 2 for subtopology 1 is invalid/);
     const offset = { subtopologyId: '1', partition: 0, offset: 5 };
-    thread.beat({ taskOffsets: [offset, offset] });
+    thread.heartbeat({ taskOffsets: [offset, offset] });
     assert.equal(thread.error, 'INVALID_REQUEST');
   });
 });

@@ -15,7 +15,7 @@ import { context, groupId, type HarnessOptions, type ShardHarness } from './shar
 type Subtopology = Topology['subtopologies'][number];
 
 /** Topics by name, with how many partitions each has. */
-export class Topics {
+export class FakeTopics {
   readonly counts: Map<string, number>;
   /** What the coordinator has asked for. */
   readonly created: AutoCreatedTopic[] = [];
@@ -73,7 +73,7 @@ export const wordCount: Topology = {
 
 /** For a harness in which groups wait for nothing, unless told. */
 export function streamsOptions(
-  topics: Topics,
+  topics: FakeTopics,
   configs: Readonly<Record<string, string>> = {},
 ): HarnessOptions {
   const values = new Map(
@@ -88,21 +88,21 @@ export function streamsOptions(
 }
 
 /** A thread, as a client is one: it does what the answers to its heartbeats say. */
-export class ThreadOnDesk {
+export class TestStreamThread {
   harness: ShardHarness;
   readonly memberId: string;
-  readonly #joining: Partial<StreamsHeartbeatRequest>;
+  readonly #joinRequest: Partial<StreamsHeartbeatRequest>;
   epoch = 0;
   /** `subtopology_partition` */
   active: readonly string[] = [];
   standby: readonly string[] = [];
   /** The last answer; its error by name. */
-  answer: StreamsHeartbeatResponse | undefined;
+  response: StreamsHeartbeatResponse | undefined;
   error = '';
   /** It hears what it shall have, and does nothing about it. */
-  answersOnly = false;
+  skipsAcknowledgement = false;
   /** Answers to it are lost. */
-  isDeaf = false;
+  dropsResponses = false;
   #tasks: Pick<StreamsHeartbeatRequest, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
 
   /** Joins. */
@@ -110,7 +110,7 @@ export class ThreadOnDesk {
     this.harness = harness;
     this.memberId = memberId;
     const joining = { rebalanceTimeoutMs: 60_000, topology: wordCount, processId: memberId, clientTags: [] };
-    this.#joining = { ...joining, ...request };
+    this.#joinRequest = { ...joining, ...request };
     this.join();
   }
 
@@ -120,16 +120,16 @@ export class ThreadOnDesk {
     this.active = [];
     this.standby = [];
     this.#tasks = noTasks;
-    this.beat(this.#joining);
+    this.heartbeat(this.#joinRequest);
   }
 
-  beat(request: Partial<StreamsHeartbeatRequest> = {}): void {
-    const full: StreamsHeartbeatRequest = {
+  heartbeat(request: Partial<StreamsHeartbeatRequest> = {}): void {
+    const fullRequest: StreamsHeartbeatRequest = {
       groupId,
       memberEpoch: this.epoch,
       endpointInformationEpoch: -1,
       memberId: this.memberId,
-      instanceId: this.#joining.instanceId ?? null,
+      instanceId: this.#joinRequest.instanceId ?? null,
       rackId: null,
       rebalanceTimeoutMs: -1,
       topology: null,
@@ -142,36 +142,36 @@ export class ThreadOnDesk {
       ...this.#tasks,
       ...request,
     };
-    this.harness.shard.streamsHeartbeat(full, context(1), (answer) => this.#receive(answer));
+    this.harness.shard.streamsHeartbeat(fullRequest, context(1), (response) => this.#receive(response));
   }
 
   leave(memberEpoch = -1): void {
-    this.beat({ memberEpoch });
+    this.heartbeat({ memberEpoch });
   }
 
-  #receive(answer: StreamsHeartbeatResponse): void {
-    if (this.isDeaf) return;
-    this.answer = answer;
-    this.error = errorByCode(answer.errorCode).name;
-    if (answer.errorCode !== 0 || answer.memberEpoch < 0) return;
-    this.epoch = answer.memberEpoch;
-    const { activeTasks, standbyTasks } = answer;
+  #receive(response: StreamsHeartbeatResponse): void {
+    if (this.dropsResponses) return;
+    this.response = response;
+    this.error = errorByCode(response.errorCode).name;
+    if (response.errorCode !== 0 || response.memberEpoch < 0) return;
+    this.epoch = response.memberEpoch;
+    const { activeTasks, standbyTasks } = response;
     if (!activeTasks || !standbyTasks) return;
-    this.active = namesOf(activeTasks);
-    this.standby = namesOf(standbyTasks);
-    if (!this.answersOnly) this.#tasks = { activeTasks, standbyTasks, warmupTasks: [] };
+    this.active = toTaskIds(activeTasks);
+    this.standby = toTaskIds(standbyTasks);
+    if (!this.skipsAcknowledgement) this.#tasks = { activeTasks, standbyTasks, warmupTasks: [] };
   }
 }
 
 const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 
-function namesOf(tasks: NonNullable<StreamsHeartbeatRequest['activeTasks']>): readonly string[] {
+function toTaskIds(tasks: NonNullable<StreamsHeartbeatRequest['activeTasks']>): readonly string[] {
   return tasks.flatMap(({ subtopologyId, partitions }) =>
     partitions.map((partition) => `${subtopologyId}_${partition}`),
   );
 }
 
 /** Heartbeats of everybody until nothing moves any more. */
-export function settle(...threads: readonly ThreadOnDesk[]): void {
-  for (let round = 0; round < 6; round += 1) for (const thread of threads) thread.beat();
+export function settle(...threads: readonly TestStreamThread[]): void {
+  for (let round = 0; round < 6; round += 1) for (const thread of threads) thread.heartbeat();
 }

@@ -40,5 +40,5 @@ export const request = {
   dirs: [{ path: '/logs', topics: [{ name: 't', partitions: [1] }] }],
 };
 /** DescribeGroups has names where OffsetFetch has more. */
-export const requestOf = (api: string): object =>
+export const requestFor = (api: string): object =>
   api === 'DescribeGroups' ? { ...request, groups: ['g'] } : request;

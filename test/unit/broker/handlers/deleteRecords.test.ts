@@ -6,7 +6,7 @@ import { deleteRecordsApi } from '../../../../src/protocol/messages/deleteRecord
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { assertError, fetchBody, TestCluster } from '../testCluster.ts';
 
-function started(): TestCluster {
+function startCluster(): TestCluster {
   const test = TestCluster.started();
   test.createTopic('orders', [[1, 2, 3]]);
   test.produce(1, 'orders', ['a', 'b', 'c']);
@@ -14,34 +14,34 @@ function started(): TestCluster {
   return test;
 }
 
-function begin(test: TestCluster, offset: number, timeoutMs = 5_000) {
+function startDelete(test: TestCluster, offset: number, timeoutMs = 5_000) {
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset }] }];
   return test.client(1).begin(deleteRecordsApi, { topics, timeoutMs });
 }
 
-function outcome({ response }: ReturnType<typeof begin>) {
+function getPartitionResult({ response }: ReturnType<typeof startDelete>) {
   const [partition] = response?.topics[0]?.partitions ?? [];
   return partition;
 }
 
 describe('DeleteRecords', () => {
   it('is answered once every replica begins there, at once rather than with the next long poll', () => {
-    const test = started();
+    const test = startCluster();
     const before = test.now;
-    const pending = begin(test, 2);
+    const pending = startDelete(test, 2);
     test.until('an answer', () => pending.response !== undefined, 100);
     assert.ok(test.now - before < 100);
-    assert.deepEqual(outcome(pending), { partitionIndex: 0, lowWatermark: 2, errorCode: 0 });
+    assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 2, errorCode: 0 });
     for (const node of [1, 2, 3]) assert.equal(test.replica(node, 'orders').log.logStartOffset, 2);
   });
 
   it('times out while a replica that is alive does not follow, and tells how far all are', () => {
-    const test = started();
+    const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
-    const pending = begin(test, 3, 300);
+    const pending = startDelete(test, 3, 300);
     test.until('an answer', () => pending.response !== undefined, 400);
-    assertError(outcome(pending)?.errorCode, 'REQUEST_TIMED_OUT');
-    assert.equal(outcome(pending)?.lowWatermark, 0);
+    assertError(getPartitionResult(pending)?.errorCode, 'REQUEST_TIMED_OUT');
+    assert.equal(getPartitionResult(pending)?.lowWatermark, 0);
     assert.equal(
       test.replica(1, 'orders').log.logStartOffset,
       3,
@@ -50,41 +50,41 @@ describe('DeleteRecords', () => {
   });
 
   it('does not wait for a broker that is dead, which begins there when it returns', () => {
-    const test = started();
+    const test = startCluster();
     test.cluster.killNode(3);
     test.until('the broker is fenced', () => test.cluster.broker(1)?.image.isActive(3) === false);
-    const pending = begin(test, 3);
+    const pending = startDelete(test, 3);
     test.until('an answer', () => pending.response !== undefined, 1_000);
-    assert.deepEqual(outcome(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
+    assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
     test.cluster.startNode(3);
     test.until('it is in sync', () => test.replica(1, 'orders').isr.length === 3);
     assert.equal(test.replica(3, 'orders').log.logStartOffset, 3);
   });
 
   it('is over when the broker that is waited for dies', () => {
-    const test = started();
+    const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
-    const pending = begin(test, 3, 20_000);
+    const pending = startDelete(test, 3, 20_000);
     test.advance(100);
     assert.equal(pending.response, undefined);
     test.cluster.killNode(3);
     test.until('an answer', () => pending.response !== undefined, 10_000);
-    assert.deepEqual(outcome(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
+    assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
   });
 
   it('outlives the leader, and a restart of all nodes', () => {
-    const test = started();
-    const pending = begin(test, 2);
+    const test = startCluster();
+    const pending = startDelete(test, 2);
     test.until('an answer', () => pending.response !== undefined);
     for (const node of [1, 2, 3]) test.cluster.killNode(node);
     for (const node of [1, 2, 3]) test.cluster.startNode(node);
-    const leads = () =>
+    const findLeader = () =>
       [1, 2, 3].find((node) => {
         const id = test.topicId('orders');
         return test.cluster.broker(node)?.replicas.find(id, 0)?.role === 'leader';
       });
-    test.until('a leader', () => test.cluster.isReady && leads() !== undefined);
-    const leader = leads() as number;
+    test.until('a leader', () => test.cluster.isReady && findLeader() !== undefined);
+    const leader = findLeader() as number;
     assert.equal(test.replica(leader, 'orders').log.logStartOffset, 2);
     const read = (offset: number) =>
       test.ask(leader, fetchApi, fetchBody('orders', offset), 12).responses[0]?.partitions[0];
@@ -93,12 +93,12 @@ describe('DeleteRecords', () => {
   });
 
   it('ends with NOT_LEADER_OR_FOLLOWER when the leadership goes meanwhile', () => {
-    const test = started();
+    const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
-    const pending = begin(test, 3, 20_000);
+    const pending = startDelete(test, 3, 20_000);
     test.cluster.stopNode(1);
     test.until('an answer', () => pending.response !== undefined, 10_000);
-    assertError(outcome(pending)?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
-    assert.equal(outcome(pending)?.lowWatermark, -1);
+    assertError(getPartitionResult(pending)?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
+    assert.equal(getPartitionResult(pending)?.lowWatermark, -1);
   });
 });

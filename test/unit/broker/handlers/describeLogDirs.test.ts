@@ -5,7 +5,7 @@ import { StorageQueue } from '../../../../src/broker/storage/storageQueue.ts';
 import { describeLogDirsApi } from '../../../../src/protocol/messages/describeLogDirs.ts';
 import { TestCluster } from '../testCluster.ts';
 
-function directoriesOf(test: TestCluster, node: number): readonly string[] {
+function getLogDirs(test: TestCluster, node: number): readonly string[] {
   return test.ask(node, describeLogDirsApi, { topics: null }).results.map(({ logDir }) => logDir);
 }
 
@@ -18,12 +18,12 @@ describe('DescribeLogDirs', () => {
         files: { path: `/data/node-${nodeId}`, storage: queue.forDirectory(`node-${nodeId}`), voters },
       });
     const test = TestCluster.started({ openDisk });
-    assert.deepEqual(directoriesOf(test, 2), ['/data/node-2']);
+    assert.deepEqual(getLogDirs(test, 2), ['/data/node-2']);
   });
 
   it('tells brokers apart that live in memory', () => {
     const test = TestCluster.started();
-    assert.deepEqual(directoriesOf(test, 1), ['/memory/broker-1']);
-    assert.deepEqual(directoriesOf(test, 3), ['/memory/broker-3']);
+    assert.deepEqual(getLogDirs(test, 1), ['/memory/broker-1']);
+    assert.deepEqual(getLogDirs(test, 3), ['/memory/broker-3']);
   });
 });

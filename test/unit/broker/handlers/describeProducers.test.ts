@@ -21,11 +21,11 @@ describe('DescribeProducers', () => {
     test.createTopic('orders', [[1, 2]]);
     write(test, 0);
     for (const node of [1, 2]) {
-      const known = describeAt(test, node)?.activeProducers.map((each) => [
-        each.producerId,
-        each.lastSequence,
+      const producers = describeAt(test, node)?.activeProducers.map((producer) => [
+        producer.producerId,
+        producer.lastSequence,
       ]);
-      assert.deepEqual(known, [[7, 0]]);
+      assert.deepEqual(producers, [[7, 0]]);
     }
     assertError(describeAt(test, 3)?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
     assertError(describeAt(test, 1, 5)?.errorCode, 'UNKNOWN_TOPIC_OR_PARTITION');

@@ -6,7 +6,7 @@ import { allHandlers } from '../../../../src/broker/handlers/table.ts';
 import { Reader } from '../../../../src/protocol/bytes.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { decodeResponseHeader, encodeResponseFrame } from '../../../../src/protocol/frames.ts';
-import { request, requestOf } from './anyRequest.ts';
+import { request, requestFor } from './anyRequest.ts';
 
 const code = errorCodes.NOT_LEADER_OR_FOLLOWER;
 /** Kafka's clients take an answer without directories for a refusal there. */
@@ -16,16 +16,20 @@ describe('a request that fails as a whole', () => {
   for (const { api, failed } of allHandlers.values()) {
     it(`is told so by ${api.name} in every version`, () => {
       for (let version = api.minVersion; version <= api.maxVersion; version++) {
-        const answer = failed(requestOf(api.name) as never, code, version);
-        assert.ok(answer !== undefined);
-        const frame = Buffer.concat(encodeResponseFrame(api, version, 1, answer)).subarray(4);
+        const response = failed(requestFor(api.name) as never, code, version);
+        assert.ok(response !== undefined);
+        const frame = Buffer.concat(encodeResponseFrame(api, version, 1, response)).subarray(4);
         const reader = new Reader(frame);
         decodeResponseHeader(reader, api, version);
-        const read = JSON.stringify(api.response.read(version, reader), (_, value) =>
+        const decoded = JSON.stringify(api.response.read(version, reader), (_, value) =>
           typeof value === 'bigint' ? Number(value) : value,
         );
-        const told = new RegExp(`"(errorCode|partitionErrorCode)":${code}\\b`).test(read);
-        assert.equal(told, version >= (firstVersionWithError[api.name] ?? 0), `version ${version}: ${read}`);
+        const hasError = new RegExp(`"(errorCode|partitionErrorCode)":${code}\\b`).test(decoded);
+        assert.equal(
+          hasError,
+          version >= (firstVersionWithError[api.name] ?? 0),
+          `version ${version}: ${decoded}`,
+        );
       }
     });
   }
@@ -35,7 +39,7 @@ describe('a request that fails as a whole', () => {
   });
 
   it('is told of the whole when it is a Fetch whose session has nothing new', () => {
-    const answer = allHandlers.get(1)?.failed({ topics: [] } as never, code, 12);
-    assert.deepEqual(answer, { errorCode: code, responses: [] });
+    const response = allHandlers.get(1)?.failed({ topics: [] } as never, code, 12);
+    assert.deepEqual(response, { errorCode: code, responses: [] });
   });
 });

@@ -63,15 +63,15 @@ describe('requests of the quorum', () => {
           version,
           Buffer.concat(encodeRequest(api, version, request.body as never)),
         );
-        const answers: Buffer[] = [];
+        const responses: Buffer[] = [];
         leader.receive(api, version, body, (response) => {
           assert.ok(response !== undefined);
-          answers.push(Buffer.concat(encodeResponse(api, version, response)));
+          responses.push(Buffer.concat(encodeResponse(api, version, response)));
         });
-        assert.equal(answers.length, 1, `version ${version}`);
-        const refused = Buffer.alloc(2);
-        refused.writeInt16BE(error);
-        assert.ok(answers[0]?.includes(refused), `version ${version}: ${answers[0]?.toString('hex')}`);
+        assert.equal(responses.length, 1, `version ${version}`);
+        const errorBytes = Buffer.alloc(2);
+        errorBytes.writeInt16BE(error);
+        assert.ok(responses[0]?.includes(errorBytes), `version ${version}: ${responses[0]?.toString('hex')}`);
       }
       assert.equal(leader.quorum.epoch, epoch);
       assert.ok(leader.quorum.isLeader);

@@ -16,7 +16,7 @@ import { listGroupsApi } from '../../../../src/protocol/messages/listGroups.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
-import { requestOf } from '../handlers/anyRequest.ts';
+import { requestFor } from '../handlers/anyRequest.ts';
 import { batchOf, TestCluster } from '../testCluster.ts';
 
 /** They are asked by everybody, or look at rights themselves. */
@@ -50,7 +50,7 @@ describe('a client without rights', () => {
         handleAuthorized(
           { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} was carried out`) },
           { image: { topicsById: new Map() } } as unknown as Broker,
-          requestOf(api.name) as never,
+          requestFor(api.name) as never,
           context as unknown as RequestContext,
           (answer) => answers.push(answer),
         );
