@@ -1,4 +1,4 @@
-/** The coordinators of a node come and go with the leaderships of __consumer_offsets. */
+/** Tests that coordinator shards load and unload with the leadership of __consumer_offsets. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import { MetadataImage, type TopicImage } from '../../../src/broker/controller/metadataImage.ts';
@@ -17,7 +17,7 @@ import { assertError } from './testCluster.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAABA';
 
-/** Node 1 holds the one partition of __consumer_offsets; nodes 1 and 2 are in sync. */
+/** Node 1, with a replica of the only __consumer_offsets partition. Nodes 1 and 2 are in sync. */
 class CoordinatorNode {
   readonly timers = new Timers(0);
   readonly purgatory = new Purgatory(this.timers);
@@ -61,7 +61,7 @@ class CoordinatorNode {
     this.groups = new GroupCoordinator(host, noShareStates, () => 'uuid');
   }
 
-  /** What an earlier coordinator wrote. */
+  /** Appends an offset commit, as if an earlier coordinator had written it. */
   appendOffset(offset: number): void {
     const committed = {
       offset,
@@ -110,7 +110,7 @@ class CoordinatorNode {
 }
 
 describe('GroupCoordinator', () => {
-  it('coordinates what its node leads, and nothing else', () => {
+  it('coordinates only the partitions that its node leads', () => {
     const node = new CoordinatorNode();
     assertError(node.error, 'NOT_COORDINATOR');
     node.setLeader(2, 1);
@@ -121,7 +121,7 @@ describe('GroupCoordinator', () => {
     assertError(node.error, 'NOT_COORDINATOR');
   });
 
-  it('tells nothing that might still be lost: it waits until what it found is committed', () => {
+  it('stays in the loading state until the existing log is committed', () => {
     const node = new CoordinatorNode();
     node.appendOffset(5);
     node.appendOffset(9);
@@ -135,7 +135,7 @@ describe('GroupCoordinator', () => {
     assert.ok(!node.groups.isLoading);
   });
 
-  it('loads nothing any more when the leadership is lost before', () => {
+  it('cancels loading when it loses leadership', () => {
     const node = new CoordinatorNode();
     node.appendOffset(5);
     node.setLeader(1, 1);
@@ -144,7 +144,7 @@ describe('GroupCoordinator', () => {
     assert.equal(node.purgatory.watchedKeys, 0);
   });
 
-  it('loads anew in each epoch, also when the leader stays the same', () => {
+  it('reloads in each leader epoch, even if the leader is unchanged', () => {
     const node = new CoordinatorNode();
     node.setLeader(1, 1);
     node.partition.recordFollowerFetch(2, 0, 0, 0);

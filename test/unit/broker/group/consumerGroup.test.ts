@@ -1,4 +1,7 @@
-/** Groups of the new protocol (KIP-848): members that join, share, give up, are fenced, and come back. */
+/**
+ * Tests consumer groups (KIP-848): joining, assignment, revocation, fencing and migration from the classic
+ * protocol.
+ */
 import assert from 'node:assert/strict';
 import { readAssignment, writeAssignment } from '../../../../src/broker/group/consumer/consumerProtocol.ts';
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
@@ -10,13 +13,13 @@ const getTopicId = (name: string): string => topicIds.get(name) ?? '';
 const allPartitions = (...names: string[]): string[] =>
   names.flatMap((name) => [0, 1, 2].map((index) => partitionKey(getTopicId(name), index)));
 
-/** Heartbeats of everybody until nothing moves any more. */
+/** Sends enough heartbeats from all members for the assignment to converge. */
 function settle(...members: readonly TestConsumerMember[]): void {
   for (let round = 0; round < 6; round += 1) for (const member of members) member.heartbeat();
 }
 
-describe('a group of the new protocol', () => {
-  it('gives its only member everything at once', () => {
+describe('consumer group', () => {
+  it('assigns all partitions to its only member immediately', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', ['created', 'shipped']);
     assert.deepEqual(member.owned, allPartitions('created', 'shipped'));
@@ -32,7 +35,7 @@ describe('a group of the new protocol', () => {
     assert.equal(harness.describe().groupState, 'Dead', 'it is not a classic group');
   });
 
-  it('gives a partition to another member only when it was given up', () => {
+  it('reassigns a partition only after its owner has revoked it', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created', 'shipped']);
     const second = new TestConsumerMember(harness, 'b', ['created', 'shipped']);
@@ -49,7 +52,7 @@ describe('a group of the new protocol', () => {
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).groupState, 'Stable');
   });
 
-  it('makes new assignments no more often than consumer.assignment.interval.ms says', () => {
+  it('computes a new assignment at most once per consumer.assignment.interval.ms', () => {
     const getGroupConfig = (_groupId: string, name: string): string | undefined =>
       name === 'consumer.assignment.interval.ms' ? '2000' : undefined;
     const harness = new ShardHarness({ configs: { getGroupConfig } });
@@ -63,7 +66,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual([first.owned.length, second.owned.length].sort(), [1, 2]);
   });
 
-  it('takes out who does not give up partitions in time, however often it is heard of', () => {
+  it('removes a member that does not revoke partitions in time, even if it sends heartbeats', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created']);
     const second = new TestConsumerMember(harness, 'b', ['created']);
@@ -78,7 +81,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual(second.owned, allPartitions('created'));
   });
 
-  it('shares out what a member had that leaves, or is silent for too long', () => {
+  it('reassigns the partitions of a member that leaves or times out', () => {
     const harness = new ShardHarness();
     const members = ['a', 'b', 'c'].map((name) => new TestConsumerMember(harness, name, ['created']));
     const [a, b, c] = members as [TestConsumerMember, TestConsumerMember, TestConsumerMember];
@@ -99,7 +102,7 @@ describe('a group of the new protocol', () => {
     assert.equal(c.error, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('goes on under the next coordinator as if nothing had happened', () => {
+  it('continues unchanged after a coordinator failover', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created']);
     const second = new TestConsumerMember(harness, 'b', ['created']);
@@ -117,7 +120,7 @@ describe('a group of the new protocol', () => {
     assert.equal(next.shard.describeConsumerGroup(groupId, false).groupState, 'Empty');
   });
 
-  it('fences epochs that are not its own, but for one whose answer was lost', () => {
+  it('fences a wrong member epoch, except the previous one after a lost response', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created']);
     const second = new TestConsumerMember(harness, 'b', ['created']);
@@ -136,7 +139,7 @@ describe('a group of the new protocol', () => {
     assert.equal(first.error, 'FENCED_MEMBER_EPOCH', 'it owns partitions outside its assignment');
   });
 
-  it('keeps the partitions of a static member that will be back', () => {
+  it('keeps the partitions of a static member that leaves temporarily', () => {
     const harness = new ShardHarness();
     const other = new TestConsumerMember(harness, 'b', ['created']);
     const before = new TestConsumerMember(harness, 'a', ['created'], { instanceId: 'one' });
@@ -153,7 +156,7 @@ describe('a group of the new protocol', () => {
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 2);
   });
 
-  it('reads topics by regular expression', () => {
+  it('supports regular expression subscriptions', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', null, { subscribedTopicRegex: 'ship.*' });
     assert.deepEqual(member.owned, allPartitions('shipped'));
@@ -162,7 +165,7 @@ describe('a group of the new protocol', () => {
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 1);
   });
 
-  it('reads only topics by regular expression that the member may know of', () => {
+  it('matches a regular expression only against authorized topics', () => {
     const permissions = {
       allows: (_operation: string, _type: string, name: string) => name !== 'created',
       allowsAny: () => true,
@@ -177,7 +180,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual(member.owned, allPartitions('shipped'));
   });
 
-  it('says what is wrong with a request', () => {
+  it('rejects invalid requests', () => {
     const harness = new ShardHarness();
     const joinError = (request: ConstructorParameters<typeof TestConsumerMember>[3]): string =>
       new TestConsumerMember(harness, 'a', ['created'], request).error;
@@ -188,7 +191,7 @@ describe('a group of the new protocol', () => {
     assert.equal(joinError({ memberEpoch: 3 }), 'GROUP_ID_NOT_FOUND');
   });
 
-  it('takes offsets of its members, in their epochs', () => {
+  it('validates the member ID and epoch of offset commits', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', ['created']);
     const commit = (memberId: string, epoch: number, partition = 0) =>
@@ -212,7 +215,7 @@ describe('a group of the new protocol', () => {
     assert.equal(commit('', -1), 'NONE', 'an admin client can commit');
   });
 
-  it('gives way to a classic group when it is empty, and the other way round, with its offsets', () => {
+  it('converts to and from a classic group while empty, and keeps its offsets', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', ['created']);
     harness.commitOffsets({ 1: 7 }, { memberId: 'a', generationIdOrMemberEpoch: 1 });
@@ -229,7 +232,7 @@ describe('a group of the new protocol', () => {
     );
   });
 
-  it('takes a classic group over with its members, who go on in their protocol', () => {
+  it('upgrades a classic group whose members keep using the classic protocol', () => {
     const harness = new ShardHarness();
     const { id: memberId, joined } = harness.joinNew();
     harness.waitOutInitialDelay();
@@ -257,7 +260,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual(newer.owned, allPartitions('created'));
   });
 
-  it('is deleted when it is empty', () => {
+  it('can be deleted only when it is empty', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', ['created']);
     const deleteGroup = (): string => {
@@ -270,7 +273,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual(harness.restart().shard.listGroups({ states: [], types: [] }), []);
   });
 
-  it('tells its story as classic groups do', () => {
+  it('emits the same events as a classic group', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created']);
     const second = new TestConsumerMember(harness, 'b', ['created']);
@@ -291,7 +294,7 @@ describe('a group of the new protocol', () => {
     ]);
   });
 
-  it('has changed nothing when the log refuses its records', () => {
+  it('rolls back a change if the append fails', () => {
     const harness = new ShardHarness();
     const first = new TestConsumerMember(harness, 'a', ['created']);
     harness.appendErrorCode = errorCodes.NOT_ENOUGH_REPLICAS;
@@ -302,7 +305,7 @@ describe('a group of the new protocol', () => {
     assert.deepEqual([first.epoch, first.owned], [1, allPartitions('created')]);
   });
 
-  it('tells nobody of an assignment that is not committed yet', () => {
+  it('does not return an assignment before it is committed', () => {
     const harness = new ShardHarness({ manual: true });
     const member = new TestConsumerMember(harness, 'a', ['created']);
     member.heartbeat();

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { coordinatorPartition, javaStringHash } from '../../../../src/broker/group/coordinatorPartition.ts';
 
-describe('the partition of a group', () => {
-  // Printed by java.lang.String.hashCode and Kafka's Utils.abs.
+describe('coordinatorPartition', () => {
+  // The expected values come from java.lang.String.hashCode and Kafka's Utils.abs.
   const vectors: readonly [key: string, hash: number, of50: number, of7: number][] = [
     ['', 0, 0, 0],
     ['orders', -1008770331, 31, 2],
@@ -14,7 +14,7 @@ describe('the partition of a group', () => {
     ['a'.repeat(300), -1671404864, 14, 3],
   ];
   for (const [key, hash, of50, of7] of vectors) {
-    it(`is Java's for ${JSON.stringify(key.slice(0, 30))}`, () => {
+    it(`matches Java for ${JSON.stringify(key.slice(0, 30))}`, () => {
       assert.equal(javaStringHash(key), hash);
       assert.equal(coordinatorPartition(key, 50), of50);
       assert.equal(coordinatorPartition(key, 7), of7);

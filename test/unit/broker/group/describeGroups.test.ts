@@ -3,7 +3,7 @@ import type { ListGroupsFilter } from '../../../../src/broker/group/describeGrou
 import { assertError, groupId, ShardHarness, subscription } from './shardHarness.ts';
 
 describe('DescribeGroups', () => {
-  it('tells all of a stable group', () => {
+  it('returns all details of a stable group', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     assert.deepEqual(harness.describe(), {
@@ -27,7 +27,7 @@ describe('DescribeGroups', () => {
     });
   });
 
-  it('tells neither protocol nor subscriptions of a group in a rebalance', () => {
+  it('omits the protocol and subscriptions during a rebalance', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     harness.joinNew();
@@ -36,7 +36,7 @@ describe('DescribeGroups', () => {
     assert.ok(members.every(({ memberMetadata }) => memberMetadata.length === 0));
   });
 
-  it('calls a group that is not there dead, and from v6 on an error', () => {
+  it('reports an unknown group as Dead, with an error from v6', () => {
     const harness = new ShardHarness();
     const old = harness.describe('other', 5);
     assert.deepEqual([old.groupState, old.errorCode, old.errorMessage], ['Dead', 0, null]);
@@ -46,7 +46,7 @@ describe('DescribeGroups', () => {
     assert.equal(described.errorMessage, 'Group other not found.');
   });
 
-  it('tells the authorized operations when asked', () => {
+  it('returns the authorized operations on request', () => {
     const [described] = new ShardHarness().shard.describeGroups(['other'], {
       apiVersion: 5,
       includeAuthorizedOperations: true,
@@ -78,7 +78,7 @@ describe('ListGroups', () => {
     });
   }
 
-  it('tells type and state', () => {
+  it('returns the type and state of each group', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     harness.commitOffsets({ 0: 1 }, { groupId: 'simple' });

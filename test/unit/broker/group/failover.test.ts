@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { assertError, protocols, ShardHarness, subscription } from './shardHarness.ts';
 
-describe('when the node of the coordinator dies', () => {
-  it('the next one goes on with members, generation, assignment and offsets', () => {
+describe('coordinator failover', () => {
+  it('preserves members, generation, assignment and offsets', () => {
     const before = new ShardHarness();
     const { ids, leader, generation } = before.stable(3);
     before.commitOffsets(
@@ -21,14 +21,14 @@ describe('when the node of the coordinator dies', () => {
     assert.equal(next.restart().offset(0), 20);
   });
 
-  it('the next one raises the generation, never repeats it', () => {
+  it('increments the generation instead of repeating it', () => {
     const before = new ShardHarness();
     const { leader } = before.stable(1);
     const next = before.restart();
     assert.equal(next.join({ memberId: leader }).value.generationId, 2);
   });
 
-  it('members are given their session timeout anew, then they are missed', () => {
+  it('restarts the session timeout of each member', () => {
     const before = new ShardHarness();
     const { ids } = before.stable(2);
     before.advance(9_000);
@@ -40,7 +40,7 @@ describe('when the node of the coordinator dies', () => {
     assertError(next.heartbeat({ memberId: ids[1] ?? '' }), 'UNKNOWN_MEMBER_ID');
   });
 
-  it('a rebalance under way is forgotten: the last generation that was written stands', () => {
+  it('discards a rebalance in progress and restores the last stored generation', () => {
     const before = new ShardHarness();
     const { ids, leader } = before.stable(2);
     before.join({ memberId: leader });
@@ -49,7 +49,7 @@ describe('when the node of the coordinator dies', () => {
     assertError(next.heartbeat({ memberId: ids[1] ?? '' }), 'NONE');
   });
 
-  it('static members keep their instance ids', () => {
+  it('preserves the instance IDs of static members', () => {
     const before = new ShardHarness();
     const joined = before.join({ groupInstanceId: 'pod-1' });
     before.advance(3_000);
@@ -63,7 +63,7 @@ describe('when the node of the coordinator dies', () => {
     );
   });
 
-  it('a member that offers more than the chosen protocol causes a rebalance: only that one was written', () => {
+  it('rebalances when a member rejoins with several protocols, because only the selected one was stored', () => {
     const before = new ShardHarness();
     const both = protocols('range', 'sticky');
     const { ids, leader } = before.stable(2, { protocols: both });
@@ -72,7 +72,7 @@ describe('when the node of the coordinator dies', () => {
     assert.ok(!before.restart().join({ memberId: follower, protocols: both }).hasResponse);
   });
 
-  it('subscriptions are known again', () => {
+  it('restores subscriptions', () => {
     const before = new ShardHarness();
     before.stable(1, { protocols: [{ name: 'range', metadata: subscription('shipped') }] });
     const deleted = before.restart().deleteOffsets({ shipped: [0], created: [0] }).value;
@@ -82,7 +82,7 @@ describe('when the node of the coordinator dies', () => {
     );
   });
 
-  it('a group larger than is allowed now is rebalanced down', () => {
+  it('rebalances a group that exceeds the new maximum size', () => {
     const before = new ShardHarness();
     const { ids } = before.stable(3);
     const next = before.restart({ configs: { maxSize: 2 } });
@@ -95,7 +95,7 @@ describe('when the node of the coordinator dies', () => {
     assertError(responses[2]?.value.errorCode ?? 0, 'GROUP_MAX_SIZE_REACHED');
   });
 
-  it('an offset that was not committed is not there', () => {
+  it('drops an offset whose record was not committed', () => {
     const before = new ShardHarness();
     before.commitOffsets({ 0: 1 });
     before.manual = true;
@@ -103,7 +103,7 @@ describe('when the node of the coordinator dies', () => {
     assert.equal(before.restart().offset(0), 1);
   });
 
-  it('records of other kinds in the log are skipped', () => {
+  it('skips unknown record types', () => {
     const before = new ShardHarness();
     before.commitOffsets({ 0: 1 });
     const foreign = { key: Buffer.from([0, 99, 0, 1, 0x67]), value: Buffer.from([0, 0]) };
@@ -111,8 +111,8 @@ describe('when the node of the coordinator dies', () => {
   });
 });
 
-describe('when the partition moves to another broker', () => {
-  it('everybody who waits is sent to look for the new coordinator, and nothing happens any more', () => {
+describe('coordinator unload', () => {
+  it('fails pending requests with NOT_COORDINATOR and cancels all timers', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(2);
     const joining = harness.join({ memberId: leader });
@@ -127,7 +127,7 @@ describe('when the partition moves to another broker', () => {
     assert.equal(harness.timers.nextDeadline(), undefined);
   });
 
-  it('commits under way are answered when the owner fails their append', () => {
+  it('responds to pending commits when their append fails', () => {
     const harness = new ShardHarness({ manual: true });
     const committing = harness.commitOffsets({ 0: 1 });
     const joining = harness.join({}, 3);

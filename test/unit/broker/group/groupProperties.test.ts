@@ -1,6 +1,6 @@
 /**
- * Random lives of a group: members come, work, fall silent, restart and leave; appends commit, fail or are
- * lost with the coordinator's node; time passes. What must hold is checked after every step.
+ * Property tests for classic groups. Members join, time out, restart and leave at random, and appends commit,
+ * fail or are lost in a failover. The invariants are checked after every step.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -46,13 +46,13 @@ const actions: fc.Arbitrary<Action[]> = fc.array(
   { minLength: 100, maxLength: 300 },
 );
 
-/** A client that does what the protocol says, and no more: it moves only when an action lets it. */
+/** A minimal protocol client that advances only when an action triggers it. */
 interface Client {
-  /** Who owns partitions: a static member stays itself under every member id. */
+  /** Identifies a static member as a partition owner, even when its member ID changes. */
   readonly instanceId: string | null;
   memberId: string;
   generation: number;
-  /** Under which name it waits for its assignment. */
+  /** The identity under which the client waits for its assignment. */
   owner: string;
   protocols: ReturnType<typeof protocols>;
   joining: ResponseCapture<JoinGroupResponse> | undefined;
@@ -90,7 +90,7 @@ class GroupSimulation {
         for (const peer of this.clients) this.#processResponses(peer);
         break;
       case 'heartbeat':
-        // One of them is silent each time, so that sessions end as well.
+        // One client skips the heartbeat each time, so that sessions also expire.
         for (const peer of this.clients) if (peer !== client) this.#heartbeat(peer);
         break;
       case 'leave':
@@ -103,7 +103,7 @@ class GroupSimulation {
         client.protocols = protocols(...(['range', 'sticky'].slice(0, 1 + (amount % 2)) as [string]));
         break;
       case 'pass':
-        // The log is fast: nothing waits for a commit while time passes.
+        // Commits are fast, so none is pending while time advances.
         this.harness.commit();
         this.harness.advance(amount * 1_000);
         break;
@@ -123,7 +123,7 @@ class GroupSimulation {
     }
   }
 
-  /** What must hold at any time. */
+  /** Checks the invariants. */
   check(): void {
     for (const { response, startMs } of this.#waiting) {
       assert.ok(response.all.length <= 1, 'a request gets one response');
@@ -146,7 +146,7 @@ class GroupSimulation {
     }
   }
 
-  /** The last word: the coordinator goes, and nobody is left waiting. */
+  /** Unloads the coordinator and checks that every request has a response. */
   end(): void {
     this.harness.shard.onUnloaded();
     this.harness.fail(errorCodes.NOT_COORDINATOR);
@@ -167,7 +167,7 @@ class GroupSimulation {
     client.syncing = undefined;
   }
 
-  /** Takes up what came back: the answer to a join, to a sync. */
+  /** Handles a JoinGroup or SyncGroup response that has arrived. */
   #processResponses(client: Client): void {
     const joined = client.joining?.responses[0];
     const synced = client.syncing?.responses[0];
@@ -234,7 +234,7 @@ class GroupSimulation {
     if (error === errorCodes.UNKNOWN_MEMBER_ID) client.memberId = '';
   }
 
-  /** What was not committed is lost, and so are the connections. */
+  /** Moves to a new coordinator. Uncommitted records and connections are lost. */
   #failOver(): void {
     this.harness = this.harness.restart({ manual: true });
     this.#waiting = [];
@@ -250,7 +250,7 @@ class GroupSimulation {
     return response;
   }
 
-  /** Each is one higher than the last, in the life of a coordinator; those in the log never go back. */
+  /** Checks that generations increase by one on each coordinator and never decrease in the log. */
   #checkGenerations(): void {
     const generations = this.harness.events.flatMap((event) =>
       event.type === 'generation' ? [event.generation] : [],
@@ -271,8 +271,8 @@ class GroupSimulation {
   }
 }
 
-describe('a group, whatever happens to it', () => {
-  it('never gives a partition two owners in a generation, never goes back, and lets nobody wait for ever', () => {
+describe('classic group properties', () => {
+  it('never gives a partition two owners in a generation, decreases the generation or leaves a request pending', () => {
     fc.assert(
       fc.property(actions, (steps) => {
         const simulation = new GroupSimulation();
@@ -286,7 +286,7 @@ describe('a group, whatever happens to it', () => {
     );
   });
 
-  it('comes to rest when its members behave: all join, all get a part, every partition has one owner', () => {
+  it('becomes stable with an assignment for every member if all members follow the protocol', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 8 }),

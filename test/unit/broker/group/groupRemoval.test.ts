@@ -7,7 +7,7 @@ const weekMs = 10_080 * minuteMs;
 const checkIntervalMs = 10 * minuteMs;
 
 describe('DeleteGroups', () => {
-  it('removes groups without members, with all their offsets', () => {
+  it('deletes an empty group and its offsets', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7, 1: 8 });
     assert.deepEqual(harness.deleteGroups(groupId).value, [{ groupId, errorCode: 0, errorMessage: null }]);
@@ -19,7 +19,7 @@ describe('DeleteGroups', () => {
     assert.equal(next.offset(0), -1);
   });
 
-  it('answers group by group', () => {
+  it('returns a result for each group', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     harness.commitOffsets({ 0: 1 }, { groupId: 'simple' });
@@ -32,13 +32,13 @@ describe('DeleteGroups', () => {
     assert.equal(harness.describe().groupState, 'Stable');
   });
 
-  it('refuses a group in a rebalance', () => {
+  it('rejects a rebalancing group', () => {
     const harness = new ShardHarness();
     harness.joinNew();
     assertError(harness.deleteGroups(groupId).value[0]?.errorCode ?? 0, 'NON_EMPTY_GROUP');
   });
 
-  it('takes commits under way with it', () => {
+  it('also deletes pending offset commits', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -49,7 +49,7 @@ describe('DeleteGroups', () => {
     assert.deepEqual(harness.restart().fetch(null).value.topics, []);
   });
 
-  it('lets a new group of the id begin before it is committed, without taking that one with it', () => {
+  it('keeps a group that is recreated before the deletion is committed', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -61,7 +61,7 @@ describe('DeleteGroups', () => {
     assert.equal(harness.describe().groupState, 'CompletingRebalance');
   });
 
-  it('that is written but not replicated in time stays done', () => {
+  it('keeps a deletion that is written but not replicated in time', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -72,7 +72,7 @@ describe('DeleteGroups', () => {
     assert.equal(harness.offset(0), -1);
   });
 
-  it('that cannot be written brings the group back', () => {
+  it('restores the group if the deletion cannot be written', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -87,8 +87,8 @@ describe('DeleteGroups', () => {
   });
 });
 
-describe('the retention of offsets', () => {
-  it('counts for a group without members ever from each commit', () => {
+describe('offset retention', () => {
+  it('starts at each commit for a group that never had members', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.advance(weekMs / 2);
@@ -100,7 +100,7 @@ describe('the retention of offsets', () => {
     assert.deepEqual(harness.restart().fetch(null).value.topics, []);
   });
 
-  it('counts for a group that had members from when it lost the last', () => {
+  it('starts when the last member leaves', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     harness.commitOffsets({ 0: 1 }, { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 });
@@ -116,7 +116,7 @@ describe('the retention of offsets', () => {
     assertError(harness.describe().errorCode, 'GROUP_ID_NOT_FOUND');
   });
 
-  it('does not count for topics that a stable group reads, and does for those it no longer reads', () => {
+  it('expires only the offsets of topics that a stable group does not subscribe to', () => {
     const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minuteMs } });
     const { ids } = harness.stable(1, { protocols: [{ name: 'range', metadata: subscription('created') }] });
     const byMember = { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 };
@@ -134,7 +134,7 @@ describe('the retention of offsets', () => {
     assert.equal(harness.describe().groupState, 'Stable');
   });
 
-  it('does not count for a group that hides its topics', () => {
+  it('does not expire offsets of a group whose subscriptions are unknown', () => {
     const harness = new ShardHarness({ configs: { offsetsRetentionMs: 20 * minuteMs } });
     const opaque = { protocolType: 'connect', protocols: [{ name: 'range', metadata: Buffer.from([1]) }] };
     const joined = harness.join(opaque, 3);
@@ -149,7 +149,7 @@ describe('the retention of offsets', () => {
     assert.equal(harness.offset(0), 1);
   });
 
-  it('is what the commit itself asks for, in versions 2 to 4', () => {
+  it('uses the retention time of the request in versions 2 to 4', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 }, { retentionTimeMs: 30 * minuteMs }, 4);
     harness.commitOffsets({ 1: 1 });
@@ -160,7 +160,7 @@ describe('the retention of offsets', () => {
     assert.deepEqual([next.offset(0), next.offset(1)], [-1, 1]);
   });
 
-  it('spares a partition with a commit under way', () => {
+  it('skips a partition with a pending commit', () => {
     const harness = new ShardHarness({ configs: { offsetsRetentionMs: 5 * minuteMs } });
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -171,7 +171,7 @@ describe('the retention of offsets', () => {
     assert.equal(harness.offset(0), 2);
   });
 
-  it('ends groups that have neither members nor offsets', () => {
+  it('deletes groups that have neither members nor offsets', () => {
     const harness = new ShardHarness();
     harness.join({ protocols: [] });
     assert.equal(harness.describe().groupState, 'Empty');

@@ -12,9 +12,9 @@ const rejections: readonly [what: string, request: Partial<JoinGroupRequest>, er
   ['no protocols', { protocols: [] }, 'INCONSISTENT_GROUP_PROTOCOL'],
 ];
 
-describe('JoinGroup: who may join', () => {
+describe('JoinGroup: validation', () => {
   for (const [what, request, error] of rejections) {
-    it(`refuses ${what} with ${error}`, () => {
+    it(`rejects ${what} with ${error}`, () => {
       const { errorCode, memberId, generationId } = new ShardHarness().join(request).value;
       assertError(errorCode, error);
       assert.equal(memberId, request.memberId ?? '');
@@ -28,13 +28,13 @@ describe('JoinGroup: who may join', () => {
     assertError(harness.join({ sessionTimeoutMs: 1_800_000 }).value.errorCode, 'MEMBER_ID_REQUIRED');
   });
 
-  it('refuses an unknown member id in a group that is there', () => {
+  it('rejects an unknown member ID in an existing group', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     assertError(harness.join({ memberId: 'ghost' }).value.errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('refuses another protocol type, and protocols that not all members speak', () => {
+  it('rejects a different protocol type, and protocols that not all members support', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     assertError(harness.join({ protocolType: 'connect' }).value.errorCode, 'INCONSISTENT_GROUP_PROTOCOL');
@@ -48,7 +48,7 @@ describe('JoinGroup: who may join', () => {
     );
   });
 
-  it('refuses a new member of a full group, and forgets the id it was given', () => {
+  it('rejects a new member of a full group and discards its pending ID', () => {
     const harness = new ShardHarness({ configs: { maxSize: 2 } });
     const pendingMemberId = harness.join().value.memberId;
     harness.stable(2);
@@ -59,7 +59,7 @@ describe('JoinGroup: who may join', () => {
     assertError(harness.join({ memberId: pendingMemberId }).value.errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('counts those who wait, not the members, while a full group rebalances', () => {
+  it('counts only joined members towards the maximum size during a rebalance', () => {
     const harness = new ShardHarness({ configs: { maxSize: 2 } });
     const { ids } = harness.stable(2);
     const first = harness.join({ memberId: ids[0] ?? '' });
@@ -69,14 +69,14 @@ describe('JoinGroup: who may join', () => {
   });
 });
 
-describe('JoinGroup: member ids', () => {
-  it('gives a new dynamic member an id first, from v4 on', () => {
+describe('JoinGroup: member IDs', () => {
+  it('returns MEMBER_ID_REQUIRED to a new dynamic member from v4', () => {
     const { errorCode, memberId } = new ShardHarness().join({}, 4, 'app').value;
     assertError(errorCode, 'MEMBER_ID_REQUIRED');
     assert.match(memberId, /^app-/);
   });
 
-  it('takes it in at once before v4', () => {
+  it('admits a new member directly before v4', () => {
     const harness = new ShardHarness();
     const joined = harness.join({}, 3);
     assert.ok(!joined.hasResponse);
@@ -85,14 +85,14 @@ describe('JoinGroup: member ids', () => {
     assert.match(joined.value.memberId, /^client-/);
   });
 
-  it('takes in a static member at once in any version, under an id made of its instance id', () => {
+  it('admits a static member directly, with an ID based on its instance ID', () => {
     const harness = new ShardHarness();
     const joined = harness.join({ groupInstanceId: 'pod-1' }, 9);
     harness.advance(3_000);
     assert.match(joined.value.memberId, /^pod-1-/);
   });
 
-  it('forgets an id that is not used within the session timeout', () => {
+  it('expires a pending ID after the session timeout', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     const { memberId } = harness.join({ sessionTimeoutMs: 7_000 }).value;
@@ -100,7 +100,7 @@ describe('JoinGroup: member ids', () => {
     assertError(harness.join({ memberId }).value.errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('waits in a rebalance for members that were given an id', () => {
+  it('delays a rebalance for pending members', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(1);
     const { memberId } = harness.join({ sessionTimeoutMs: 8_000 }).value;
@@ -111,7 +111,7 @@ describe('JoinGroup: member ids', () => {
     assert.equal(joined.value.generationId, 2);
   });
 
-  it('waits no longer than until such an id expires', () => {
+  it('stops waiting when a pending ID expires', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(1);
     harness.join({ sessionTimeoutMs: 8_000 });
@@ -120,13 +120,13 @@ describe('JoinGroup: member ids', () => {
     assert.equal(rejoined.value.generationId, 2);
   });
 
-  it('does not take a static member under an id it gave to a dynamic one', () => {
+  it('rejects a static member that uses the pending ID of a dynamic member', () => {
     const harness = new ShardHarness();
     const { memberId } = harness.join().value;
     assertError(harness.join({ memberId, groupInstanceId: 'pod-1' }).value.errorCode, 'UNKNOWN_SERVER_ERROR');
   });
 
-  it('hands out a limited number of ids', () => {
+  it('limits the number of pending IDs', () => {
     const harness = new ShardHarness();
     for (let index = 0; index < 10_000; index++) harness.join();
     assertError(harness.join().value.errorCode, 'GROUP_MAX_SIZE_REACHED');
@@ -135,8 +135,8 @@ describe('JoinGroup: member ids', () => {
   });
 });
 
-describe('JoinGroup: a member that is back', () => {
-  it('is told the current generation when it lost the answer to its join', () => {
+describe('JoinGroup: rejoining', () => {
+  it('returns the current generation to a member that retries after a lost response', () => {
     const harness = new ShardHarness();
     const joins = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -148,7 +148,7 @@ describe('JoinGroup: a member that is back', () => {
     assert.equal(harness.describe().groupState, 'CompletingRebalance');
   });
 
-  it('as a follower of a stable group with the same protocols changes nothing', () => {
+  it('does not rebalance when a follower rejoins with the same protocols', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const follower = ids.find((id) => id !== leader) ?? '';
@@ -158,7 +158,7 @@ describe('JoinGroup: a member that is back', () => {
     assert.equal(harness.describe().groupState, 'Stable');
   });
 
-  it('as the leader of a stable group begins a rebalance', () => {
+  it('rebalances when the leader rejoins a stable group', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(2);
     assert.ok(!harness.join({ memberId: leader, reason: 'new partitions' }).hasResponse);
@@ -179,7 +179,7 @@ describe('JoinGroup: a member that is back', () => {
     ['different metadata', [{ name: 'range', metadata: Buffer.from([0, 0]) }]],
     ['an additional protocol', protocols('range', 'sticky')],
   ] as const) {
-    it(`with ${what} begins a rebalance`, () => {
+    it(`rebalances when a follower rejoins with ${what}`, () => {
       const harness = new ShardHarness();
       const { ids, leader } = harness.stable(2);
       const follower = ids.find((id) => id !== leader) ?? '';
@@ -189,7 +189,7 @@ describe('JoinGroup: a member that is back', () => {
     });
   }
 
-  it('with other metadata before the assignment is there begins a rebalance, and who waits must join again', () => {
+  it('rebalances and fails pending SyncGroup requests when metadata changes before the assignment', () => {
     const harness = new ShardHarness();
     const joins = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -199,7 +199,7 @@ describe('JoinGroup: a member that is back', () => {
     assertError(waiting.value.errorCode, 'REBALANCE_IN_PROGRESS');
   });
 
-  it('twice has its first request told to try again: no request waits for ever', () => {
+  it('fails the first of two concurrent requests from one member', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(2);
     const first = harness.join({ memberId: leader });
@@ -209,8 +209,8 @@ describe('JoinGroup: a member that is back', () => {
   });
 });
 
-describe('JoinGroup: the answer', () => {
-  it('tells the leader everybody and their subscriptions, the others only who leads', () => {
+describe('JoinGroup: response', () => {
+  it('sends members and subscriptions only to the leader', () => {
     const harness = new ShardHarness();
     const [first, second] = [harness.joinNew(), harness.joinNew({ protocols: protocols('range', 'sticky') })];
     harness.waitOutInitialDelay();
@@ -233,7 +233,7 @@ describe('JoinGroup: the answer', () => {
     assert.deepEqual([second.joined.value.leader, second.joined.value.members], [first.id, []]);
   });
 
-  it('keeps the subscriptions although the buffers they came in are used again', () => {
+  it('copies subscriptions out of the request buffer', () => {
     const harness = new ShardHarness();
     const metadata = Buffer.from([7]);
     const joined = harness.join({ protocols: [{ name: 'range', metadata }] }, 3);
@@ -242,7 +242,7 @@ describe('JoinGroup: the answer', () => {
     assert.deepEqual(joined.value.members[0]?.metadata, Buffer.from([7]));
   });
 
-  it('takes the session timeout for the rebalance timeout in v0, which has none', () => {
+  it('uses the session timeout as the rebalance timeout in v0', () => {
     const harness = new ShardHarness();
     const joined = harness.join({ sessionTimeoutMs: 70_000, rebalanceTimeoutMs: -1 }, 0);
     harness.waitOutInitialDelay();
@@ -257,7 +257,7 @@ describe('JoinGroup: the answer', () => {
   });
 });
 
-describe('JoinGroup: the protocol of a generation', () => {
+describe('JoinGroup: protocol selection', () => {
   const votes: readonly [what: string, members: readonly (readonly string[])[], chosen: string][] = [
     ['the only protocol', [['range']], 'range'],
     [
@@ -287,7 +287,7 @@ describe('JoinGroup: the protocol of a generation', () => {
     ],
   ];
   for (const [what, members, chosen] of votes) {
-    it(`is ${what}`, () => {
+    it(`selects ${what}`, () => {
       const harness = new ShardHarness();
       const joins = members.map((names) => harness.joinNew({ protocols: protocols(...names) }));
       harness.waitOutInitialDelay();
@@ -296,15 +296,15 @@ describe('JoinGroup: the protocol of a generation', () => {
   }
 });
 
-describe('JoinGroup: a new group in the log', () => {
-  it('is written, so that the next coordinator knows it', () => {
+describe('JoinGroup: persisting a new group', () => {
+  it('writes the group, so that it survives a failover', () => {
     const harness = new ShardHarness();
     harness.join();
     assert.equal(harness.log.length, 1);
     assert.equal(harness.restart().describe().groupState, 'Empty');
   });
 
-  it('is forgotten when it cannot be written, and whoever waits finds the coordinator again', () => {
+  it('discards the group and fails pending joins if the write fails', () => {
     const harness = new ShardHarness({ manual: true });
     const joined = harness.join({}, 3);
     harness.fail(errorCodes.NOT_ENOUGH_REPLICAS);
@@ -314,7 +314,7 @@ describe('JoinGroup: a new group in the log', () => {
     assert.equal(harness.describe().groupState, 'Dead');
   });
 
-  it('is kept when it is written and only the replicas are late', () => {
+  it('keeps the group if only replication times out', () => {
     const harness = new ShardHarness({ manual: true });
     const joined = harness.join({}, 3);
     harness.timeOut();
@@ -322,7 +322,7 @@ describe('JoinGroup: a new group in the log', () => {
     assert.equal(joined.value.generationId, 1);
   });
 
-  it('is kept when it got to a generation before the write failed', () => {
+  it('keeps the group if it reached a generation before the write failed', () => {
     const harness = new ShardHarness({ manual: true });
     const joined = harness.join({}, 3);
     harness.advance(3_000);

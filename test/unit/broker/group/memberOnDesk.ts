@@ -1,7 +1,4 @@
-/**
- * A member of a group of the new protocol, as a client is one: it does what the answers to its heartbeats
- * say.
- */
+/** A simulated consumer group member (KIP-848) that follows its heartbeat responses. */
 import {
   type ConsumerHeartbeatRequest,
   type ConsumerHeartbeatResponse,
@@ -20,15 +17,15 @@ export class TestConsumerMember {
   epoch = 0;
   /** Partition keys, sorted. */
   owned: readonly string[] = [];
-  /** The name of the last answer's error. */
+  /** The error name of the last response. */
   error = '';
-  /** It hears what it shall have, and does nothing about it. */
+  /** If true, the member receives assignments but does not apply or acknowledge them. */
   skipsAcknowledgement = false;
 
-  /** What it shall have, as far as it was told. */
+  /** The last assignment received. */
   #assigned: readonly string[] = [];
 
-  /** Joins. */
+  /** Joins the group. */
   constructor(
     harness: ShardHarness,
     memberId: string,

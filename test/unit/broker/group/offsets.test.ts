@@ -24,7 +24,7 @@ const member = (harness: ShardHarness, generation: number): Partial<OffsetCommit
   generationIdOrMemberEpoch: generation,
 });
 
-/** What Kafka's coordinator answers to a commit, by what the group is and who commits. */
+/** The error that Kafka's coordinator returns for a commit, by group state and committer. */
 const rules: readonly [what: string, setup: Setup, apiVersion: number, error: ErrorName][] = [
   ['without a generation to an unknown group (simple consumer)', nonMember, 9, 'NONE'],
   [
@@ -108,7 +108,7 @@ const rules: readonly [what: string, setup: Setup, apiVersion: number, error: Er
 
 describe('OffsetCommit', () => {
   for (const [what, setup, apiVersion, error] of rules) {
-    it(`${what}: ${error}`, () => {
+    it(`returns ${error} for a commit ${what}`, () => {
       const harness = new ShardHarness();
       const request = setup(harness);
       const response = harness.commitOffsets({ 0: 7 }, request, apiVersion).value;
@@ -117,7 +117,7 @@ describe('OffsetCommit', () => {
     });
   }
 
-  it('is answered, and counts, once it is committed', () => {
+  it('responds and exposes the offset only after its record is committed', () => {
     const harness = new ShardHarness({ manual: true });
     const result = harness.commitOffsets({ 0: 7 });
     assert.ok(!result.hasResponse);
@@ -127,7 +127,7 @@ describe('OffsetCommit', () => {
     assert.equal(harness.offset(0), 7);
   });
 
-  it('that cannot be written leaves the former offset, in whatever order commits fail', () => {
+  it('keeps the previous offset if the appends fail', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -137,7 +137,7 @@ describe('OffsetCommit', () => {
     assert.equal(harness.offset(0), 1);
   });
 
-  it('that is written but not replicated in time is an error for the client, and counts: it is in the log', () => {
+  it('returns an error but applies the offset if replication times out', () => {
     const harness = new ShardHarness({ manual: true });
     const result = harness.commitOffsets({ 0: 7 });
     harness.timeOut();
@@ -158,7 +158,7 @@ describe('OffsetCommit', () => {
     ['NOT_COORDINATOR', 'NOT_COORDINATOR'],
   ];
   for (const [appendError, expectedError] of appendErrors) {
-    it(`tells of ${appendError} as ${expectedError}`, () => {
+    it(`maps ${appendError} to ${expectedError}`, () => {
       const harness = new ShardHarness({ manual: true });
       const result = harness.commitOffsets({ 0: 1 });
       harness.fail(errorCodes[appendError]);
@@ -166,7 +166,7 @@ describe('OffsetCommit', () => {
     });
   }
 
-  it('judges each partition for itself', () => {
+  it('validates each partition independently', () => {
     const harness = new ShardHarness();
     const topics = [
       commitTopic('created', { 0: 1, 3: 1 }),
@@ -185,14 +185,14 @@ describe('OffsetCommit', () => {
     assert.equal(harness.log.length, 2);
   });
 
-  it('does not ask who commits when no partition is known', () => {
+  it('skips member validation if all partitions are unknown', () => {
     const harness = new ShardHarness();
     harness.stable(1);
     const { value } = harness.commitOffsets({}, { topics: [commitTopic('nowhere', { 0: 1 })] });
     assert.deepEqual(commitErrors(value), ['UNKNOWN_TOPIC_OR_PARTITION']);
   });
 
-  it('names topics by their ids from v10 on', () => {
+  it('uses topic IDs from v10', () => {
     const harness = new ShardHarness();
     const created = topicIds.get('created') ?? '';
     const unknown = 'AAAAAAAAAAAAAAAAAAAAfw';
@@ -209,7 +209,7 @@ describe('OffsetCommit', () => {
     assert.equal(harness.offset(0), 5);
   });
 
-  it('keeps leader epoch and metadata', () => {
+  it('stores the leader epoch and metadata', () => {
     const harness = new ShardHarness();
     const partitions = [
       { partitionIndex: 0, committedOffset: 5, committedLeaderEpoch: 3, committedMetadata: 'by hand' },
@@ -223,7 +223,7 @@ describe('OffsetCommit', () => {
 });
 
 describe('OffsetFetch', () => {
-  it('answers -1 for partitions without a commit, and for an unknown group', () => {
+  it('returns -1 for partitions without a commit and for unknown groups', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7 });
     const missing = {
@@ -245,7 +245,7 @@ describe('OffsetFetch', () => {
     );
   });
 
-  it('answers all that is committed when no topics are named', () => {
+  it('returns all committed offsets if no topics are given', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7, 2: 9 });
     harness.commitOffsets({}, { topics: [commitTopic('shipped', { 1: 3 })] });
@@ -269,7 +269,7 @@ describe('OffsetFetch', () => {
     assert.deepEqual(harness.fetch(null, { group: 'other' }).value.topics, []);
   });
 
-  it('waits for the commits under way when it must be stable, and only for those', () => {
+  it('waits only for earlier pending commits with requireStable', () => {
     const harness = new ShardHarness({ manual: true });
     harness.commitOffsets({ 0: 1 });
     const stable = harness.fetch({ created: [0] }, { requireStable: true });
@@ -283,7 +283,7 @@ describe('OffsetFetch', () => {
     assert.equal(harness.offset(0), 2);
   });
 
-  it('is stable only when all of them are settled', () => {
+  it('waits for all earlier pending commits with requireStable', () => {
     const harness = new ShardHarness({ manual: true });
     harness.commitOffsets({ 0: 1 });
     harness.commitOffsets({ 0: 2 });
@@ -294,7 +294,7 @@ describe('OffsetFetch', () => {
     assert.equal(stable.value.topics[0]?.partitions[0]?.committedOffset, 2);
   });
 
-  it('is stable at once when nothing is under way, and after a commit that failed', () => {
+  it('does not wait if no commit is pending or the commit failed', () => {
     const harness = new ShardHarness({ manual: true });
     assert.ok(harness.fetch(null, { requireStable: true }).hasResponse);
     harness.commitOffsets({ 0: 1 });
@@ -303,7 +303,7 @@ describe('OffsetFetch', () => {
     assert.equal(stable.value.topics[0]?.partitions[0]?.committedOffset, -1);
   });
 
-  it('names topics by their ids from v10 on, and refuses those it does not know', () => {
+  it('uses topic IDs from v10 and rejects unknown IDs', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7 });
     const unknown = 'AAAAAAAAAAAAAAAAAAAAfw';
@@ -326,7 +326,7 @@ describe('OffsetFetch', () => {
     );
   });
 
-  it('does not take the offsets of a deleted topic for those of a later one of its name', () => {
+  it('does not return the offsets of a deleted topic for a recreated one', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7 });
     const former = topicIds.get('created') ?? '';
@@ -340,7 +340,7 @@ describe('OffsetFetch', () => {
     }
   });
 
-  it('of one group and of several is the same request in other clothes', () => {
+  it('converts between the single-group and multi-group formats', () => {
     const topics = [{ name: 'created', partitionIndexes: [0] }];
     const old = { groupId, topics, groups: [], requireStable: false };
     assert.deepEqual(offsetFetchGroups(old, 7), [
@@ -357,7 +357,7 @@ describe('OffsetFetch', () => {
     assert.equal(single.topics[0]?.partitions[0]?.committedOffset, 7);
   });
 
-  it('tells a group error for the group from v2 on, partition by partition before', () => {
+  it('reports a group error per group from v2, and per partition before', () => {
     const [group] = offsetFetchGroups(
       { groupId, topics: [{ name: 'created', partitionIndexes: [0, 1] }], groups: [], requireStable: false },
       1,
@@ -379,7 +379,7 @@ describe('OffsetDelete', () => {
       harness.deleteOffsets(topics).value.topics.flatMap((t) => t.partitions.map((p) => p.errorCode)),
     );
 
-  it('forgets offsets of a group without members', () => {
+  it('deletes offsets of an empty group', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7, 1: 8 });
     assert.deepEqual(deleteAndGetErrors(harness, { created: [0, 2], nowhere: [0] }), [
@@ -391,7 +391,7 @@ describe('OffsetDelete', () => {
     assert.equal(harness.restart().offset(0), -1);
   });
 
-  it('does not touch topics that members subscribe to', () => {
+  it('rejects subscribed topics', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1, { protocols: [{ name: 'range', metadata: subscription('created') }] });
     const byMember = { memberId: ids[0] ?? '', generationIdOrMemberEpoch: 1 };
@@ -404,13 +404,13 @@ describe('OffsetDelete', () => {
     assert.equal(harness.offset(0), 7);
   });
 
-  it('takes consumers whose subscription cannot be read for subscribed to all', () => {
+  it('treats an unreadable subscription as a subscription to all topics', () => {
     const harness = new ShardHarness();
     harness.stable(1, { protocols: [{ name: 'range', metadata: Buffer.from([0, 0, 0, 0, 0, 9]) }] });
     assert.deepEqual(deleteAndGetErrors(harness, { shipped: [0] }), ['GROUP_SUBSCRIBED_TO_TOPIC']);
   });
 
-  it('refuses groups of other kinds that have members, unknown groups and the empty id', () => {
+  it('rejects non-empty groups of other protocol types, unknown groups and an empty group ID', () => {
     const harness = new ShardHarness();
     harness.joinNew({ protocolType: 'connect', protocols: protocols('v1') });
     harness.waitOutInitialDelay();
@@ -419,7 +419,7 @@ describe('OffsetDelete', () => {
     assertError(harness.deleteOffsets({ created: [0] }, '').value.errorCode, 'INVALID_GROUP_ID');
   });
 
-  it('deletes a commit that is still under way, and says so when it cannot', () => {
+  it('deletes a pending commit, and reports a failed write', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -434,7 +434,7 @@ describe('OffsetDelete', () => {
     assert.equal(harness.offset(0), 1);
   });
 
-  it('that is written but not replicated in time counts too', () => {
+  it('applies a deletion that is written but not replicated in time', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 1 });
     harness.manual = true;
@@ -444,7 +444,7 @@ describe('OffsetDelete', () => {
     assert.equal(harness.offset(0), harness.restart().offset(0));
   });
 
-  it('happens to all groups when the topic is deleted', () => {
+  it('deletes the offsets of a deleted topic in all groups', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7 });
     harness.commitOffsets({ 1: 8 }, { groupId: 'other' });

@@ -3,7 +3,7 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { assertError, groupId, protocols, ShardHarness } from './shardHarness.ts';
 
 describe('first rebalance of an empty group', () => {
-  it('waits the initial delay for more members', () => {
+  it('waits for more members during the initial delay', () => {
     const harness = new ShardHarness();
     const { joined } = harness.joinNew();
     harness.advance(2_999);
@@ -12,7 +12,7 @@ describe('first rebalance of an empty group', () => {
     assert.equal(joined.value.generationId, 1);
   });
 
-  it('waits on while members keep coming, each time for the delay', () => {
+  it('extends the delay while new members join', () => {
     const harness = new ShardHarness();
     const { joined } = harness.joinNew();
     harness.advance(2_000);
@@ -23,7 +23,7 @@ describe('first rebalance of an empty group', () => {
     assert.equal(joined.value.members.length, 2);
   });
 
-  it('waits no longer than the rebalance timeout in all', () => {
+  it('waits no longer than the rebalance timeout in total', () => {
     const harness = new ShardHarness();
     const { joined } = harness.joinNew({ rebalanceTimeoutMs: 10_000 });
     for (let elapsed = 1_000; elapsed < 10_000; elapsed += 1_000) {
@@ -35,14 +35,14 @@ describe('first rebalance of an empty group', () => {
     assert.equal(joined.value.members.length, 10);
   });
 
-  it('waits not at all when the delay is 0', () => {
+  it('does not wait if the delay is 0', () => {
     const harness = new ShardHarness({ configs: { initialRebalanceDelayMs: 0 } });
     const { joined } = harness.joinNew();
     harness.advance(0);
     assert.equal(joined.value.generationId, 1);
   });
 
-  it('happens again when the group was empty in between', () => {
+  it('applies the delay again after the group becomes empty', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     harness.leave([{ memberId: ids[0] ?? '' }]);
@@ -55,8 +55,8 @@ describe('first rebalance of an empty group', () => {
   });
 });
 
-describe('a rebalance', () => {
-  it('ends as soon as everybody has joined', () => {
+describe('rebalance', () => {
+  it('completes as soon as all members have joined', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     const newMember = harness.joinNew();
@@ -68,7 +68,7 @@ describe('a rebalance', () => {
     assert.equal(harness.describe().groupState, 'CompletingRebalance');
   });
 
-  it('goes on without those who do not come back within the longest rebalance timeout', () => {
+  it('removes members that do not rejoin within the longest rebalance timeout', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2, { sessionTimeoutMs: 120_000 });
     const newMember = harness.joinNew({ rebalanceTimeoutMs: 90_000, sessionTimeoutMs: 120_000 });
@@ -87,7 +87,7 @@ describe('a rebalance', () => {
     assert.deepEqual(event?.type === 'generation' && event.removedMemberIds, [removedId]);
   });
 
-  it('has the oldest member that is there as its leader, when the former leader is not', () => {
+  it('elects the oldest joined member if the previous leader does not rejoin', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(3, { sessionTimeoutMs: 120_000 });
     const [second = '', third = ''] = ids.filter((id) => id !== leader);
@@ -98,14 +98,14 @@ describe('a rebalance', () => {
     assert.equal(rejoined.value.leader, second);
   });
 
-  it('tells members by their heartbeats to join again', () => {
+  it('returns REBALANCE_IN_PROGRESS to heartbeats', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     harness.joinNew();
     for (const memberId of ids) assertError(harness.heartbeat({ memberId }), 'REBALANCE_IN_PROGRESS');
   });
 
-  it('raises the generation by one each time', () => {
+  it('increments the generation each time', () => {
     const harness = new ShardHarness();
     let { leader, generation } = harness.stable(1);
     for (let expected = 2; expected < 6; expected++) {
@@ -115,7 +115,7 @@ describe('a rebalance', () => {
     }
   });
 
-  it('of a group that loses its last member makes it empty, and that is written', () => {
+  it('persists the empty state when the last member leaves', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     harness.leave([{ memberId: ids[0] ?? '' }]);
@@ -124,7 +124,7 @@ describe('a rebalance', () => {
     assert.equal(harness.events.at(-1)?.type, 'generation');
   });
 
-  it('keeps what was assigned until the next generation has begun, and then takes it back', () => {
+  it('keeps the previous assignment into the next generation, and clears it if that generation is aborted', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     const assigned = (): number[] =>
@@ -138,14 +138,14 @@ describe('a rebalance', () => {
     assert.deepEqual(assigned(), [0, 0]);
   });
 
-  it('leaves no clocks behind when the last member goes', () => {
+  it('cancels all group timers when the last member leaves', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     harness.leave(ids.map((memberId) => ({ memberId })));
     assert.equal(harness.timers.nextDeadline(), 1_000_000 + 600_000, 'only the retention check remains');
   });
 
-  it('told as data has its reason', () => {
+  it('emits events with the reason and the new generation', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     const { id } = harness.joinNew({ reason: 'scaled out' });
@@ -174,7 +174,7 @@ describe('a rebalance', () => {
 });
 
 describe('SyncGroup', () => {
-  it('gives everybody its part once the leader has brought it and it is committed', () => {
+  it("returns each member's assignment after the leader's assignment is committed", () => {
     const harness = new ShardHarness();
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -202,7 +202,7 @@ describe('SyncGroup', () => {
     assert.equal(harness.events.at(-1)?.type, 'stable');
   });
 
-  it('gives a member that the leader forgot an empty assignment', () => {
+  it('returns an empty assignment to a member that the leader omitted', () => {
     const harness = new ShardHarness();
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -212,13 +212,13 @@ describe('SyncGroup', () => {
     assert.equal(follower.value.assignment.length, 0);
   });
 
-  it('answers late members of a stable group at once', () => {
+  it('responds immediately in a stable group', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     assert.deepEqual(harness.sync({ memberId: ids[1] ?? '' }).value.assignment, Buffer.from([1]));
   });
 
-  it('sends everybody back to join when the assignment cannot be written', () => {
+  it('starts a new rebalance if the assignment cannot be written', () => {
     const harness = new ShardHarness();
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -229,7 +229,7 @@ describe('SyncGroup', () => {
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
 
-  it('gives nothing of a generation that ended while the assignment was written', () => {
+  it('discards an assignment whose generation ended during the write', () => {
     const harness = new ShardHarness();
     const { id } = harness.joinNew();
     harness.waitOutInitialDelay();
@@ -244,7 +244,7 @@ describe('SyncGroup', () => {
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
 
-  it('twice from one member answers the first', () => {
+  it('fails the first of two concurrent requests from one member', () => {
     const harness = new ShardHarness();
     const [, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -254,7 +254,7 @@ describe('SyncGroup', () => {
     assert.ok(!again.hasResponse);
   });
 
-  it('removes members that joined and then do not ask for their assignment within the rebalance timeout', () => {
+  it('removes members that do not sync within the rebalance timeout', () => {
     const harness = new ShardHarness();
     const [first, second] = [
       harness.joinNew({ sessionTimeoutMs: 200_000 }),
@@ -277,7 +277,7 @@ describe('SyncGroup', () => {
     });
   });
 
-  it('does not let followers wait for a leader that never brings an assignment', () => {
+  it('releases followers if the leader never sends an assignment', () => {
     const harness = new ShardHarness();
     const [, second] = [
       harness.joinNew({ sessionTimeoutMs: 200_000 }),
@@ -302,14 +302,14 @@ describe('SyncGroup', () => {
     ['no protocol before v5', { protocolName: null, protocolType: null }, 4, 'NONE'],
   ] as const;
   for (const [what, request, version, error] of cases) {
-    it(`refuses ${what}`, () => {
+    it(`returns ${error} for ${what}`, () => {
       const harness = new ShardHarness();
       const { ids } = harness.stable(1);
       assertError(harness.sync({ memberId: ids[0] ?? '', ...request }, version).value.errorCode, error);
     });
   }
 
-  it('refuses during the join phase', () => {
+  it('returns REBALANCE_IN_PROGRESS during the join phase', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     harness.joinNew();

@@ -52,8 +52,8 @@ function groupWithOneMember(): ClassicGroup {
   return group;
 }
 
-// The bytes on the right were printed by Kafka 4.4's own GroupCoordinatorRecordSerde.
-describe('records of __consumer_offsets', () => {
+// The expected bytes come from Kafka 4.4's GroupCoordinatorRecordSerde.
+describe('__consumer_offsets records', () => {
   it('writes a committed offset as Kafka does', () => {
     const { key, value } = offsetCommitRecord('g', 'topic', 3, committed);
     assert.equal(key.toString('hex'), offsetKey);
@@ -63,7 +63,7 @@ describe('records of __consumer_offsets', () => {
     );
   });
 
-  it('writes an offset that expires by itself in the version that can say so', () => {
+  it('writes an offset with an expiry timestamp in version 1', () => {
     const { value } = offsetCommitRecord('g', 'topic', 3, {
       ...committed,
       leaderEpoch: -1,
@@ -73,7 +73,7 @@ describe('records of __consumer_offsets', () => {
     assert.equal(value?.toString('hex'), '0001000000000000002a000000000000000003e80000000000001388');
   });
 
-  it('writes a group with its members as Kafka does, each with the chosen protocol only', () => {
+  it('writes group metadata as Kafka does, with only the selected protocol', () => {
     const { key, value } = groupMetadataRecord(groupWithOneMember(), new Map([['m1', Buffer.from([3])]]));
     assert.equal(key.toString('hex'), '0002000167');
     assert.equal(
@@ -90,14 +90,14 @@ describe('records of __consumer_offsets', () => {
     assert.equal(groupTombstone('g').value, null);
   });
 
-  it('reads what it writes', () => {
+  it('round-trips an offset commit', () => {
     const { key, value } = offsetCommitRecord('g', 'topic', 3, committed);
     const expected = { type: 'offset', groupId: 'g', topic: 'topic', partition: 3, offset: committed };
     assert.deepEqual(decodeClassicGroupRecord(key, value), expected);
     assert.deepEqual(decodeClassicGroupRecord(key, null), { ...expected, offset: null });
   });
 
-  it('reads an offset of an old version, in which some fields are missing', () => {
+  it('reads an old offset version with defaults for missing fields', () => {
     const value = Buffer.from('0000' + '000000000000002a' + '0000' + '00000000000003e8', 'hex');
     const record = decodeClassicGroupRecord(Buffer.from(offsetKey, 'hex'), value);
     assert.deepEqual(record.type === 'offset' && record.offset, {
@@ -110,7 +110,7 @@ describe('records of __consumer_offsets', () => {
     });
   });
 
-  it('leaves records of other kinds of group alone', () => {
+  it('ignores records of other group types', () => {
     assert.deepEqual(decodeClassicGroupRecord(Buffer.from([0, 3, 0, 1, 0x67]), Buffer.from([0, 0])), {
       type: 'other',
     });

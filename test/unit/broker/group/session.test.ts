@@ -10,14 +10,14 @@ describe('Heartbeat', () => {
     ['a valid request', {}, 'NONE'],
   ] as const;
   for (const [what, request, error] of cases) {
-    it(`refuses ${what}`, () => {
+    it(`returns ${error} for ${what}`, () => {
       const harness = new ShardHarness();
       const { ids } = harness.stable(1);
       assertError(harness.heartbeat({ memberId: ids[0] ?? '', ...request }), error);
     });
   }
 
-  it('is fine while the assignment is awaited', () => {
+  it('succeeds during CompletingRebalance', () => {
     const harness = new ShardHarness();
     const { id } = harness.joinNew();
     harness.advance(3_000);
@@ -26,8 +26,8 @@ describe('Heartbeat', () => {
   });
 });
 
-describe('a session', () => {
-  it('lasts as long as heartbeats come', () => {
+describe('member session', () => {
+  it('stays alive while heartbeats arrive', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     for (let round = 0; round < 10; round++) {
@@ -36,7 +36,7 @@ describe('a session', () => {
     }
   });
 
-  it('ends its timeout after the last, and the others rebalance', () => {
+  it('expires after the session timeout and triggers a rebalance', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const [other = ''] = ids.filter((id) => id !== leader);
@@ -53,7 +53,7 @@ describe('a session', () => {
     assert.equal(harness.join({ memberId: other }).value.leader, other);
   });
 
-  it('is kept in a rebalance by the heartbeats that announce it', () => {
+  it('is extended by heartbeats during a rebalance', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1, { rebalanceTimeoutMs: 60_000 });
     harness.joinNew();
@@ -63,7 +63,7 @@ describe('a session', () => {
     }
   });
 
-  it('does not end while a known member waits for the rebalance', () => {
+  it('does not expire while a known member waits for the rebalance', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const [other = ''] = ids.filter((id) => id !== leader);
@@ -77,7 +77,7 @@ describe('a session', () => {
     assert.equal(waiting.value.generationId, 2);
   });
 
-  it('does not end while a member waits for its assignment', () => {
+  it('does not expire while a member waits for its assignment', () => {
     const harness = new ShardHarness();
     const [first, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -93,7 +93,7 @@ describe('a session', () => {
     assertError(harness.heartbeat({ memberId: second.id }), 'NONE');
   });
 
-  it('of a member that joins for the first time ends after five minutes of waiting', () => {
+  it('expires after a new member has waited for five minutes', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1, { rebalanceTimeoutMs: 900_000 });
     const { id, joined } = harness.joinNew({ rebalanceTimeoutMs: 900_000 });
@@ -106,7 +106,7 @@ describe('a session', () => {
     assert.ok(!harness.describe().members.some(({ memberId }) => memberId === id));
   });
 
-  it('begins when the join phase ends', () => {
+  it('starts when the join phase ends', () => {
     const harness = new ShardHarness();
     harness.joinNew();
     harness.advance(3_000);
@@ -116,7 +116,7 @@ describe('a session', () => {
     assert.equal(harness.describe().members.length, 0);
   });
 
-  it('that ends in the join phase lets the others go on', () => {
+  it('lets the join phase complete when it expires', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const waiting = harness.join({ memberId: ids.find((id) => id !== leader) ?? '' });
@@ -128,7 +128,7 @@ describe('a session', () => {
     assertError(waiting.value.errorCode, 'NONE');
   });
 
-  it('is kept by commits', () => {
+  it('is extended by offset commits', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     for (let round = 0; round < 5; round++) {
@@ -140,7 +140,7 @@ describe('a session', () => {
 });
 
 describe('LeaveGroup', () => {
-  it('takes a member out at once, and the others rebalance', () => {
+  it('removes the member immediately and triggers a rebalance', () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const [other = ''] = ids.filter((id) => id !== leader);
@@ -156,7 +156,7 @@ describe('LeaveGroup', () => {
     });
   });
 
-  it('answers member by member, from v3 on', () => {
+  it('returns a result for each member from v3', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     const { errorCode, members } = harness.leave([
@@ -172,7 +172,7 @@ describe('LeaveGroup', () => {
     );
   });
 
-  it('answers for its one member up to v2', () => {
+  it("returns the member's error at the top level up to v2", () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(1);
     assertError(harness.leave([{ memberId: 'ghost' }], 2).errorCode, 'UNKNOWN_MEMBER_ID');
@@ -182,13 +182,13 @@ describe('LeaveGroup', () => {
     assert.equal(harness.describe().groupState, 'Empty');
   });
 
-  it('knows nobody in an unknown group', () => {
+  it('returns UNKNOWN_MEMBER_ID for an unknown group', () => {
     const harness = new ShardHarness();
     assertError(harness.leave([{ memberId: 'ghost' }]).members[0]?.errorCode ?? 0, 'UNKNOWN_MEMBER_ID');
     assertError(harness.leave([{ memberId: 'ghost' }], 1).errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('of a member that waits answers what it waits for', () => {
+  it("fails the member's pending JoinGroup request", () => {
     const harness = new ShardHarness();
     const { ids, leader } = harness.stable(2);
     const [other = ''] = ids.filter((id) => id !== leader);
@@ -200,7 +200,7 @@ describe('LeaveGroup', () => {
     assertError(syncing.value.errorCode, 'NONE');
   });
 
-  it('of a member that waits for its assignment answers that too', () => {
+  it("fails the member's pending SyncGroup request", () => {
     const harness = new ShardHarness();
     const [, second] = [harness.joinNew(), harness.joinNew()];
     harness.waitOutInitialDelay();
@@ -209,7 +209,7 @@ describe('LeaveGroup', () => {
     assertError(syncing.value.errorCode, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('of an id that was given and not used ends the wait for it', () => {
+  it('stops waiting for a pending member that leaves', () => {
     const harness = new ShardHarness();
     const { leader } = harness.stable(1);
     const { memberId } = harness.join().value;
@@ -219,7 +219,7 @@ describe('LeaveGroup', () => {
     assert.equal(waiting.value.generationId, 2);
   });
 
-  it('refuses an empty group id', () => {
+  it('rejects an empty group ID', () => {
     assertError(new ShardHarness().leave([{ memberId: 'x' }, {}]).errorCode, 'NONE');
     const harness = new ShardHarness();
     harness.shard.leaveGroup({ groupId: '', memberId: '', members: [] }, context(5), ({ errorCode }) =>

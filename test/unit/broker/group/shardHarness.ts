@@ -1,7 +1,6 @@
 /**
- * A coordinator shard on a desk: its log is an array, its clock a number, and the test decides when an append
- * is committed or fails. Requests are given by the fields that matter; the rest is what a Java consumer would
- * send.
+ * A test harness for one group coordinator shard, with an in-memory log and a manual clock. The test decides
+ * when an append commits or fails. Request fields default to those of a Java consumer.
  */
 import assert from 'node:assert/strict';
 import type { CoordinatorRecord, TransactionalWriter } from '../../../../src/broker/group/coordinatorLog.ts';
@@ -34,13 +33,13 @@ import { Timers } from '../../../../src/broker/timers.ts';
 import { zeroUuid } from '../../../../src/protocol/bytes.ts';
 import { type ErrorName, errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
 
-/** Whoever keeps how far share groups are agrees to everything. */
+/** A share state stub whose operations always succeed. */
 export const noShareStates: ShareStateLifecycle = {
   initialize: (_id, _start, reply) => reply({ errorCode: 0 }),
   delete: (_id, reply) => reply({ errorCode: 0 }),
 };
 
-/** An answer that may come later; `value` insists on exactly one. */
+/** Captures a response that may arrive later. `value` asserts that there is exactly one. */
 export class ResponseCapture<T> {
   readonly responses: T[] = [];
   readonly respond = (response: T): void => {
@@ -82,9 +81,9 @@ export interface HarnessOptions {
   readonly configs?: Partial<GroupConfigs>;
   readonly log?: readonly CoordinatorRecord[];
   readonly now?: number;
-  /** Appends wait for `commit` or `fail`. */
+  /** If true, appends wait for `commit` or `fail`. */
   readonly manual?: boolean;
-  /** `directory` unless told. */
+  /** Defaults to `directory`. */
   readonly topics?: TopicDirectory;
   readonly createTopics?: CreateTopics;
 }
@@ -93,11 +92,11 @@ export class ShardHarness {
   readonly timers: Timers;
   readonly shard: GroupCoordinatorShard;
   readonly events: GroupEvent[] = [];
-  /** What is committed, in order. */
+  /** The committed records, in order. */
   readonly log: CoordinatorRecord[];
   readonly pendingAppends: PendingAppend[] = [];
   manual: boolean;
-  /** The error with which the log takes no records; 0 when it does. */
+  /** The error with which appends fail immediately, or 0 to accept them. */
   appendErrorCode = 0;
   #memberIds = 0;
 
@@ -131,7 +130,7 @@ export class ShardHarness {
     return this.timers.now;
   }
 
-  /** Lets time pass deadline by deadline, as a host that sleeps until the next one does. */
+  /** Advances the clock one deadline at a time, as a real host does. */
   advance(durationMs: number): void {
     const end = this.timers.now + durationMs;
     for (
@@ -144,15 +143,12 @@ export class ShardHarness {
     this.timers.advanceTo(end);
   }
 
-  /**
-   * Until the first rebalance ends: the initial delay, and once more for the members that came after the
-   * first.
-   */
+  /** Advances past the first rebalance: the initial delay, plus one extension for later members. */
   waitOutInitialDelay(): void {
     this.advance(6_000);
   }
 
-  /** Commits the oldest append under way, or all of them. */
+  /** Commits the oldest `count` pending appends, by default all. */
   commit(count = this.pendingAppends.length): void {
     for (const { records, done } of this.pendingAppends.splice(0, count)) {
       this.log.push(...records);
@@ -164,7 +160,7 @@ export class ShardHarness {
     for (const { done } of this.pendingAppends.splice(0)) done(error);
   }
 
-  /** The records are written, but the replicas are too slow for the answer. */
+  /** Writes the pending records, but reports a replication timeout. */
   timeOut(): void {
     for (const { records, done } of this.pendingAppends.splice(0)) {
       this.log.push(...records);
@@ -172,7 +168,7 @@ export class ShardHarness {
     }
   }
 
-  /** The coordinator's node dies; another one reads the log. */
+  /** Simulates a failover by loading the committed log into a new shard. */
   restart(options: HarnessOptions = {}): ShardHarness {
     return new ShardHarness({ log: this.log, now: this.now, ...options });
   }
@@ -187,7 +183,7 @@ export class ShardHarness {
     return capture;
   }
 
-  /** Both rounds of a new member's join (KIP-394). */
+  /** Performs both JoinGroup round trips of a new member (KIP-394). */
   joinNew(
     request: Partial<JoinGroupRequest> = {},
     clientId = 'client',
@@ -236,7 +232,7 @@ export class ShardHarness {
     return capture.value;
   }
 
-  /** Commits offsets for `created`, partition by partition. */
+  /** Commits offsets for the topic `created`, keyed by partition. */
   commitOffsets(
     offsets: Readonly<Record<number, number>>,
     request: Partial<OffsetCommitRequest> = {},
@@ -278,7 +274,7 @@ export class ShardHarness {
     return capture;
   }
 
-  /** The committed offset of one partition of `created`, -1 when there is none. */
+  /** Returns the committed offset of a partition of `created`, or -1 if there is none. */
   offset(partition: number, group: string = groupId): number {
     const { topics } = this.fetch({ created: [partition] }, { group }).value;
     return topics[0]?.partitions[0]?.committedOffset ?? Number.NaN;
@@ -312,14 +308,14 @@ export class ShardHarness {
     return capture;
   }
 
-  /** Members that have joined, synced and are stable; the first is the leader. */
+  /** Creates a stable group of `count` members. The first is the leader. */
   stable(count: number, request: Partial<JoinGroupRequest> = {}): StableGroup {
     const joins = Array.from({ length: count }, () => this.joinNew(request));
     this.waitOutInitialDelay();
     return this.settle(joins);
   }
 
-  /** Takes everybody through SyncGroup; member n is assigned the bytes `n`. */
+  /** Sends SyncGroup for all members. Member n is assigned the single byte n. */
   settle(
     joins: readonly { readonly id: string; readonly joined: ResponseCapture<JoinGroupResponse> }[],
   ): StableGroup {
@@ -368,7 +364,7 @@ export function commitTopic(
   };
 }
 
-/** A consumer protocol subscription, version 0. */
+/** Encodes a consumer protocol subscription in version 0. */
 export function subscription(...topics: string[]): Buffer {
   const names = topics.map((topic) => Buffer.from(topic));
   return Buffer.concat([
@@ -382,7 +378,7 @@ export function protocols(...names: string[]): JoinGroupRequest['protocols'] {
   return names.map((name) => ({ name, metadata: subscription('created') }));
 }
 
-/** New assignments are made at once. */
+/** Disables the assignment interval, so that new assignments are computed immediately. */
 function noAssignmentInterval(_groupId: string, name: string): string | undefined {
   return name === 'consumer.assignment.interval.ms' ? '0' : undefined;
 }
@@ -401,7 +397,7 @@ function joinRequest(request: Partial<JoinGroupRequest>): JoinGroupRequest {
   };
 }
 
-/** Compares by name, so that a failure can be read. */
+/** Compares errors by name, for readable failures. */
 export function assertError(code: number, name: ErrorName): void {
   assert.equal(errorByCode(code).name, name);
 }
@@ -410,7 +406,7 @@ export function errorNames(codes: readonly number[]): ErrorName[] {
   return codes.map((code) => errorByCode(code).name);
 }
 
-/** The error of every partition of a commit, in order. */
+/** Returns the error of every partition of a commit, in order. */
 export function commitErrors(response: OffsetCommitResponse): ErrorName[] {
   return errorNames(
     response.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode)),

@@ -1,4 +1,4 @@
-/** A share group at its coordinator: when members go. */
+/** Tests member expiry in a share group. */
 import assert from 'node:assert/strict';
 import type {
   ShareHeartbeatRequest,
@@ -9,8 +9,8 @@ import { assertError, context, groupId, ResponseCapture, ShardHarness } from './
 
 const sessionTimeoutMs = 45_000;
 
-describe('a share group', () => {
-  it('loses a silent member whose leaving the log did not take', () => {
+describe('share group', () => {
+  it('expires a member whose leave could not be written', () => {
     const harness = new ShardHarness();
     const joined = heartbeat(harness, { memberEpoch: 0, subscribedTopicNames: ['created'] });
     assertError(joined.errorCode, 'NONE');

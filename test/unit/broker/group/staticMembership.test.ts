@@ -6,11 +6,11 @@ type Join = ReturnType<ShardHarness['join']>;
 
 interface StaticGroup {
   readonly harness: ShardHarness;
-  /** Member ids by instance id. */
+  /** Member IDs by instance ID. */
   readonly ids: Readonly<Record<string, string>>;
 }
 
-/** `a` leads; both are stable in generation 1. */
+/** Creates a stable group in generation 1 with the instances `a` (the leader) and `b`. */
 function staticGroup(manual = false): StaticGroup {
   const harness = new ShardHarness();
   const joins = ['a', 'b'].map((groupInstanceId) => harness.join({ groupInstanceId }));
@@ -21,8 +21,8 @@ function staticGroup(manual = false): StaticGroup {
   return { harness, ids: { a, b } };
 }
 
-describe('a static member that restarts', () => {
-  it('takes its old place under a new id, without a rebalance', () => {
+describe('restarting static member', () => {
+  it('keeps its assignment under a new ID, without a rebalance', () => {
     const { harness, ids } = staticGroup();
     const joined = harness.join({ groupInstanceId: 'b' }).value;
     assertError(joined.errorCode, 'NONE');
@@ -32,7 +32,7 @@ describe('a static member that restarts', () => {
     assert.deepEqual(harness.sync({ memberId: joined.memberId }).value.assignment, Buffer.from([1]));
   });
 
-  it('is answered once its new id is committed', () => {
+  it('gets a response only after its new ID is committed', () => {
     const { harness } = staticGroup(true);
     const joined = harness.join({ groupInstanceId: 'b' });
     assert.ok(!joined.hasResponse);
@@ -45,7 +45,7 @@ describe('a static member that restarts', () => {
     assert.ok(known.includes(joined.value.memberId));
   });
 
-  it('keeps its old id when the new one cannot be written', () => {
+  it('keeps its old ID if the new one cannot be written', () => {
     const { harness, ids } = staticGroup(true);
     const joined = harness.join({ groupInstanceId: 'b' });
     harness.fail(errorCodes.NOT_ENOUGH_REPLICAS);
@@ -58,7 +58,7 @@ describe('a static member that restarts', () => {
     assertError(harness.heartbeat({ memberId: ids.b ?? '', groupInstanceId: 'b' }), 'UNKNOWN_MEMBER_ID');
   });
 
-  it('keeps its new id when that is written but not replicated in time', () => {
+  it('keeps its new ID if that is written but not replicated in time', () => {
     const { harness, ids } = staticGroup(true);
     const joined = harness.join({ groupInstanceId: 'b' });
     harness.timeOut();
@@ -67,7 +67,7 @@ describe('a static member that restarts', () => {
     assert.deepEqual(harness.describe(), harness.restart().describe());
   });
 
-  it('as the leader is told from v9 on to leave the assignment alone (KIP-814)', () => {
+  it('gets skipAssignment as the leader from v9 (KIP-814)', () => {
     const { harness } = staticGroup();
     const { skipAssignment, leader, memberId, members } = harness.join({ groupInstanceId: 'a' }, 9).value;
     assert.equal(skipAssignment, true);
@@ -75,13 +75,13 @@ describe('a static member that restarts', () => {
     assert.equal(members.length, 2);
   });
 
-  it('as the leader is told before v9 that its former self leads, and so does not assign', () => {
+  it('gets its old ID as the leader ID before v9, so that it does not assign', () => {
     const { harness, ids } = staticGroup();
     const { skipAssignment, leader, members } = harness.join({ groupInstanceId: 'a' }, 8).value;
     assert.deepEqual([skipAssignment, leader, members], [false, ids.a, []]);
   });
 
-  it('with protocols that change the choice causes a rebalance', () => {
+  it('triggers a rebalance if the selected protocol changes', () => {
     const harness = new ShardHarness();
     const both = protocols('range', 'sticky');
     const joined = harness.join({ groupInstanceId: 'a', protocols: both });
@@ -94,7 +94,7 @@ describe('a static member that restarts', () => {
     assert.equal(event?.type === 'rebalance' && event.reason.type, 'staticMemberReplaced');
   });
 
-  it('before the assignment is there causes a rebalance: the leader knows only the old id', () => {
+  it('triggers a rebalance during CompletingRebalance, because the leader has only its old ID', () => {
     const harness = new ShardHarness();
     const [first, second] = ['a', 'b'].map((groupInstanceId) => harness.join({ groupInstanceId })) as [
       Join,
@@ -110,14 +110,14 @@ describe('a static member that restarts', () => {
     assert.equal(harness.describe().groupState, 'PreparingRebalance');
   });
 
-  it('during the join phase just takes its place in it', () => {
+  it('joins a rebalance in progress', () => {
     const { harness, ids } = staticGroup();
     harness.join({ memberId: ids.a ?? '', groupInstanceId: 'a' });
     const rejoined = harness.join({ groupInstanceId: 'b' });
     assert.equal(rejoined.value.generationId, 2);
   });
 
-  it('twice fences the first of its new selves', () => {
+  it('fences its first new ID if it restarts twice', () => {
     const { harness } = staticGroup(true);
     const first = harness.join({ groupInstanceId: 'b' });
     const second = harness.join({ groupInstanceId: 'b' });
@@ -126,7 +126,7 @@ describe('a static member that restarts', () => {
     assertError(second.value.errorCode, 'NONE');
   });
 
-  it('is not given up for not joining within the rebalance timeout, only for its session', () => {
+  it('is removed by the session timeout, but not by the rebalance timeout', () => {
     const { harness, ids } = staticGroup();
     harness.join({ memberId: ids.a ?? '', groupInstanceId: 'a' });
     for (let elapsed = 0; elapsed < 60_000; elapsed += 5_000) {
@@ -140,7 +140,7 @@ describe('a static member that restarts', () => {
     assert.ok(!harness.describe().members.some(({ groupInstanceId }) => groupInstanceId === 'b'));
   });
 
-  it('that is alone in not being there does not hold up those who come after the rebalance timeout', () => {
+  it('does not block members that join after the rebalance timeout', () => {
     const harness = new ShardHarness();
     const request = { rebalanceTimeoutMs: 20_000, sessionTimeoutMs: 200_000 };
     const joins = ['a', 'b', 'c'].map((groupInstanceId) => harness.join({ groupInstanceId, ...request }));
@@ -156,7 +156,7 @@ describe('a static member that restarts', () => {
     assert.equal(joined.value.generationId, 2);
   });
 
-  it('before it ever fetched its assignment is not waited for under its old id', () => {
+  it('is not expected to sync under its old ID', () => {
     const harness = new ShardHarness();
     const request = { sessionTimeoutMs: 200_000 };
     const [first] = ['a', 'b'].map((groupInstanceId) => harness.join({ groupInstanceId, ...request }));
@@ -167,7 +167,7 @@ describe('a static member that restarts', () => {
     assert.equal(harness.describe().groupState, 'Stable');
   });
 
-  it('that never joined may ask for no time at all without stopping the clock', () => {
+  it('does not cause an endless timer loop with a rebalance timeout of 0', () => {
     const harness = new ShardHarness();
     const request = { rebalanceTimeoutMs: 0, sessionTimeoutMs: 30_000 };
     const joins = ['a', 'b'].map((groupInstanceId) => harness.join({ groupInstanceId, ...request }));
@@ -179,7 +179,7 @@ describe('a static member that restarts', () => {
   });
 });
 
-describe('the old self of a static member', () => {
+describe('replaced member ID of a static member', () => {
   const fenced: readonly [what: string, use: (group: StaticGroup, memberId: string) => number][] = [
     ['heartbeat', ({ harness }, memberId) => harness.heartbeat({ memberId, groupInstanceId: 'b' })],
     ['join', ({ harness }, memberId) => harness.join({ memberId, groupInstanceId: 'b' }).value.errorCode],
@@ -197,7 +197,7 @@ describe('the old self of a static member', () => {
     ],
   ];
   for (const [what, send] of fenced) {
-    it(`may not ${what}`, () => {
+    it(`cannot ${what}`, () => {
       const group = staticGroup();
       const old = group.ids.b ?? '';
       group.harness.join({ groupInstanceId: 'b' });
@@ -207,8 +207,8 @@ describe('the old self of a static member', () => {
   }
 });
 
-describe('an administrator', () => {
-  it('removes a static member by its instance id alone', () => {
+describe('LeaveGroup from an admin client', () => {
+  it('removes a static member by instance ID', () => {
     const { harness } = staticGroup();
     const { members } = harness.leave([{ groupInstanceId: 'a' }, { groupInstanceId: 'ghost' }]);
     assert.deepEqual(

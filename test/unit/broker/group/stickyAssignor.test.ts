@@ -1,4 +1,4 @@
-/** The assignor of tasks: everything is assigned, evenly, near its state, and little moves. */
+/** Tests that the Streams task assignor is complete, balanced and sticky, and prefers existing state. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type AssignableMember, assignTasks } from '../../../../src/broker/group/streams/stickyAssignor.ts';
@@ -8,7 +8,7 @@ const stateless = { subtopologyId: '0', tasks: 4, isStateful: false };
 const stateful = { subtopologyId: '1', tasks: 4, isStateful: true };
 const noOffsets: ReadonlyMap<string, number> = new Map();
 
-/** `a b b`: threads of two instances, the second with two. */
+/** Creates one thread per process ID. For example, `a b b` is two instances, the second with two threads. */
 function threads(instances: string, before: ReadonlyMap<string, Tasks> = new Map()): AssignableMember[] {
   return instances.split(' ').map((processId, index) => {
     const memberId = `${processId}${index}`;
@@ -27,15 +27,15 @@ const actives = (assigned: ReadonlyMap<string, Tasks>): string[] =>
 const standbys = (assigned: ReadonlyMap<string, Tasks>): string[] =>
   Array.from(assigned.values(), ({ standby }) => formatTasks(standby));
 
-describe('the assignor of tasks', () => {
-  it('gives each thread a part of each subtopology', () => {
+describe('assignTasks', () => {
+  it('spreads each subtopology across the threads', () => {
     const first = assignTasks(threads('a'), [stateless, stateful], 0);
     assert.deepEqual(actives(first), ['0:0123 1:0123']);
     const second = assignTasks(threads('a b', first), [stateless, stateful], 0);
     assert.deepEqual(actives(second), ['0:01 1:01', '0:23 1:23']);
   });
 
-  it('keeps copies of states only, and in other instances', () => {
+  it('assigns standbys only for stateful tasks, and only on other instances', () => {
     const assigned = assignTasks(threads('a a b'), [stateless, stateful], 1);
     const [first, second, other] = [...assigned.values()];
     assert.ok(first && second && other);
@@ -48,7 +48,7 @@ describe('the assignor of tasks', () => {
     );
   });
 
-  it('lets who has a copy take over', () => {
+  it('promotes a standby when the active owner leaves', () => {
     const threeTasks = [{ ...stateful, tasks: 3 }];
     const before = assignTasks(threads('a b c'), threeTasks, 1);
     const [lost = ''] = before.get('a0')?.active ?? [];
@@ -58,7 +58,7 @@ describe('the assignor of tasks', () => {
     assert.ok(assignTasks(remaining, threeTasks, 0).get(standbyOwner.memberId)?.active.has(lost));
   });
 
-  it('prefers, of two old states on disks, the one that is nearer to the end', () => {
+  it('prefers the member whose local state is more recent', () => {
     const [a, b] = threads('a b');
     assert.ok(a && b);
     const singleTask = [{ ...stateful, tasks: 1 }];
@@ -67,7 +67,7 @@ describe('the assignor of tasks', () => {
     assert.deepEqual(actives(assignTasks([far, near], singleTask, 0)), ['', '1:0']);
   });
 
-  it('is whole and even, and settles, whoever comes and goes', () => {
+  it('stays complete and balanced, and converges, for any membership changes', () => {
     const instance = fc.constantFrom('a', 'b', 'c', 'd');
     const names = fc.array(instance, { minLength: 1, maxLength: 6 });
     const parts = fc.record({ tasks: fc.integer({ min: 1, max: 7 }), isStateful: fc.boolean() });

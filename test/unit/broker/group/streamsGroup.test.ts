@@ -1,7 +1,4 @@
-/**
- * Groups of Kafka Streams (KIP-1071): threads that join, share tasks, give them up, are fenced, and come
- * back.
- */
+/** Tests Streams groups (KIP-1071): joining, task assignment, revocation, fencing and failover. */
 import assert from 'node:assert/strict';
 import { groupId, ShardHarness } from './shardHarness.ts';
 import { FakeTopics, settle, streamsOptions, TestStreamThread, wordCount } from './streamsOnDesk.ts';
@@ -13,8 +10,8 @@ const getGroupState = ({ harness }: TestStreamThread): string => {
   return harness.shard.describeStreamsGroup(groupId, options).groupState;
 };
 
-describe('a group of Kafka Streams', () => {
-  it('has its topics created, and then its tasks assigned', () => {
+describe('Streams group', () => {
+  it('creates internal topics and then assigns tasks', () => {
     const topics = new FakeTopics({ words: 2 });
     const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
     assert.deepEqual(thread.active, []);
@@ -31,7 +28,7 @@ describe('a group of Kafka Streams', () => {
     assert.equal(getGroupState(thread), 'Stable');
   });
 
-  it('waits for more members when it is new, and then assigns by itself', () => {
+  it('assigns tasks after the initial rebalance delay', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(
       streamsOptions(topics, { 'streams.initial.rebalance.delay.ms': '3000' }),
@@ -45,7 +42,7 @@ describe('a group of Kafka Streams', () => {
     assert.deepEqual([first.active.length, second.active.length], [2, 2], 'nothing had to move');
   });
 
-  it('does not assign more often than it may', () => {
+  it('respects the assignment interval', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics, { 'streams.assignment.interval.ms': '1000' }));
     const first = new TestStreamThread(harness, 'a');
@@ -56,7 +53,7 @@ describe('a group of Kafka Streams', () => {
     assert.deepEqual([first.active.length, second.active.length], [2, 2]);
   });
 
-  it('assigns anew when a topic gets more partitions', () => {
+  it('reassigns when a topic gets more partitions', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
     topics.counts.set('words', 3);
@@ -67,7 +64,7 @@ describe('a group of Kafka Streams', () => {
     assert.deepEqual(thread.active, ['0_0', '0_1', '0_2', '1_0', '1_1', '1_2']);
   });
 
-  it('takes out who is not heard of, and who does not return tasks in time', () => {
+  it('removes members that time out or do not revoke tasks in time', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
     const silent = new TestStreamThread(harness, 'a');
@@ -90,7 +87,7 @@ describe('a group of Kafka Streams', () => {
     assert.deepEqual(third.active, allTasks);
   });
 
-  it('is the same for the next coordinator', () => {
+  it('continues unchanged after a coordinator failover', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const options = streamsOptions(topics, { 'streams.num.standby.replicas': '1' });
     const harness = new ShardHarness(options);
@@ -106,7 +103,7 @@ describe('a group of Kafka Streams', () => {
     );
   });
 
-  it('leaves nothing behind that the log did not take', () => {
+  it('rolls back a change if the append fails', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
     harness.appendErrorCode = 19;
@@ -118,7 +115,7 @@ describe('a group of Kafka Streams', () => {
     assert.deepEqual(thread.active, allTasks);
   });
 
-  it('tells a member again what it may not have heard', () => {
+  it('resends the assignment after a lost response', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
     const first = new TestStreamThread(harness, 'a');
@@ -134,7 +131,7 @@ describe('a group of Kafka Streams', () => {
     assert.equal(getGroupState(first), 'Stable');
   });
 
-  it('takes another topology only from a new group', () => {
+  it('rejects a topology change in an existing group', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const harness = new ShardHarness(streamsOptions(topics));
     const first = new TestStreamThread(harness, 'a');
@@ -151,7 +148,7 @@ describe('a group of Kafka Streams', () => {
     first.leave();
   });
 
-  it('refuses tasks that there are not, and offsets that are told twice', () => {
+  it('rejects unknown tasks and duplicate task offsets', () => {
     const topics = new FakeTopics({ words: 2, 'by-word': 2, counts: 2 });
     const thread = new TestStreamThread(new ShardHarness(streamsOptions(topics)), 'a');
     const reportTask = (subtopologyId: string, partition: number) =>

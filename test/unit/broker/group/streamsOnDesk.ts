@@ -1,7 +1,4 @@
-/**
- * An application of Kafka Streams without its records: topics that come into being when the coordinator asks
- * for them, and its threads.
- */
+/** Test doubles for a Kafka Streams application: its topics, topology and threads. */
 import type { AutoCreatedTopic } from '../../../../src/broker/autoTopicCreation.ts';
 import type { TopicDirectory } from '../../../../src/broker/group/shardState.ts';
 import type {
@@ -14,10 +11,10 @@ import { context, groupId, type HarnessOptions, type ShardHarness } from './shar
 
 type Subtopology = Topology['subtopologies'][number];
 
-/** Topics by name, with how many partitions each has. */
+/** Partition counts by topic name. */
 export class FakeTopics {
   readonly counts: Map<string, number>;
-  /** What the coordinator has asked for. */
+  /** The topics that the coordinator has created. */
   readonly created: AutoCreatedTopic[] = [];
 
   constructor(counts: Readonly<Record<string, number>>) {
@@ -71,7 +68,7 @@ export const wordCount: Topology = {
   ],
 };
 
-/** For a harness in which groups wait for nothing, unless told. */
+/** Returns harness options without rebalance or assignment delays, unless `configs` sets them. */
 export function streamsOptions(
   topics: FakeTopics,
   configs: Readonly<Record<string, string>> = {},
@@ -87,25 +84,25 @@ export function streamsOptions(
   return { topics: topics.directory, createTopics: topics.create, configs: { getGroupConfig } };
 }
 
-/** A thread, as a client is one: it does what the answers to its heartbeats say. */
+/** A simulated stream thread that follows its heartbeat responses. */
 export class TestStreamThread {
   harness: ShardHarness;
   readonly memberId: string;
   readonly #joinRequest: Partial<StreamsHeartbeatRequest>;
   epoch = 0;
-  /** `subtopology_partition` */
+  /** Task IDs in the form `subtopology_partition`. */
   active: readonly string[] = [];
   standby: readonly string[] = [];
-  /** The last answer; its error by name. */
+  /** The last response. `error` holds its error name. */
   response: StreamsHeartbeatResponse | undefined;
   error = '';
-  /** It hears what it shall have, and does nothing about it. */
+  /** If true, the thread receives assignments but does not acknowledge them. */
   skipsAcknowledgement = false;
-  /** Answers to it are lost. */
+  /** If true, responses are lost. */
   dropsResponses = false;
   #tasks: Pick<StreamsHeartbeatRequest, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
 
-  /** Joins. */
+  /** Joins the group. */
   constructor(harness: ShardHarness, memberId: string, request: Partial<StreamsHeartbeatRequest> = {}) {
     this.harness = harness;
     this.memberId = memberId;
@@ -114,7 +111,7 @@ export class TestStreamThread {
     this.join();
   }
 
-  /** With nothing that it had. */
+  /** Drops all tasks and joins with epoch 0. */
   join(): void {
     this.epoch = 0;
     this.active = [];
@@ -171,7 +168,7 @@ function toTaskIds(tasks: NonNullable<StreamsHeartbeatRequest['activeTasks']>): 
   );
 }
 
-/** Heartbeats of everybody until nothing moves any more. */
+/** Sends enough heartbeats from all threads for the assignment to converge. */
 export function settle(...threads: readonly TestStreamThread[]): void {
   for (let round = 0; round < 6; round += 1) for (const thread of threads) thread.heartbeat();
 }

@@ -1,6 +1,6 @@
 /**
- * Whatever happens to the threads of an application and to its coordinator, nobody works on a task beside
- * somebody else.
+ * Property tests for Streams groups. No task has two owners, whatever happens to the threads or the
+ * coordinator.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -14,7 +14,7 @@ type SimulationStep = readonly [
 
 const instances = ['a', 'b', 'c'];
 const maxThreads = 5;
-/** After these a client gives up all it has, and begins anew. */
+/** After these errors, a client drops its tasks and rejoins. */
 const rejoinErrors = new Set(['UNKNOWN_MEMBER_ID', 'FENCED_MEMBER_EPOCH']);
 
 class Application {
@@ -38,7 +38,7 @@ class Application {
 
   settle(): void {
     if (this.#threads.length === 0) this.#add('a');
-    // Who has died is missed by then.
+    // Wait until the sessions of dead threads have expired.
     for (let round = 0; round < 12; round += 1) {
       this.#wait();
       this.check();
@@ -61,7 +61,7 @@ class Application {
     }
   }
 
-  /** Nobody who lives is silent for long. */
+  /** Advances the clock and sends a heartbeat from every live thread. */
   #wait(): void {
     this.#harness.advance(5_000);
     for (const { thread } of this.#threads) this.#heartbeat(thread);
@@ -92,8 +92,8 @@ class Application {
   }
 }
 
-describe('an application of Kafka Streams, whatever happens', () => {
-  it('has one owner for each task, and comes to rest with all of them', () => {
+describe('Streams group properties', () => {
+  it('never gives a task two owners, and eventually assigns all tasks', () => {
     const action = fc.constantFrom<SimulationStep[0]>(
       'join',
       'join',
@@ -115,7 +115,7 @@ describe('an application of Kafka Streams, whatever happens', () => {
       }),
       {
         numRuns: 200,
-        // The answer that gave a thread its last tasks is lost.
+        // The response with a thread's last tasks is lost.
         examples: [
           [
             [

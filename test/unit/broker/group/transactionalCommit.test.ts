@@ -1,7 +1,4 @@
-/**
- * TxnOffsetCommit to a classic group: who may commit in a transaction is not quite who may commit as a
- * consumer (KIP-447).
- */
+/** Tests TxnOffsetCommit for classic groups, whose member validation differs from OffsetCommit (KIP-447). */
 import assert from 'node:assert/strict';
 import type { OffsetCommitRequest } from '../../../../src/broker/group/messageTypes.ts';
 import type { ErrorName } from '../../../../src/protocol/errors.ts';
@@ -44,7 +41,7 @@ const rules: readonly [what: string, setup: Setup, error: ErrorName][] = [
 
 describe('TxnOffsetCommit', () => {
   for (const [what, setup, error] of rules) {
-    it(`${what}: ${error}`, () => {
+    it(`returns ${error} for a commit ${what}`, () => {
       const harness = new ShardHarness();
       const request = setup(harness);
       const response = harness.commitOffsets({ 0: 7 }, request, 9, writer).value;
@@ -54,7 +51,7 @@ describe('TxnOffsetCommit', () => {
     });
   }
 
-  it('is no sign of life of the consumer', () => {
+  it("does not extend the member's session", () => {
     const harness = new ShardHarness();
     const request = member(harness, 1);
     for (let offset = 1; offset <= 3; offset += 1) {

@@ -1,4 +1,4 @@
-/** One request that every API can read: it asks for something of everything. */
+/** A request body that is valid for every API. */
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
 
 const partitions = [{ partition: 1, partitionIndex: 1, index: 1, records: null }];
@@ -6,7 +6,7 @@ const topics = [
   { name: 't', topic: 't', topicId: zeroUuid, partitions, partitionData: partitions, partitionIndexes: [1] },
 ];
 
-/** Of any API: each takes what it knows. */
+/** Contains the fields of all APIs. Each API reads only its own. */
 export const request = {
   topics,
   topicData: topics,
@@ -39,6 +39,6 @@ export const request = {
   topology: { subtopologies: [] },
   dirs: [{ path: '/logs', topics: [{ name: 't', partitions: [1] }] }],
 };
-/** DescribeGroups has names where OffsetFetch has more. */
+/** Returns the request for an API. `groups` holds IDs in DescribeGroups, but objects in OffsetFetch. */
 export const requestFor = (api: string): object =>
   api === 'DescribeGroups' ? { ...request, groups: ['g'] } : request;

@@ -1,6 +1,4 @@
-/**
- * DeleteRecords inside the cluster: who is waited for, what followers learn, and what a restart remembers.
- */
+/** Tests DeleteRecords in a cluster: waiting for replicas, propagation to followers, and restarts. */
 import assert from 'node:assert/strict';
 import { deleteRecordsApi } from '../../../../src/protocol/messages/deleteRecords.ts';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
@@ -25,21 +23,21 @@ function getPartitionResult({ response }: ReturnType<typeof startDelete>) {
 }
 
 describe('DeleteRecords', () => {
-  it('is answered once every replica begins there, at once rather than with the next long poll', () => {
+  it('responds as soon as all replicas have the new start offset, without waiting for a long poll', () => {
     const test = startCluster();
     const before = test.now;
     const pending = startDelete(test, 2);
-    test.until('an answer', () => pending.response !== undefined, 100);
+    test.until('a response', () => pending.response !== undefined, 100);
     assert.ok(test.now - before < 100);
     assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 2, errorCode: 0 });
     for (const node of [1, 2, 3]) assert.equal(test.replica(node, 'orders').log.logStartOffset, 2);
   });
 
-  it('times out while a replica that is alive does not follow, and tells how far all are', () => {
+  it('times out with the low watermark if a live replica does not follow', () => {
     const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
     const pending = startDelete(test, 3, 300);
-    test.until('an answer', () => pending.response !== undefined, 400);
+    test.until('a response', () => pending.response !== undefined, 400);
     assertError(getPartitionResult(pending)?.errorCode, 'REQUEST_TIMED_OUT');
     assert.equal(getPartitionResult(pending)?.lowWatermark, 0);
     assert.equal(
@@ -49,33 +47,33 @@ describe('DeleteRecords', () => {
     );
   });
 
-  it('does not wait for a broker that is dead, which begins there when it returns', () => {
+  it('does not wait for a dead broker, which catches up when it returns', () => {
     const test = startCluster();
     test.cluster.killNode(3);
     test.until('the broker is fenced', () => test.cluster.broker(1)?.image.isActive(3) === false);
     const pending = startDelete(test, 3);
-    test.until('an answer', () => pending.response !== undefined, 1_000);
+    test.until('a response', () => pending.response !== undefined, 1_000);
     assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
     test.cluster.startNode(3);
     test.until('it is in sync', () => test.replica(1, 'orders').isr.length === 3);
     assert.equal(test.replica(3, 'orders').log.logStartOffset, 3);
   });
 
-  it('is over when the broker that is waited for dies', () => {
+  it('completes when the lagging broker dies', () => {
     const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
     const pending = startDelete(test, 3, 20_000);
     test.advance(100);
     assert.equal(pending.response, undefined);
     test.cluster.killNode(3);
-    test.until('an answer', () => pending.response !== undefined, 10_000);
+    test.until('a response', () => pending.response !== undefined, 10_000);
     assert.deepEqual(getPartitionResult(pending), { partitionIndex: 0, lowWatermark: 3, errorCode: 0 });
   });
 
-  it('outlives the leader, and a restart of all nodes', () => {
+  it('keeps the start offset after all nodes restart', () => {
     const test = startCluster();
     const pending = startDelete(test, 2);
-    test.until('an answer', () => pending.response !== undefined);
+    test.until('a response', () => pending.response !== undefined);
     for (const node of [1, 2, 3]) test.cluster.killNode(node);
     for (const node of [1, 2, 3]) test.cluster.startNode(node);
     const findLeader = () =>
@@ -92,12 +90,12 @@ describe('DeleteRecords', () => {
     test.until('the high watermark', () => (read(2)?.records?.length ?? 0) > 0);
   });
 
-  it('ends with NOT_LEADER_OR_FOLLOWER when the leadership goes meanwhile', () => {
+  it('fails with NOT_LEADER_OR_FOLLOWER if leadership moves while it waits', () => {
     const test = startCluster();
     test.network.isCut = (from, to) => from === 3 && to === 1;
     const pending = startDelete(test, 3, 20_000);
     test.cluster.stopNode(1);
-    test.until('an answer', () => pending.response !== undefined, 10_000);
+    test.until('a response', () => pending.response !== undefined, 10_000);
     assertError(getPartitionResult(pending)?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
     assert.equal(getPartitionResult(pending)?.lowWatermark, -1);
   });

@@ -1,4 +1,4 @@
-/** DescribeLogDirs: which directory a broker names. Sizes and versions are in the conformance tests. */
+/** Tests the directory names in DescribeLogDirs. The conformance tests cover sizes and versions. */
 import assert from 'node:assert/strict';
 import { Disk } from '../../../../src/broker/disk.ts';
 import { StorageQueue } from '../../../../src/broker/storage/storageQueue.ts';
@@ -10,7 +10,7 @@ function getLogDirs(test: TestCluster, node: number): readonly string[] {
 }
 
 describe('DescribeLogDirs', () => {
-  it('names the directory that the system knows, kept on disk', () => {
+  it('returns the real path for a persistent broker', () => {
     const queue = new StorageQueue();
     const voters = [1, 2, 3];
     const openDisk = (nodeId: number): Disk =>
@@ -21,7 +21,7 @@ describe('DescribeLogDirs', () => {
     assert.deepEqual(getLogDirs(test, 2), ['/data/node-2']);
   });
 
-  it('tells brokers apart that live in memory', () => {
+  it('returns a distinct path for each in-memory broker', () => {
     const test = TestCluster.started();
     assert.deepEqual(getLogDirs(test, 1), ['/memory/broker-1']);
     assert.deepEqual(getLogDirs(test, 3), ['/memory/broker-3']);

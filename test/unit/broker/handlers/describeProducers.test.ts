@@ -1,4 +1,4 @@
-/** DescribeProducers: who is remembered, by which replicas, and for how long. */
+/** Tests which replicas hold producer state, and for how long. */
 import assert from 'node:assert/strict';
 import { describeProducersApi } from '../../../../src/protocol/messages/describeProducers.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
@@ -16,7 +16,7 @@ function write(test: TestCluster, baseSequence: number) {
 }
 
 describe('DescribeProducers', () => {
-  it('is answered by every replica, and by no other broker', () => {
+  it('is served only by replicas', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2]]);
     write(test, 0);
@@ -31,7 +31,7 @@ describe('DescribeProducers', () => {
     assertError(describeAt(test, 1, 5)?.errorCode, 'UNKNOWN_TOPIC_OR_PARTITION');
   });
 
-  it('forgets a producer after producer.id.expiration.ms, and takes any sequence from it then', () => {
+  it('expires a producer after producer.id.expiration.ms, and then accepts any sequence', () => {
     const test = TestCluster.started({
       configs: { 'producer.id.expiration.ms': '3000', 'log.retention.check.interval.ms': '1000' },
     });
@@ -44,7 +44,7 @@ describe('DescribeProducers', () => {
     assert.equal(write(test, 5)?.errorCode, 0);
   });
 
-  it('knows a repetition of any of the last five batches, and no older one', () => {
+  it('detects duplicates of only the last five batches', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     for (let sequence = 0; sequence < 6; sequence++) write(test, sequence);

@@ -1,6 +1,4 @@
-/**
- * Requests that fail as a whole: each API tells the error in an answer that a client of any version can read.
- */
+/** Tests that every API can report a request-level error in every version. */
 import assert from 'node:assert/strict';
 import { allHandlers } from '../../../../src/broker/handlers/table.ts';
 import { Reader } from '../../../../src/protocol/bytes.ts';
@@ -9,12 +7,14 @@ import { decodeResponseHeader, encodeResponseFrame } from '../../../../src/proto
 import { request, requestFor } from './anyRequest.ts';
 
 const code = errorCodes.NOT_LEADER_OR_FOLLOWER;
-/** Kafka's clients take an answer without directories for a refusal there. */
+/**
+ * Earlier versions have no error field. Kafka's clients treat a response without directories as a rejection.
+ */
 const firstVersionWithError: Readonly<Record<string, number>> = { DescribeLogDirs: 3 };
 
-describe('a request that fails as a whole', () => {
+describe('request-level error', () => {
   for (const { api, failed } of allHandlers.values()) {
-    it(`is told so by ${api.name} in every version`, () => {
+    it(`is reported by ${api.name} in every version`, () => {
       for (let version = api.minVersion; version <= api.maxVersion; version++) {
         const response = failed(requestFor(api.name) as never, code, version);
         assert.ok(response !== undefined);
@@ -34,11 +34,11 @@ describe('a request that fails as a whole', () => {
     });
   }
 
-  it('has no answer when it is a Produce that wants none', () => {
+  it('has no response for Produce with acks=0', () => {
     assert.equal(allHandlers.get(0)?.failed({ ...request, acks: 0 } as never, code, 3), undefined);
   });
 
-  it('is told of the whole when it is a Fetch whose session has nothing new', () => {
+  it('is reported at the top level for an incremental Fetch without partitions', () => {
     const response = allHandlers.get(1)?.failed({ topics: [] } as never, code, 12);
     assert.deepEqual(response, { errorCode: code, responses: [] });
   });

@@ -1,7 +1,4 @@
-/**
- * A leader that moves while clients wait: every version of Produce and Fetch hears of it in its own way
- * (KIP-951).
- */
+/** Tests the leader hints in Produce and Fetch responses after leadership moves (KIP-951). */
 import assert from 'node:assert/strict';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
@@ -9,19 +6,19 @@ import { assertError, batchOf, fetchBody, produceBody, TestCluster } from '../te
 
 interface LeaderHintResult {
   readonly error: number | undefined;
-  /** Whom the answer names as leader, -1 for nobody, and whose addresses it brings. */
+  /** The leader ID in the response, or -1 if there is none. */
   readonly hint: number | undefined;
   readonly endpoints: readonly number[] | undefined;
 }
 
-describe('a request whose leader moves', () => {
+describe('leader change', () => {
   for (const version of [4, 7, 11, 12, 15, 16, 18]) {
-    it(`is told so in Fetch v${version}, while it waits and at once`, () => {
+    it(`is reported to pending and new Fetch v${version} requests`, () => {
       const test = startCluster();
       const body = fetchBody('orders', 0, test.topicId('orders'));
       const pending = test.client(2).begin(fetchApi, body, version);
       test.cluster.stopNode(2);
-      test.until('an answer', () => pending.response !== undefined, 5_000);
+      test.until('a response', () => pending.response !== undefined, 5_000);
       for (const response of [pending.response, test.ask(1, fetchApi, body, version)]) {
         const partition = response?.responses[0]?.partitions[0];
         const hint = partition?.currentLeader.leaderId;
@@ -32,16 +29,16 @@ describe('a request whose leader moves', () => {
   }
 
   for (const version of [3, 7, 9, 10, 12, 13]) {
-    it(`is told so in Produce v${version}, while it waits and at once`, () => {
+    it(`is reported to pending and new Produce v${version} requests`, () => {
       const test = startCluster();
       const body = produceBody('orders', batchOf(['a'], test.now), -1, 5_000, test.topicId('orders'));
-      // Without a follower's fetches the record stays uncommitted until the leadership is lost.
+      // One follower cannot fetch, so the record stays uncommitted until leadership moves.
       const isolatedFollower = test.controllerId === 1 ? 3 : 1;
       test.network.isCut = (from, to) => from === isolatedFollower && to === 2;
       const pending = test.client(2).begin(produceApi, body, version);
       assert.equal(pending.response, undefined);
       test.cluster.stopNode(2);
-      test.until('an answer', () => pending.response !== undefined, 5_000);
+      test.until('a response', () => pending.response !== undefined, 5_000);
       for (const response of [pending.response, test.ask(1, produceApi, body, version)]) {
         const partition = response?.responses[0]?.partitionResponses[0];
         const hint = partition?.currentLeader.leaderId;

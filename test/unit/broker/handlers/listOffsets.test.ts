@@ -1,6 +1,4 @@
-/**
- * ListOffsets of a leader: marks, timestamps, and the moment after an election when the end is not known yet.
- */
+/** Tests ListOffsets with special and real timestamps, and right after an election. */
 import assert from 'node:assert/strict';
 import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
@@ -11,7 +9,7 @@ const earliest = -2;
 const maxTimestamp = -3;
 
 describe('ListOffsets', () => {
-  it('tells marks and the first record of a time, up to the high watermark', () => {
+  it('resolves special timestamps and the first record at or after a time', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     const times = [100, 300, 200].map((time) => test.now + time);
@@ -22,20 +20,20 @@ describe('ListOffsets', () => {
     assert.deepEqual(offsets, [3, 0, 1, 1, 1, -1]);
   });
 
-  it('is answered by the leader only, and in its epoch', () => {
+  it('requires the leader and a known leader epoch', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     assertError(list(test, 2, latest)?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
     assertError(list(test, 1, latest, 11, 7)?.errorCode, 'UNKNOWN_LEADER_EPOCH');
   });
 
-  describe('of a new leader that does not know yet what is committed (KIP-207)', () => {
+  describe('on a new leader whose high watermark may be stale (KIP-207)', () => {
     for (const [version, error] of [
       [11, 'OFFSET_NOT_AVAILABLE'],
       [5, 'OFFSET_NOT_AVAILABLE'],
       [4, 'LEADER_NOT_AVAILABLE'],
     ] as const) {
-      it(`says ${error} in v${version} rather than an end before what was told already`, () => {
+      it(`returns ${error} in v${version} instead of an end offset that goes backwards`, () => {
         const test = afterElection();
         assertError(list(test, 2, latest, version)?.errorCode, error);
         test.network.isCut = () => false;
@@ -43,7 +41,7 @@ describe('ListOffsets', () => {
       });
     }
 
-    it('tells the start, and a time whose record is committed', () => {
+    it('still resolves the earliest offset and the timestamps of committed records', () => {
       const test = afterElection();
       assert.equal(list(test, 2, earliest)?.offset, 0);
       assert.equal(list(test, 2, 1)?.offset, 0);
@@ -53,8 +51,8 @@ describe('ListOffsets', () => {
 });
 
 /**
- * Node 2 has just become leader. It holds a record more than it knows to be committed, and node 3 cannot
- * reach it.
+ * Returns a cluster in which node 2 has just become leader. It has one record above its high watermark, and
+ * node 3 cannot reach it.
  */
 function afterElection(): TestCluster {
   const test = [...Array(50).keys()]

@@ -1,7 +1,4 @@
-/**
- * ListTransactions with a pattern: Kafka's kind of regular expression, which takes no longer for some texts
- * than for others.
- */
+/** Tests that ListTransactions accepts only Kafka's linear-time regular expression syntax. */
 import assert from 'node:assert/strict';
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { listTransactionsApi } from '../../../../src/protocol/messages/listTransactions.ts';
@@ -13,7 +10,7 @@ describe('ListTransactions', () => {
     ['(?=o)orders', 'INVALID_REGULAR_EXPRESSION'],
     ['(', 'INVALID_REGULAR_EXPRESSION'],
   ] as const) {
-    it(`answers ${pattern} with ${error}`, () => {
+    it(`returns ${error} for ${pattern}`, () => {
       const test = TestCluster.started({ nodes: 1 });
       const { errorCode } = test.ask(1, listTransactionsApi, { transactionalIdPattern: pattern });
       assert.equal(errorByCode(errorCode).name, error);

@@ -1,14 +1,11 @@
-/**
- * Requests that only the active controller decides, while there is none: each version says so in the way it
- * can.
- */
+/** Tests how each version reports a controller request that fails because there is no active controller. */
 import assert from 'node:assert/strict';
 import { electLeadersApi } from '../../../../src/protocol/messages/electLeaders.ts';
 import { assertError, TestCluster } from '../testCluster.ts';
 
-describe('a request for the controller, when there is none', () => {
+describe('controller request without an active controller', () => {
   for (const version of [0, 1, 2]) {
-    it(`is refused in the end by ElectLeaders v${version}`, () => {
+    it(`times out in ElectLeaders v${version}`, () => {
       const test = TestCluster.started();
       test.createTopic('orders', [[1, 2, 3]]);
       test.cluster.killNode(2);
@@ -16,7 +13,7 @@ describe('a request for the controller, when there is none', () => {
       test.advance(5_000);
       const topicPartitions = [{ topic: 'orders', partitions: [0] }];
       const pending = test.client(1).begin(electLeadersApi, { topicPartitions }, version);
-      test.until('an answer', () => pending.response !== undefined, 40_000);
+      test.until('a response', () => pending.response !== undefined, 40_000);
       const { errorCode, replicaElectionResults } = pending.response ?? {};
       assertError(errorCode, version === 0 ? 'NONE' : 'REQUEST_TIMED_OUT');
       assertError(replicaElectionResults?.[0]?.partitionResult[0]?.errorCode, 'REQUEST_TIMED_OUT');

@@ -1,7 +1,4 @@
-/**
- * The quorum's own requests in every version that Kafka has of them, through their bytes, at a node of a
- * whole cluster.
- */
+/** Sends encoded quorum requests in every version to a node of a running cluster. */
 import assert from 'node:assert/strict';
 import type { QuorumApi, QuorumRequest } from '../../../../src/broker/quorum/messages.ts';
 import {
@@ -22,7 +19,7 @@ import { TestCluster } from '../testCluster.ts';
 
 const end = { offset: 1, epoch: 1 };
 
-/** Asked in an epoch long gone, or by a stranger: refused alike in every version, and nothing changes. */
+/** Requests with a stale epoch or from a non-voter. Every version must reject them without changing state. */
 const requests: Readonly<
   Record<QuorumApi, readonly [Api, QuorumRequest, firstVersion: number, error?: number]>
 > = {
@@ -34,7 +31,7 @@ const requests: Readonly<
   ],
   BeginQuorumEpoch: [beginQuorumEpochApi, beginQuorumEpochRequest(1, { leaderId: 2, epoch: 0 }), 0],
   EndQuorumEpoch: [endQuorumEpochApi, endQuorumEpochRequest({ leaderId: 2, epoch: 0 }, [1, 3]), 0],
-  // Of an API that clients call, too, the versions that say which replica asks, and by id of which topic.
+  // Clients also use Fetch. Only the versions that identify the replica and use topic IDs are tested.
   Fetch: [
     fetchApi,
     fetchRequest(
@@ -48,11 +45,11 @@ const requests: Readonly<
   FetchSnapshot: [fetchSnapshotApi, fetchSnapshotRequest(2, 0, end, 0, 100), 0],
 };
 
-describe('requests of the quorum', () => {
+describe('quorum requests', () => {
   for (const [name, [api, request, firstVersion, error = errorCodes.FENCED_LEADER_EPOCH]] of Object.entries(
     requests,
   )) {
-    it(`${name} is refused alike in versions ${firstVersion} to ${api.maxVersion}`, () => {
+    it(`rejects ${name} in versions ${firstVersion} to ${api.maxVersion}`, () => {
       const test = TestCluster.started();
       const leader = test.cluster.broker(test.controllerId);
       assert.ok(leader !== undefined);
