@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { configureTopology } from '../../../../src/broker/group/streams/configuredTopology.ts';
 import type { Topology } from '../../../../src/broker/group/streams/records.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { FakeTopics, internal, subtopology } from './streamsOnDesk.ts';
+import { FakeTopics, internal, subtopology } from './streamsHarness.ts';
 
 type Subtopologies = Topology['subtopologies'];
 

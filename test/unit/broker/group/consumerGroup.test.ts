@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { readAssignment, writeAssignment } from '../../../../src/broker/group/consumer/consumerProtocol.ts';
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
 import { errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
-import { TestConsumerMember } from './memberOnDesk.ts';
 import { commitErrors, directory, groupId, ShardHarness, topicIds } from './shardHarness.ts';
+import { TestConsumerMember } from './testConsumerMember.ts';
 
 const getTopicId = (name: string): string => topicIds.get(name) ?? '';
 const allPartitions = (...names: string[]): string[] =>

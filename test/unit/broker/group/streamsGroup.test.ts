@@ -1,7 +1,7 @@
 /** Tests Streams groups (KIP-1071): joining, task assignment, revocation, fencing and failover. */
 import assert from 'node:assert/strict';
 import { groupId, ShardHarness } from './shardHarness.ts';
-import { FakeTopics, settle, streamsOptions, TestStreamThread, wordCount } from './streamsOnDesk.ts';
+import { FakeTopics, settle, streamsOptions, TestStreamThread, wordCount } from './streamsHarness.ts';
 
 const allTasks = ['0_0', '0_1', '1_0', '1_1'];
 

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ShardHarness } from './shardHarness.ts';
-import { FakeTopics, settle, streamsOptions, TestStreamThread } from './streamsOnDesk.ts';
+import { FakeTopics, settle, streamsOptions, TestStreamThread } from './streamsHarness.ts';
 
 type SimulationStep = readonly [
   what: 'join' | 'heartbeat' | 'loseResponse' | 'leave' | 'crash' | 'restart' | 'wait',
