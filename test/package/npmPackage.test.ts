@@ -28,10 +28,10 @@ const typed = `
 export async function use(): Promise<string> {
   await using cluster: Cluster = await startCluster({ topics: { orders: { configs: { 'retention.ms': 1000 } } } });
   await cluster.fault({ api: 'Produce', error: 'NOT_LEADER_OR_FOLLOWER', times: 3 });
-  // KafkaJS wants a list that it might change.
+  // KafkaJS requires a mutable array.
   const brokers: string[] = cluster.brokers;
   await cluster.advance(brokers.length);
-  // @ts-expect-error: brokers have numbers
+  // @ts-expect-error: broker IDs are numbers
   await cluster.kill('first');
   return cluster.bootstrapServers;
 }

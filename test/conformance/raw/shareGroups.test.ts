@@ -49,7 +49,7 @@ describe('share groups', () => {
     assert.equal(await other.acknowledge([0, 9, accept]), INVALID_RECORD_STATE);
     assert.equal(await one.acknowledge([0, 1, accept]), 0);
     one.leader.socket.destroy();
-    const next = await eventually('what the member had', async () => {
+    const next = await eventually('the released records', async () => {
       const { acquired } = await other.fetch([], { maxWaitMs: 500 });
       return acquired.length > 0 ? acquired : undefined;
     });
@@ -85,7 +85,7 @@ describe('share groups', () => {
     assert.equal(await member.acknowledge([0, 1, 9]), INVALID_REQUEST);
     assert.equal(await member.acknowledge([0, 10, accept]), INVALID_REQUEST);
     assert.equal(await member.acknowledge([0, 9, accept]), 0);
-    assert.equal(await member.acknowledge([0, 9, accept]), 0, 'the group is through with them');
+    assert.equal(await member.acknowledge([0, 9, accept]), 0, 'the records are already acknowledged');
   });
 
   it('sessions go on by their epochs', async () => {

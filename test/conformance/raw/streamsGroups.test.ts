@@ -143,8 +143,12 @@ describe('streams groups: tasks', () => {
     const before = first.tasks;
     const told = await first.beat();
     assert.equal(first.active.length, 2);
-    assert.ok(told.memberEpoch < second.epoch, 'it stays in its epoch until it has returned them');
-    assert.deepEqual((await second.beat()).activeTasks, null, 'the first has not said that it has');
+    assert.ok(told.memberEpoch < second.epoch, 'it stays in its epoch until it has revoked the tasks');
+    assert.deepEqual(
+      (await second.beat()).activeTasks,
+      null,
+      'the first member has not confirmed the revocation',
+    );
     assert.equal((await first.beat(before)).memberEpoch, told.memberEpoch);
     assert.deepEqual((await second.beat()).activeTasks, null);
     assert.equal((await first.beat()).memberEpoch, second.epoch);
@@ -157,10 +161,10 @@ describe('streams groups: tasks', () => {
     const first = await StreamsMember.connect(clean, groupId);
     await first.join(topology);
     await first.has(4);
-    assert.deepEqual(first.standby, [], 'not beside the state itself');
+    assert.deepEqual(first.standby, [], 'no standby in the process of the active task');
     const second = await StreamsMember.connect(clean, groupId);
     await second.join(topology);
-    await eventually('copies', async () => {
+    await eventually('the standby tasks', async () => {
       await first.beat();
       await second.beat();
       return first.standby.length + second.standby.length === 2 ? true : undefined;
@@ -287,6 +291,6 @@ describe('streams groups: beside others', () => {
     assert.equal(await commit('', -1), 25, 'UNKNOWN_MEMBER_ID');
     assert.equal(await commit(member.memberId, member.epoch, 8), 35, 'UNSUPPORTED_VERSION');
     await member.beat({ memberEpoch: -1 });
-    assert.equal(await commit('', -1), 0, 'an administrator, once nobody is left');
+    assert.equal(await commit('', -1), 0, 'an admin client can commit to an empty group');
   });
 });

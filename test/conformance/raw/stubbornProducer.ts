@@ -66,5 +66,5 @@ async function connectAny(clean: CleanUp, servers: readonly string[]): Promise<R
     const connection = await connectTo(clean, address).catch(() => undefined);
     if (connection !== undefined) return connection;
   }
-  throw new Error('no broker takes connections');
+  throw new Error('no broker accepts connections');
 }

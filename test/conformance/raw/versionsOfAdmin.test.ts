@@ -154,7 +154,7 @@ describe('every version: DescribeConfigs and DescribeCluster', () => {
       assert.deepEqual(
         all.filter(({ readOnly }) => readOnly),
         [],
-        'whatever its source, a topic may set it',
+        'no topic config is read-only',
       );
       assert.equal((await describe(unique('conformance.missing'), null))?.errorCode, 3);
     });

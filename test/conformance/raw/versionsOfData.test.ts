@@ -134,7 +134,7 @@ describe('every version: Produce, Fetch and ListOffsets', () => {
       const wait = { maxWaitMs: 1000, minBytes: 1, maxBytes: 1_000_000 };
       const response = await leader.request(fetchApi, version, { ...wait, topics, forgottenTopicsData: [] });
       assert.equal(response.errorCode, 0);
-      assert.equal(response.sessionId, 0, 'no session was asked for');
+      assert.equal(response.sessionId, 0, 'no session was requested');
       const [answered] = response.responses;
       assert.equal(version < 13 ? answered?.topic : answered?.topicId, version < 13 ? topic.name : topic.id);
       const [partition] = answered?.partitions ?? [];

@@ -59,7 +59,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
         return found?.partitions.length === 2 ? response : undefined;
       });
       const names = all.results[0]?.topics.map(({ name }) => name) ?? [];
-      assert.ok(!names.includes('__cluster_metadata'), 'the metadata log is the quorum’s, not a topic’s');
+      assert.ok(!names.includes('__cluster_metadata'), 'the metadata log is not listed as a topic');
       const missing = [{ topic: unique('conformance.missing'), partitions: [0] }];
       const none = await leader.request(describeLogDirsApi, version, { topics: missing });
       assert.deepEqual(none.results[0]?.topics, []);

@@ -41,9 +41,9 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
         const [partition] = response.topics[0]?.partitions ?? [];
         return [partition?.errorCode, partition?.leaderEpoch, partition?.endOffset];
       };
-      assert.deepEqual(await ask(0), [0, 0, 2], 'the epoch that goes on ends at the end of the log');
+      assert.deepEqual(await ask(0), [0, 0, 2], 'the current epoch ends at the end of the log');
       assert.deepEqual(await ask(0, 0), [0, 0, 2]);
-      assert.deepEqual(await ask(7), [0, -1, -1], 'an epoch nobody has had');
+      assert.deepEqual(await ask(7), [0, -1, -1], 'an unknown epoch');
       assert.deepEqual(await ask(0, 7), [75, -1, -1], 'UNKNOWN_LEADER_EPOCH');
     });
   }

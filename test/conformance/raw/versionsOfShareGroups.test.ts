@@ -48,7 +48,11 @@ describe('every version: share groups', () => {
     assert.equal((await member.heartbeat()).errorCode, 0);
     assert.equal((await member.heartbeat(null, member.memberEpoch + 1)).errorCode, FENCED_MEMBER_EPOCH);
     assert.equal((await member.heartbeat(null, -3)).errorCode, INVALID_REQUEST);
-    assert.equal((await member.heartbeat(null, 0)).errorCode, INVALID_REQUEST, 'who joins names topics');
+    assert.equal(
+      (await member.heartbeat(null, 0)).errorCode,
+      INVALID_REQUEST,
+      'a joining member must subscribe to topics',
+    );
     assert.equal((await member.heartbeat(null, -1)).errorCode, 0);
     assert.equal((await member.heartbeat()).errorCode, UNKNOWN_MEMBER_ID);
   });
@@ -73,7 +77,7 @@ describe('every version: share groups', () => {
         const answer = await member.coordinator.request(describeShareGroupOffsetsApi, version, request);
         return answer.groups[0]?.topics.flatMap(({ partitions }) => partitions)[0];
       };
-      assert.equal((await describe(null))?.startOffset, -1, 'nothing is kept yet');
+      assert.equal((await describe(null))?.startOffset, -1, 'nothing is stored yet');
       await member.fetch();
       assert.equal(await member.acknowledge([0, 1, accept]), 0);
       for (const topics of [null, [{ topicName: topic.name, partitions: [0] }]]) {
@@ -107,7 +111,7 @@ describe('every version: share groups', () => {
     const forgotten = await forget();
     assert.deepEqual([forgotten.errorCode, forgotten.responses[0]?.errorCode], [0, 0]);
     const last = await ShareMember.join(clean, groupId, topic);
-    assert.deepEqual((await last.fetch()).acquired, ['0-3 x1'], 'it begins anew');
+    assert.deepEqual((await last.fetch()).acquired, ['0-3 x1'], 'the group starts from the beginning');
   });
 
   it('is listed with its type, and deleted once it has no members', async () => {
@@ -204,7 +208,7 @@ describe('every version: share groups', () => {
       };
       return outcome(await keeper.request(writeShareGroupStateApi, version, ask(state) as never));
     };
-    assert.equal((await read(1))?.errorCode, INVALID_REQUEST, 'nobody has begun');
+    assert.equal((await read(1))?.errorCode, INVALID_REQUEST, 'the state is not initialized');
     assert.equal(await initialize(2), 0);
     assert.equal(await initialize(1), FENCED_STATE_EPOCH);
     const begun = await read(3);
@@ -237,7 +241,7 @@ describe('every version: share groups', () => {
       connection.request(findCoordinatorApi, 6, { keyType, coordinatorKeys });
     const { coordinators } = await find(2, ['no such key']);
     assert.equal(coordinators[0]?.errorCode, INVALID_REQUEST);
-    return eventually('the keeper of a state', async () => {
+    return eventually('the share coordinator', async () => {
       const found = (await find(2, [key])).coordinators[0];
       return found?.errorCode === 0 ? connectTo(clean, `${found.host}:${found.port}`) : undefined;
     });
