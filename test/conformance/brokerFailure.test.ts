@@ -16,10 +16,10 @@ import {
 import { openAdmin } from './platformatic/clients.ts';
 import { alterConfigs, set, topicResource } from './raw/configs.ts';
 import { connectRaw, connectTo } from './raw/connection.ts';
-import { stubbornProducer } from './raw/stubbornProducer.ts';
+import { createRetryingProducer } from './raw/stubbornProducer.ts';
 import { batchOf, describeTopic, produce } from './raw/topics.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
-import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
+import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 describe('when brokers fail', function () {
   this.timeout(180_000);
@@ -30,13 +30,13 @@ describe('when brokers fail', function () {
   });
 
   afterEach(async function restoreAfterTest() {
-    this.timeout(putBackTimeoutMs);
-    await putBackTogether();
+    this.timeout(restoreTimeoutMs);
+    await restoreCluster();
   });
 
   it('loses no acknowledged record when the leader is killed, and an idempotent producer continues', async () => {
     const topic = await createAssignedTopic(clean, [[2, 3, 1]]);
-    const producer = await stubbornProducer(clean, topic);
+    const producer = await createRetryingProducer(clean, topic);
     const send = (value: string) => producer.send(value);
     for (let index = 0; index < 20; index += 1) await send(`${index}`);
     const killed = killBroker(2);

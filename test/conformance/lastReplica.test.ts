@@ -20,9 +20,9 @@ import {
 } from './cluster.ts';
 import { connectRaw, connectTo } from './raw/connection.ts';
 import { fetchAll } from './raw/fetching.ts';
-import { batchOf, describeTopic, produce, type RawTopic, valuesIn } from './raw/topics.ts';
+import { batchOf, decodeValues, describeTopic, produce, type RawTopic } from './raw/topics.ts';
 import { cleanUp, eventually, unique } from './support.ts';
-import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
+import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 /** The leader, ISR, eligible leader replicas (ELR) and last known ELR of a partition. */
 interface LeadershipState {
@@ -42,8 +42,8 @@ describe('when the last in-sync replica fails', function () {
   });
 
   afterEach(async function restoreAfterTest() {
-    this.timeout(putBackTimeoutMs);
-    await putBackTogether();
+    this.timeout(restoreTimeoutMs);
+    await restoreCluster();
     await removeTopics();
   });
 
@@ -222,7 +222,7 @@ describe('when the last in-sync replica fails', function () {
     const fetched = await eventually(`${values.length} records`, async () => {
       // The preferred replica may take over at any time, so each attempt looks the leader up.
       const { connection, found } = await connectToLeader(topic);
-      const all = valuesIn(await fetchAll(connection, found));
+      const all = decodeValues(await fetchAll(connection, found));
       connection.socket.destroy();
       return all.length >= values.length ? all : undefined;
     });

@@ -19,7 +19,7 @@ import {
 } from './kafkajs/clients.ts';
 import { connectRaw } from './raw/connection.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
-import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
+import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 const partitions = 6;
 const messageCount = 100_000;
@@ -34,22 +34,22 @@ describe('while brokers are killed in turn', function () {
   this.timeout(600_000);
   const clean = cleanUp();
 
-  before(function onlyWhereAllowed() {
+  before(function skipUnlessBrokersCanBeStopped() {
     if (!canStopBrokers()) this.skip();
   });
 
-  afterEach(async function wholeAgain() {
-    this.timeout(putBackTimeoutMs);
-    await putBackTogether();
+  afterEach(async function restoreAfterTest() {
+    this.timeout(restoreTimeoutMs);
+    await restoreCluster();
   });
 
   it('100,000 messages arrive: none lost, none twice in the log, each key in order', async () => {
-    const topic = await makeTopic(clean);
+    const topic = await createTopic(clean);
     const consumed = await startGroup(clean, topic);
     const killed = { rounds: 0 };
-    const produced = produceAll(await steadyProducer(clean), topic, killed);
+    const produced = produceAll(await connectRetryingProducer(clean), topic, killed);
     for (const nodeId of [1, 2, 3]) await killAndStart(clean, topic, nodeId, killed);
-    await killAndStart(clean, topic, await controllerId(clean), killed);
+    await killAndStart(clean, topic, await findControllerId(clean), killed);
     await produced;
 
     const log = await readAll(clean, topic, messageCount);
@@ -68,7 +68,7 @@ describe('while brokers are killed in turn', function () {
   });
 });
 
-async function makeTopic(clean: CleanUp): Promise<string> {
+async function createTopic(clean: CleanUp): Promise<string> {
   const topic = unique('conformance.rolling');
   const admin = await connectAdmin(clean);
   const configEntries = [{ name: 'min.insync.replicas', value: '2' }];
@@ -93,14 +93,14 @@ async function produceAll(
     while (killed.rounds < round) await sleep(20);
     const messages = Array.from({ length: batchSize }, (_, index) => message(first + index));
     const perPartition = Array.from({ length: partitions }, (_, partition) =>
-      messages.filter((each) => each.partition === partition),
+      messages.filter((item) => item.partition === partition),
     );
-    await Promise.all(perPartition.map((own) => producer.send({ topic, acks: -1, messages: own })));
+    await Promise.all(perPartition.map((batch) => producer.send({ topic, acks: -1, messages: batch })));
   }
 }
 
 /** One that does not give up before the brokers do. */
-function steadyProducer(clean: CleanUp): Promise<Producer> {
+function connectRetryingProducer(clean: CleanUp): Promise<Producer> {
   const retry = { retries: 1_000, initialRetryTime: 50, maxRetryTime: 500 };
   return connectProducer(clean, { idempotent: true, maxInFlightRequests: 1, retry });
 }
@@ -158,18 +158,18 @@ async function allInSync(clean: CleanUp, topic: string): Promise<true | undefine
   const named = [topic, '__consumer_offsets'].map((name) => ({ name, topicId: zeroUuid }));
   const { topics } = await connection.request(metadataApi, 1, { topics: named });
   connection.socket.destroy();
-  const all = topics.flatMap((each) => each.partitions);
+  const all = topics.flatMap((item) => item.partitions);
   return all.every(({ isrNodes, replicaNodes }) => isrNodes.length === replicaNodes.length)
     ? true
     : undefined;
 }
 
 /** The leader of the metadata quorum: Apache Kafka names any broker in its metadata. */
-async function controllerId(clean: CleanUp): Promise<number> {
+async function findControllerId(clean: CleanUp): Promise<number> {
   return eventually('a controller', async () => {
     const connection = await connectRaw(clean);
-    const partitionsOfQuorum = [{ partitionIndex: 0 }];
-    const topics = [{ topicName: '__cluster_metadata', partitions: partitionsOfQuorum }];
+    const quorumPartitions = [{ partitionIndex: 0 }];
+    const topics = [{ topicName: '__cluster_metadata', partitions: quorumPartitions }];
     const response = await connection.request(describeQuorumApi, 0, { topics });
     const leaderId = response.topics[0]?.partitions[0]?.leaderId ?? -1;
     return bootstrapServers()[leaderId - 1] === undefined ? undefined : leaderId;
@@ -178,8 +178,10 @@ async function controllerId(clean: CleanUp): Promise<number> {
 
 function numbersByKey(log: readonly KafkaJsRecord[]): Record<string, readonly number[]> {
   const keys = new Set(log.map(({ key }) => `${key}`));
-  const own = (wanted: string) => log.filter(({ key }) => `${key}` === wanted);
-  return Object.fromEntries([...keys].map((key) => [key, own(key).map(({ value }) => Number(value))]));
+  const recordsWithKey = (expectedKey: string) => log.filter(({ key }) => `${key}` === expectedKey);
+  return Object.fromEntries(
+    [...keys].map((key) => [key, recordsWithKey(key).map(({ value }) => Number(value))]),
+  );
 }
 
 function expectedNumbers(): Record<string, readonly number[]> {

@@ -42,40 +42,40 @@ export function cleanUp(): CleanUp {
  * Asks again until the answer is not undefined. Errors thrown by `ask` count as "not yet"; the last one
  * is the cause when time runs out.
  */
-export async function eventually<Answer>(
-  what: string,
-  ask: () => Promise<Answer | undefined> | Answer | undefined,
+export async function eventually<Result>(
+  description: string,
+  check: () => Promise<Result | undefined> | Result | undefined,
   timeoutMs = 15_000,
-): Promise<Answer> {
+): Promise<Result> {
   const deadline = Date.now() + timeoutMs;
   let cause: unknown;
   for (;;) {
     try {
-      const answer = await ask();
-      if (answer !== undefined) {
-        return answer;
+      const result = await check();
+      if (result !== undefined) {
+        return result;
       }
       cause = undefined;
     } catch (error) {
       cause = error;
     }
     if (Date.now() > deadline) {
-      throw new Error(`not within ${timeoutMs} ms: ${what}`, { cause });
+      throw new Error(`not within ${timeoutMs} ms: ${description}`, { cause });
     }
     await sleep(50);
   }
 }
 
 /** The error `action` ends with; fails when there is none. */
-export async function failureOf(action: Promise<unknown>): Promise<Error> {
-  const outcome = await action.then(
+export async function expectFailure(action: Promise<unknown>): Promise<Error> {
+  const rejection = await action.then(
     () => undefined,
     (error: unknown) => error,
   );
-  if (!(outcome instanceof Error)) {
+  if (!(rejection instanceof Error)) {
     throw new Error('expected a failure, but the action succeeded');
   }
-  return outcome;
+  return rejection;
 }
 
 /**

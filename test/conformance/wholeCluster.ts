@@ -7,10 +7,10 @@ import { aliveBrokers, bootstrapServers, startBrokers, waitForCrashedBrokers } f
 import { connectRaw } from './raw/connection.ts';
 import { eventually } from './support.ts';
 
-/** How long a hook that calls `putBackTogether` may take. */
-export const putBackTimeoutMs = 240_000;
+/** How long a hook that calls `restoreCluster` may take. */
+export const restoreTimeoutMs = 240_000;
 
-export async function putBackTogether(): Promise<void> {
+export async function restoreCluster(): Promise<void> {
   const alive = await aliveBrokers();
   const all = [...bootstrapServers().keys()].map((index) => index + 1);
   const missing = all.filter((nodeId) => !alive.includes(nodeId));

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
-import { Wire } from '../storedData/wire.ts';
+import { RawClient } from '../storedData/wire.ts';
 import {
   captureTestEnd,
   openEddy,
@@ -71,7 +71,7 @@ describe('VS Code window', function () {
     await openEddy(page);
     await startEmptyButton(page).click();
     await page.getByRole('treeitem', { name: /^Broker 3/ }).waitFor();
-    const wire = new Wire(port);
+    const wire = new RawClient(port);
     await wire.createTopic(topic, { 'retention.ms': '12345678' });
     await wire.produce(topic, ['a', 'b', 'c']);
     await wire.commit('shop', topic, 2);

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
-const mostBytes = 5 * 1024 * 1024;
+const maxPackageBytes = 5 * 1024 * 1024;
 
 const useCluster = `
 const cluster = await startCluster({ brokers: 2, topics: { orders: { partitions: 1 } } });
@@ -54,7 +54,7 @@ describe('the npm package', function () {
     // The bundles are there: `prepare` would build them again under other tests.
     const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
     const file = execFileSync('npm', pack, { cwd: root, encoding: 'utf8' }).trim();
-    assert.ok(statSync(join(folder, file)).size < mostBytes);
+    assert.ok(statSync(join(folder, file)).size < maxPackageBytes);
     run('npm', [
       'install',
       '--offline',
@@ -68,9 +68,9 @@ describe('the npm package', function () {
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   /** Without the folders that npm puts before the machine's. */
-  const ownPath = (process.env.PATH ?? '')
+  const systemPath = (process.env.PATH ?? '')
     .split(delimiter)
-    .filter((each) => !each.includes('node_modules') && !each.includes('node-gyp'))
+    .filter((entry) => !entry.includes('node_modules') && !entry.includes('node-gyp'))
     .join(delimiter);
 
   for (const [name, text] of Object.entries(programs)) {
@@ -78,7 +78,7 @@ describe('the npm package', function () {
       writeFileSync(join(folder, name), text);
       for (const [node, path] of [
         [process.execPath, process.env.PATH],
-        ['node', ownPath],
+        ['node', systemPath],
       ] as const)
         assert.match(run(node, [name], path), /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\n$/);
     });
@@ -125,7 +125,7 @@ describe('the npm package', function () {
     const listener = 'import org.springframework.kafka.annotation.KafkaListener;\n';
     const text = `${listener}class Orders { @KafkaListener(topics = "orders.v1") void on(String order) {} }\n`;
     writeFileSync(join(folder, 'Orders.java'), text);
-    const found = run('npx', ['eddy', 'lint', '--all', '--fail-on', 'error', 'Orders.java']);
-    assert.match(found, /orders\.v1/);
+    const output = run('npx', ['eddy', 'lint', '--all', '--fail-on', 'error', 'Orders.java']);
+    assert.match(output, /orders\.v1/);
   });
 });

@@ -13,10 +13,10 @@ import { eventually } from '../conformance/support.ts';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 
 const entry = join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs');
-const entryOf = (file: string): { readonly startCluster: typeof StartCluster } =>
+const loadEntry = (file: string): { readonly startCluster: typeof StartCluster } =>
   createRequire(import.meta.url)(file);
-const { startCluster: open } = entryOf(entry);
-const clientOf = (cluster: Cluster): Kafka =>
+const { startCluster: open } = loadEntry(entry);
+const createKafka = (cluster: Cluster): Kafka =>
   new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
 
 describe('startCluster', () => {
@@ -41,10 +41,10 @@ describe('startCluster', () => {
       await using cluster = await open({ brokers: 2, topics });
       bootstrap = cluster.bootstrapServers;
       assert.match(bootstrap, /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+$/);
-      const admin = clientOf(cluster).admin();
+      const admin = createKafka(cluster).admin();
       await admin.connect();
-      const found = await admin.fetchTopicMetadata({ topics: ['orders', 'payments'] });
-      const sizes = found.topics.map(
+      const result = await admin.fetchTopicMetadata({ topics: ['orders', 'payments'] });
+      const sizes = result.topics.map(
         ({ name, partitions }) => `${name}: ${partitions.length} x ${partitions[0]?.replicas.length}`,
       );
       assert.deepEqual(sizes.sort(), ['orders: 2 x 2', 'payments: 3 x 1']);
@@ -54,22 +54,22 @@ describe('startCluster', () => {
       assert.deepEqual(values?.sort(), ['2', 'compact']);
       await admin.disconnect();
     }
-    const gone = new Kafka({ brokers: [bootstrap], retry: { retries: 0 }, logLevel: logLevel.NOTHING });
-    await assert.rejects(gone.admin().connect());
+    const stopped = new Kafka({ brokers: [bootstrap], retry: { retries: 0 }, logLevel: logLevel.NOTHING });
+    await assert.rejects(stopped.admin().connect());
   });
 
   it('lets brokers crash, stop and come back, each time until they serve', async () => {
     await using cluster = await open({ brokers: 3 });
-    const admin = clientOf(cluster).admin();
+    const admin = createKafka(cluster).admin();
     await admin.connect();
-    const serving = async (): Promise<number> => (await admin.describeCluster()).brokers.length;
+    const brokerCount = async (): Promise<number> => (await admin.describeCluster()).brokers.length;
     await cluster.kill(2);
     await cluster.start(2);
-    assert.equal(await serving(), 3);
+    assert.equal(await brokerCount(), 3);
     await cluster.stop(3);
-    assert.equal(await serving(), 2);
+    assert.equal(await brokerCount(), 2);
     await cluster.start(3);
-    assert.equal(await serving(), 3);
+    assert.equal(await brokerCount(), 3);
     await admin.disconnect();
     await assert.rejects(cluster.kill(4), /no broker 4/);
   });
@@ -91,7 +91,7 @@ describe('startCluster', () => {
     await using cluster = await open({ brokers: 3 });
     for (const broker of [1, 2, 3]) await cluster.kill(broker);
     for (const broker of [1, 2, 3]) await cluster.start(broker);
-    const admin = clientOf(cluster).admin();
+    const admin = createKafka(cluster).admin();
     await admin.connect();
     assert.equal((await admin.describeCluster()).brokers.length, 3);
     await admin.disconnect();
@@ -99,18 +99,18 @@ describe('startCluster', () => {
 
   it('cuts a broker off until it is healed, and lets another one lag', async () => {
     await using cluster = await open({ brokers: 3 });
-    const admin = clientOf(cluster).admin();
+    const admin = createKafka(cluster).admin();
     await admin.connect();
-    const untilServing = (count: number) =>
+    const waitForBrokerCount = (count: number) =>
       eventually(
         `${count} brokers`,
         async () => (await admin.describeCluster()).brokers.length === count || undefined,
       );
     await cluster.slow(2, 20);
     await cluster.isolate(3);
-    await untilServing(2);
+    await waitForBrokerCount(2);
     await cluster.heal();
-    await untilServing(3);
+    await waitForBrokerCount(3);
     await admin.disconnect();
     await assert.rejects(cluster.isolate(4), /no broker 4/);
   });
@@ -139,13 +139,13 @@ describe('startCluster', () => {
   it('lets a week pass at once, and stays up', async () => {
     const orders = { partitions: 1, configs: { 'retention.ms': 86_400_000 } };
     await using cluster = await open({ topics: { orders } });
-    const client = clientOf(cluster);
+    const client = createKafka(cluster);
     const admin = client.admin();
     const producer = client.producer();
     await Promise.all([admin.connect(), producer.connect()]);
     const range = async (): Promise<string> => {
-      const [found] = await admin.fetchTopicOffsets('orders');
-      return `${found?.low} to ${found?.high}`;
+      const [result] = await admin.fetchTopicOffsets('orders');
+      return `${result?.low} to ${result?.high}`;
     };
     await producer.send({ topic: 'orders', messages: [{ value: 'a' }] });
     await cluster.advance('23h');
@@ -166,15 +166,15 @@ describe('startCluster', () => {
     await cluster.advance('2m');
     await assert.rejects(transaction.commit(), /epoch|fenced/i);
     await assert.rejects(cluster.advance('soon'), /Not a duration: soon/);
-    await Promise.all([admin, producer, transactional].map((each) => each.disconnect()));
+    await Promise.all([admin, producer, transactional].map((connected) => connected.disconnect()));
   });
 
   it('speaks TLS with the certificate that it is given', async () => {
     const [keyFile, certFile] = [join(directory(), 'broker.key'), join(directory(), 'broker.pem')];
     const files = ['-keyout', keyFile, '-out', certFile, '-subj', '/CN=localhost'];
     const names = ['-addext', 'subjectAltName=IP:127.0.0.1'];
-    const make = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1', ...files, ...names];
-    execFileSync('openssl', make, { stdio: 'ignore' });
+    const opensslArgs = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1', ...files, ...names];
+    execFileSync('openssl', opensslArgs, { stdio: 'ignore' });
     const [key, cert] = [readFileSync(keyFile, 'utf8'), readFileSync(certFile, 'utf8')];
     await using cluster = await open({ brokers: 1, tls: { key, cert } });
     const admin = new Kafka({
@@ -219,7 +219,7 @@ describe('startCluster', () => {
     await first.stop();
     await first.stop();
     await using second = await open(options);
-    const admin = clientOf(second).admin();
+    const admin = createKafka(second).admin();
     await admin.connect();
     assert.deepEqual(await admin.listTopics(), ['orders']);
     await admin.disconnect();
@@ -228,9 +228,9 @@ describe('startCluster', () => {
   it('says why it does not start', async () => {
     await assert.rejects(open({ brokers: 0 }), /brokers must be a whole number from 1 to 9, not 0/);
     await assert.rejects(open({ topics: { 'not a name': {} } }), /not a name/);
-    const alone = join(directory(), 'index.cjs');
-    copyFileSync(entry, alone);
-    await assert.rejects(entryOf(alone).startCluster(), /worker\.cjs/);
+    const entryWithoutWorker = join(directory(), 'index.cjs');
+    copyFileSync(entry, entryWithoutWorker);
+    await assert.rejects(loadEntry(entryWithoutWorker).startCluster(), /worker\.cjs/);
     await assert.rejects(open({ startTimeoutMs: 1 }), /did not start within 1 ms/);
     await assert.rejects(open({ sasl: { mechanisms: ['PLAIN'] } }), /sasl\.users is empty/);
   });

@@ -10,17 +10,17 @@ export function pack(directory: string, name: string): void {
     .map((entry) => join(entry.parentPath, entry.name))
     .map((path) => [relative(directory, path).replaceAll('\\', '/'), readFileSync(path, 'base64')]);
   const text = JSON.stringify(Object.fromEntries(files.sort()));
-  writeFileSync(fixture(name), gzipSync(text, { level: 9 }));
+  writeFileSync(fixturePath(name), gzipSync(text, { level: 9 }));
 }
 
 export function unpack(name: string, directory: string): void {
-  const text = gunzipSync(readFileSync(fixture(name))).toString();
+  const text = gunzipSync(readFileSync(fixturePath(name))).toString();
   for (const [path, content] of Object.entries<string>(JSON.parse(text))) {
     mkdirSync(dirname(join(directory, path)), { recursive: true });
     writeFileSync(join(directory, path), content, 'base64');
   }
 }
 
-function fixture(name: string): string {
+function fixturePath(name: string): string {
   return join(import.meta.dirname, `${name}.json.gz`);
 }

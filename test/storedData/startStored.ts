@@ -1,16 +1,16 @@
 /** A cluster in this process over a data directory, as the product starts it, on free ports. */
 import type { ServerOptions } from '../../src/server/control.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
-import { Wire } from './wire.ts';
+import { RawClient } from './wire.ts';
 
 export interface StoredCluster {
-  readonly wire: Wire;
+  readonly wire: RawClient;
   /** What it has said to a person so far. */
   readonly lines: readonly string[];
   close(): Promise<void>;
 }
 
-export async function startStored(
+export async function startStoredCluster(
   directory: string,
   options: Partial<ServerOptions> = {},
 ): Promise<StoredCluster> {
@@ -34,6 +34,6 @@ export async function startStored(
       memoryChanged: () => {},
     },
   );
-  const wire = new Wire(server.listening[0]?.port ?? 0);
+  const wire = new RawClient(server.listening[0]?.port ?? 0);
   return { wire, lines, close: async () => void (await server.close()) };
 }

@@ -18,46 +18,49 @@ import { batchPositions, batchView } from '../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../src/protocol/records.ts';
 import { ask } from '../bench/ask.ts';
 
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 /** Asks again while there is no answer. */
-export async function until<Answer>(what: string, tell: () => Promise<Answer | undefined>): Promise<Answer> {
-  for (const deadline = Date.now() + patienceMs; Date.now() < deadline; await sleep(50)) {
-    const answer = await tell();
-    if (answer !== undefined) return answer;
+export async function until<Result>(
+  description: string,
+  check: () => Promise<Result | undefined>,
+): Promise<Result> {
+  for (const deadline = Date.now() + timeoutMs; Date.now() < deadline; await sleep(50)) {
+    const response = await check();
+    if (response !== undefined) return response;
   }
-  throw new Error(`not within ${patienceMs / 1000} s: ${what}`);
+  throw new Error(`not within ${timeoutMs / 1000} s: ${description}`);
 }
 
-export class Wire {
-  readonly #any: string;
+export class RawClient {
+  readonly #bootstrap: string;
 
   /** @param port of some broker */
   constructor(port: number) {
-    this.#any = `127.0.0.1:${port}`;
+    this.#bootstrap = `127.0.0.1:${port}`;
   }
 
   async createTopic(name: string, configs: Readonly<Record<string, string>>, partitions = 1): Promise<void> {
     const overrides = Object.entries(configs).map(([config, value]) => ({ name: config, value }));
     const topics = [{ name, numPartitions: partitions, replicationFactor: -1, configs: overrides }];
-    await ask(this.#any, createTopicsApi, 7, { topics });
+    await ask(this.#bootstrap, createTopicsApi, 7, { topics });
   }
 
   async topics(): Promise<readonly string[]> {
-    const answer = await ask(this.#any, metadataApi, 12, { topics: null });
-    return (answer?.topics ?? []).map(({ name }) => name ?? '').sort();
+    const response = await ask(this.#bootstrap, metadataApi, 12, { topics: null });
+    return (response?.topics ?? []).map(({ name }) => name ?? '').sort();
   }
 
   /** The level of a feature; 0 while it is off. */
   async feature(name: string): Promise<number> {
     const software = { clientSoftwareName: 'stored', clientSoftwareVersion: '1' };
-    const answer = await until('features', () => ask(this.#any, apiVersionsApi, 4, software));
-    return answer.finalizedFeatures.find((feature) => feature.name === name)?.maxVersionLevel ?? 0;
+    const response = await until('features', () => ask(this.#bootstrap, apiVersionsApi, 4, software));
+    return response.finalizedFeatures.find((feature) => feature.name === name)?.maxVersionLevel ?? 0;
   }
 
   async raiseFeature(feature: string, maxVersionLevel: number): Promise<void> {
     const featureUpdates = [{ feature, maxVersionLevel }];
-    await ask(this.#any, updateFeaturesApi, 2, { featureUpdates });
+    await ask(this.#bootstrap, updateFeaturesApi, 2, { featureUpdates });
     await until(feature, async () => (await this.feature(feature)) === maxVersionLevel || undefined);
   }
 
@@ -65,9 +68,9 @@ export class Wire {
   async configs(topic: string): Promise<Readonly<Record<string, string | null>>> {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: null }];
     const request = { resources, includeSynonyms: false, includeDocumentation: false };
-    const answer = await until('configs', () => ask(this.#any, describeConfigsApi, 4, request));
-    const ofTopic = (answer.results[0]?.configs ?? []).filter(({ configSource }) => configSource === 1);
-    return Object.fromEntries(ofTopic.map(({ name, value }) => [name, value]));
+    const response = await until('configs', () => ask(this.#bootstrap, describeConfigsApi, 4, request));
+    const overrides = (response.results[0]?.configs ?? []).filter(({ configSource }) => configSource === 1);
+    return Object.fromEntries(overrides.map(({ name, value }) => [name, value]));
   }
 
   /** Each value a batch, acknowledged by all; what is before a `=` is its key. */
@@ -78,25 +81,25 @@ export class Wire {
       const topicData = [{ name: topic, topicId: zeroUuid, partitionData: [{ index: partition, records }] }];
       await until(`an acknowledgement of ${value}`, async () => {
         const leader = await this.#leader(topic, partition);
-        const answer = await ask(leader, produceApi, 9, { acks: -1, timeoutMs: 5_000, topicData });
-        return answer?.responses[0]?.partitionResponses[0]?.errorCode === 0 || undefined;
+        const response = await ask(leader, produceApi, 9, { acks: -1, timeoutMs: 5_000, topicData });
+        return response?.responses[0]?.partitionResponses[0]?.errorCode === 0 || undefined;
       });
     }
   }
 
   /** Everything that is committed, as `offset:value`. */
   async read(topic: string, partition = 0, from = 0): Promise<readonly string[]> {
-    const found: string[] = [];
+    const values: string[] = [];
     for (let offset = from; ; ) {
       const fetched = await until(`records of ${topic}`, () => this.#fetch(topic, partition, offset));
       const records = fetched.records ?? Buffer.alloc(0);
       for (const position of batchPositions(records)) {
         for (const record of decodeRecords(batchView(records, position))) {
-          if (record.offset >= offset) found.push(`${record.offset}:${record.value}`);
+          if (record.offset >= offset) values.push(`${record.offset}:${record.value}`);
           offset = Math.max(offset, record.offset + 1);
         }
       }
-      if (offset >= fetched.highWatermark || records.length === 0) return found;
+      if (offset >= fetched.highWatermark || records.length === 0) return values;
     }
   }
 
@@ -105,43 +108,54 @@ export class Wire {
     const topics = [{ name: topic, topicId: zeroUuid, partitions }];
     await until('a commit', async () => {
       const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
-      const answer = await ask(await this.#coordinator(groupId), offsetCommitApi, 8, request);
-      return answer?.topics[0]?.partitions[0]?.errorCode === 0 || undefined;
+      const response = await ask(await this.#coordinator(groupId), offsetCommitApi, 8, request);
+      return response?.topics[0]?.partitions[0]?.errorCode === 0 || undefined;
     });
   }
 
   committed(groupId: string, topic: string): Promise<number> {
     return until('the committed offset', async () => {
       const request = { groupId, topics: [{ name: topic, partitionIndexes: [0] }] };
-      const answer = await ask(await this.#coordinator(groupId), offsetFetchApi, 5, request);
-      return answer?.errorCode === 0 ? answer.topics[0]?.partitions[0]?.committedOffset : undefined;
+      const response = await ask(await this.#coordinator(groupId), offsetFetchApi, 5, request);
+      return response?.errorCode === 0 ? response.topics[0]?.partitions[0]?.committedOffset : undefined;
     });
   }
 
   async #fetch(topic: string, partition: number, offset: number) {
-    const wanted = { partition, fetchOffset: offset, partitionMaxBytes: 10_000_000, currentLeaderEpoch: -1 };
-    const topics = [{ topic, topicId: zeroUuid, partitions: [{ ...wanted, replicaDirectoryId: zeroUuid }] }];
+    const requested = {
+      partition,
+      fetchOffset: offset,
+      partitionMaxBytes: 10_000_000,
+      currentLeaderEpoch: -1,
+    };
+    const topics = [
+      { topic, topicId: zeroUuid, partitions: [{ ...requested, replicaDirectoryId: zeroUuid }] },
+    ];
     const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: 10_000_000, sessionId: 0, sessionEpoch: -1 };
     const leader = await this.#leader(topic, partition);
-    const answer = await ask(leader, fetchApi, 12, { ...limits, topics, forgottenTopicsData: [] });
-    const found = answer?.responses[0]?.partitions[0];
-    return found?.errorCode === 0 ? found : undefined;
+    const response = await ask(leader, fetchApi, 12, { ...limits, topics, forgottenTopicsData: [] });
+    const result = response?.responses[0]?.partitions[0];
+    return result?.errorCode === 0 ? result : undefined;
   }
 
   #leader(topic: string, partition: number): Promise<string> {
     return until(`a leader of ${topic}`, async () => {
-      const answer = await ask(this.#any, metadataApi, 12, { topics: [{ name: topic, topicId: zeroUuid }] });
-      const led = answer?.topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === partition);
-      const broker = answer?.brokers.find(({ nodeId }) => nodeId === led?.leaderId);
+      const response = await ask(this.#bootstrap, metadataApi, 12, {
+        topics: [{ name: topic, topicId: zeroUuid }],
+      });
+      const partitionMetadata = response?.topics[0]?.partitions.find(
+        ({ partitionIndex }) => partitionIndex === partition,
+      );
+      const broker = response?.brokers.find(({ nodeId }) => nodeId === partitionMetadata?.leaderId);
       return broker && `${broker.host}:${broker.port}`;
     });
   }
 
   #coordinator(groupId: string): Promise<string> {
     return until('a coordinator', async () => {
-      const answer = await ask(this.#any, findCoordinatorApi, 4, { coordinatorKeys: [groupId] });
-      const found = answer?.coordinators[0];
-      return found?.errorCode === 0 ? `${found.host}:${found.port}` : undefined;
+      const response = await ask(this.#bootstrap, findCoordinatorApi, 4, { coordinatorKeys: [groupId] });
+      const result = response?.coordinators[0];
+      return result?.errorCode === 0 ? `${result.host}:${result.port}` : undefined;
     });
   }
 }

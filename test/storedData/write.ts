@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { KafkaServer } from '../../src/server/server.ts';
 import { accounts, committed, groupId, orders } from './contents.ts';
 import { pack } from './packed.ts';
-import { until, Wire } from './wire.ts';
+import { RawClient, until } from './wire.ts';
 
 /** Few partitions of `__consumer_offsets` and many snapshots, so that little holds everything. */
 const configs = {
@@ -22,39 +22,39 @@ const configs = {
 };
 
 const [name = '', end, directory = ''] = process.argv.slice(2);
-if (end === undefined) for (const each of ['stopped', 'killed']) writeFixture(each);
+if (end === undefined) for (const mode of ['stopped', 'killed']) writeFixture(mode);
 else await runCluster(directory, end);
 
-function writeFixture(how: string): void {
-  const kept = mkdtempSync(join(tmpdir(), 'eddy-stored-'));
-  spawnSync(process.execPath, [import.meta.filename, name, how, kept], { stdio: 'inherit' });
-  pack(kept, `${name}-${how}`);
-  rmSync(kept, { recursive: true });
+function writeFixture(ending: string): void {
+  const dataDirectory = mkdtempSync(join(tmpdir(), 'eddy-stored-'));
+  spawnSync(process.execPath, [import.meta.filename, name, ending, dataDirectory], { stdio: 'inherit' });
+  pack(dataDirectory, `${name}-${ending}`);
+  rmSync(dataDirectory, { recursive: true });
 }
 
-async function runCluster(kept: string, how: string): Promise<void> {
+async function runCluster(dataDirectory: string, ending: string): Promise<void> {
   const server = await KafkaServer.start([0, 0, 0], {
     configs,
     memoryLimitBytes: 2 ** 28,
-    storage: { directory: kept, flush: 'os' },
+    storage: { directory: dataDirectory, flush: 'os' },
     onFailure: (error) => {
       throw error;
     },
     log: () => {},
     memoryChanged: () => {},
   });
-  const wire = new Wire(server.listening[0]?.port ?? 0);
+  const client = new RawClient(server.listening[0]?.port ?? 0);
   for (const { name: topic, configs: overrides, rounds } of [orders, accounts]) {
-    await wire.createTopic(topic, { ...overrides });
+    await client.createTopic(topic, { ...overrides });
     for (const round of rounds) {
-      await wire.produce(topic, round);
+      await client.produce(topic, round);
       // The next message begins a segment.
       await sleep(1_100);
     }
   }
   const before = accounts.rounds.flat().length;
-  await until('compaction', async () => (await wire.read(accounts.name)).length < before || undefined);
-  await wire.commit(groupId, orders.name, committed);
-  if (how === 'killed') process.kill(process.pid, 'SIGKILL');
+  await until('compaction', async () => (await client.read(accounts.name)).length < before || undefined);
+  await client.commit(groupId, orders.name, committed);
+  if (ending === 'killed') process.kill(process.pid, 'SIGKILL');
   await server.close();
 }

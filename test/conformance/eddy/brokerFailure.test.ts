@@ -9,7 +9,7 @@ import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/a
 import { canStopBrokers, crashBrokers, killBroker, startBrokers } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { putBackTimeoutMs, putBackTogether } from '../wholeCluster.ts';
+import { restoreCluster, restoreTimeoutMs } from '../wholeCluster.ts';
 import { bytes, createTestTopic, openClient, profile, read, text } from './clients.ts';
 
 describe("Eddy's client when brokers fail", function () {
@@ -21,8 +21,8 @@ describe("Eddy's client when brokers fail", function () {
   });
 
   afterEach(async function restoreAfterTest() {
-    this.timeout(putBackTimeoutMs);
-    await putBackTogether();
+    this.timeout(restoreTimeoutMs);
+    await restoreCluster();
   });
 
   it('produces each record once and in order, and consumes from the new leaders', async () => {

@@ -20,7 +20,7 @@ import {
 } from '../cluster.ts';
 import { connectAdmin, readAll, texts } from '../kafkajs/clients.ts';
 import { connectRaw } from '../raw/connection.ts';
-import { stubbornProducer } from '../raw/stubbornProducer.ts';
+import { createRetryingProducer } from '../raw/stubbornProducer.ts';
 import { batchOf, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
@@ -50,7 +50,7 @@ describe('when a broker is isolated', () => {
 
   it('preserves records acknowledged with acks=all, and truncates those that only the isolated leader has', async () => {
     const topic = await createTopicLedBy(2);
-    const producer = await stubbornProducer(clean, topic);
+    const producer = await createRetryingProducer(clean, topic);
     for (const value of numbers(0, 20)) await producer.send(value);
     const rawTopic = await describe(topic);
     await isolateBroker(2);

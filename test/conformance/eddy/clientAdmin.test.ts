@@ -4,11 +4,11 @@ import type { KafkaError } from '../../../src/client/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { isKafkaAtLeast, quorumVoters } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
-import { cleanUp, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 
 async function errorNameOf(action: Promise<unknown>): Promise<string> {
-  return ((await failureOf(action)) as KafkaError).name;
+  return ((await expectFailure(action)) as KafkaError).name;
 }
 
 describe("Eddy's admin client", () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { type CloneProgress, cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import { cleanUp, failureOf, unique } from '../support.ts';
+import { cleanUp, expectFailure, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, read, text } from './clients.ts';
 
 describe('cloning a topic', () => {
@@ -107,7 +107,7 @@ describe('cloning a topic', () => {
         source: { service: client, topic: from },
         target: { service: client, topic: to },
       });
-      return ((await failureOf(cloning)) as KafkaError).name;
+      return ((await expectFailure(cloning)) as KafkaError).name;
     };
     assert.equal(await name(topic, topic), 'TOPIC_ALREADY_EXISTS');
     assert.equal(await name(unique('missing'), unique('never')), 'UNKNOWN_TOPIC_OR_PARTITION');

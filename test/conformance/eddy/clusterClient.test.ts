@@ -4,11 +4,11 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { captureLog, isEddy, quorumVoters } from '../cluster.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
-import { cleanUp, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, read, text } from './clients.ts';
 
 async function errorNameOf(action: Promise<unknown>): Promise<string> {
-  return ((await failureOf(action)) as KafkaError).name;
+  return ((await expectFailure(action)) as KafkaError).name;
 }
 
 describe("Eddy's client", () => {

@@ -8,8 +8,8 @@ import { zeroUuid } from '../../../src/protocol/schema.ts';
 import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';
-import { stubbornProducer } from '../raw/stubbornProducer.ts';
-import { describeTopic, type RawTopic, valuesIn } from '../raw/topics.ts';
+import { createRetryingProducer } from '../raw/stubbornProducer.ts';
+import { decodeValues, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';
 
@@ -32,7 +32,7 @@ describe('a persistent cluster whose process is killed', function () {
     let committed = 0;
     let isDone = false;
     const write = async (name: 'left' | 'right'): Promise<void> => {
-      const producer = await stubbornProducer(clean, name, servers);
+      const producer = await createRetryingProducer(clean, name, servers);
       while (!isDone) {
         const offset = await producer.send(`${sent[name]}`);
         assert.equal(offset, sent[name], 'the offset equals the number of earlier records');
@@ -72,7 +72,7 @@ describe('a persistent cluster whose process is killed', function () {
 
   it('preserves topics, records and offsets across a restart', async () => {
     const cluster = await PersistentCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
-    const producer = await stubbornProducer(clean, 'kept', () => cluster.servers);
+    const producer = await createRetryingProducer(clean, 'kept', () => cluster.servers);
     for (let value = 0; value < 20; value++) await producer.send(`${value}`);
     // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so its
     // duration depends on the disk.
@@ -99,7 +99,7 @@ async function readValues(
   });
   while (values.length < end) {
     const { records } = await fetchOne(connection, topic, { offset: values.length });
-    values.push(...valuesIn(records));
+    values.push(...decodeValues(records));
   }
   return values;
 }

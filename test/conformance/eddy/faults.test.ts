@@ -13,7 +13,7 @@ import {
   readAll,
   texts,
 } from '../kafkajs/clients.ts';
-import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 
 describe('injected request faults', () => {
@@ -51,7 +51,7 @@ describe('injected request faults', () => {
     await injectOnAllBrokers('Produce NOT_ENOUGH_REPLICAS 1');
     await producer.send({ topic, messages: [{ value: 'at last' }] });
     await injectOnAllBrokers('Produce TOPIC_AUTHORIZATION_FAILED');
-    const failure = await failureOf(producer.send({ topic, messages: [{ value: 'never' }] }));
+    const failure = await expectFailure(producer.send({ topic, messages: [{ value: 'never' }] }));
     assert.ok(errorNames(failure).includes('TOPIC_AUTHORIZATION_FAILED'), String(failure));
     await healAll();
     await producer.send({ topic, messages: [{ value: 'healed' }] });
@@ -76,7 +76,7 @@ describe('injected request faults', () => {
     const topic = { name: unique('eddy.client.event.tested'), partitions: 1, replicationFactor: 1 };
     await injectOnAllBrokers('CreateTopics lost-answer 1');
     await client.createTopic(topic);
-    assert.match(String(await failureOf(client.createTopic(topic))), /exists/);
+    assert.match(String(await expectFailure(client.createTopic(topic))), /exists/);
     await injectOnAllBrokers('DeleteTopics lost-answer 1');
     await client.deleteTopics([topic.name]);
   });

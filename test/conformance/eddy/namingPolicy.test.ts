@@ -8,7 +8,7 @@ import { Worker } from 'node:worker_threads';
 import { type Admin, Kafka, logLevel } from 'kafkajs';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';
 
 const validName = 'shop.order.event.created.v1';
@@ -33,7 +33,9 @@ describe('a cluster that enforces the naming convention', () => {
   it('returns POLICY_VIOLATION from CreateTopics, also with validateOnly, and creates topics with valid names', async () => {
     const { admin } = await connect();
     for (const validateOnly of [true, false]) {
-      const failure = await failureOf(admin.createTopics({ topics: [{ topic: 'orders' }], validateOnly }));
+      const failure = await expectFailure(
+        admin.createTopics({ topics: [{ topic: 'orders' }], validateOnly }),
+      );
       assert.ok(errorNames(failure).includes('POLICY_VIOLATION'), String(failure));
     }
     await admin.createTopics({ topics: [{ topic: validName }, { topic: 'orders-dlt' }] });
@@ -45,7 +47,7 @@ describe('a cluster that enforces the naming convention', () => {
     const producer = kafka.producer({ allowAutoTopicCreation: true });
     clean.defer(() => producer.disconnect());
     await producer.connect();
-    const failure = await failureOf(producer.send({ topic: 'orders', messages: [{ value: 'x' }] }));
+    const failure = await expectFailure(producer.send({ topic: 'orders', messages: [{ value: 'x' }] }));
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(failure));
     const isLogged = () =>
       cluster.stderr.includes('topic orders was not created: "orders" is missing') ? true : undefined;
@@ -75,7 +77,7 @@ describe('a cluster that enforces the naming convention', () => {
     });
     const { admin } = await client(cluster.bootstrapServers);
     const create = (topic: string) => admin.createTopics({ topics: [{ topic }] });
-    const creationError = async (topic: string) => errorNames(await failureOf(create(topic))).at(-1);
+    const creationError = async (topic: string) => errorNames(await expectFailure(create(topic))).at(-1);
     assert.equal(await creationError(validName), 'POLICY_VIOLATION');
     await cluster.enforceNaming({ convention: defaultConvention });
     await create(validName);

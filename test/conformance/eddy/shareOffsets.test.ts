@@ -8,7 +8,7 @@ import { Wire } from '../../../src/client/connection/wire.ts';
 import { Coordinator } from '../../../src/client/groups/coordinator.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import { isKafkaAtLeast } from '../cluster.ts';
-import { cleanUp, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { createTestTopic, openClient, profile } from './clients.ts';
 
 describe('the start offsets of a share group', () => {
@@ -32,7 +32,7 @@ describe('the start offsets of a share group', () => {
       return true;
     });
     const offsets = [0, 1].map((partition) => ({ topic, partition, offset: 0 }));
-    const error = await failureOf(client.admin.alterShareOffsets(groupId, offsets));
+    const error = await expectFailure(client.admin.alterShareOffsets(groupId, offsets));
     assert.equal(error.name, 'NON_EMPTY_GROUP');
     await heartbeat(-1);
     assert.deepEqual((await client.admin.alterShareOffsets(groupId, offsets)).failures, []);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import kafkajs, { type Admin, type ITopicConfig } from 'kafkajs';
 import { bootstrapServers } from '../cluster.ts';
-import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { connectAdmin, createTopic } from './clients.ts';
 
 const topicResource = 2;
@@ -87,7 +87,7 @@ describe('KafkaJS admin: topics', () => {
     it(`rejects ${description} with ${name}`, async () => {
       const admin = await connectAdmin(clean);
       const topics = [{ topic: unique('conformance.refused'), ...config }];
-      assert.deepEqual(errorNames(await failureOf(admin.createTopics({ topics }))), [name]);
+      assert.deepEqual(errorNames(await expectFailure(admin.createTopics({ topics }))), [name]);
     });
   }
 
@@ -102,7 +102,7 @@ describe('KafkaJS admin: topics', () => {
       retry: { retries: 0 },
     }).admin();
     clean.defer(() => adminWithoutRetries.disconnect());
-    const failure = await failureOf(adminWithoutRetries.deleteTopics({ topics: [topic] }));
+    const failure = await expectFailure(adminWithoutRetries.deleteTopics({ topics: [topic] }));
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(errorNames(failure)));
   });
 
@@ -112,7 +112,7 @@ describe('KafkaJS admin: topics', () => {
     await admin.createPartitions({ topicPartitions: [{ topic, count: 3 }] });
     assert.equal((await waitForPartitions(admin, topic, 3)).length, 3);
     for (const count of [3, 2]) {
-      const failure = await failureOf(admin.createPartitions({ topicPartitions: [{ topic, count }] }));
+      const failure = await expectFailure(admin.createPartitions({ topicPartitions: [{ topic, count }] }));
       assert.ok(errorNames(failure).includes('INVALID_PARTITIONS'), String(errorNames(failure)));
     }
   });
@@ -200,7 +200,7 @@ describe('KafkaJS admin: cluster and configurations', () => {
     await waitForConfig('retention.ms', '60000');
     await alter('segment.ms', '70000');
     await waitForConfig('segment.ms', '70000');
-    assert.deepEqual(errorNames(await failureOf(alter('segment.ms', 'soon'))), ['INVALID_CONFIG']);
+    assert.deepEqual(errorNames(await expectFailure(alter('segment.ms', 'soon'))), ['INVALID_CONFIG']);
     assert.deepEqual(await listOverrides(), [['segment.ms', '70000']]);
   });
 

@@ -1,6 +1,6 @@
 /** Group administration and offset lookups with KafkaJS. */
 import assert from 'node:assert/strict';
-import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic } from './clients.ts';
 import { waitForStableGroup } from './groups.ts';
 
@@ -21,13 +21,13 @@ describe('KafkaJS admin: groups', () => {
     assert.equal(described?.protocol, 'RoundRobinAssigner');
     assert.equal(described?.members[0]?.clientId, 'conformance');
     assert.equal(described?.members[0]?.clientHost, '/127.0.0.1');
-    const failure = await failureOf(admin.deleteGroups([groupId]));
+    const failure = await expectFailure(admin.deleteGroups([groupId]));
     assert.deepEqual(groupErrors(failure), ['NON_EMPTY_GROUP']);
     await consumer.disconnect();
     assert.equal((await admin.describeGroups([groupId])).groups[0]?.state, 'Empty');
     await admin.deleteGroups([groupId]);
     assert.ok(!(await admin.listGroups()).groups.some((group) => group.groupId === groupId));
-    assert.deepEqual(groupErrors(await failureOf(admin.deleteGroups([groupId]))), ['GROUP_ID_NOT_FOUND']);
+    assert.deepEqual(groupErrors(await expectFailure(admin.deleteGroups([groupId]))), ['GROUP_ID_NOT_FOUND']);
   });
 
   it('describes an unknown group as Dead', async () => {
@@ -75,7 +75,7 @@ describe('KafkaJS admin: groups', () => {
     await collect(await connectConsumer(clean, { groupId }), topic);
     await waitForStableGroup(admin, groupId, topic, 1);
     const partitions = [{ partition: 0, offset: '0' }];
-    await failureOf(admin.setOffsets({ groupId, topic, partitions }));
+    await expectFailure(admin.setOffsets({ groupId, topic, partitions }));
   });
 });
 

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { bootstrapServers } from '../cluster.ts';
-import { type CleanUp, cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
+import { type CleanUp, cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic, texts } from './clients.ts';
 import { assignedPartitions, partitionCounts, trackAssignment, waitForStableGroup } from './groups.ts';
 
@@ -165,7 +165,7 @@ describe('KafkaJS commits', () => {
   it('fails to subscribe to a missing topic, but auto-creates it', async () => {
     const topic = unique('conformance.missing');
     const consumer = await connectConsumer(clean, { groupId: unique('conformance.group') });
-    const failure = await failureOf(consumer.subscribe({ topics: [topic] }));
+    const failure = await expectFailure(consumer.subscribe({ topics: [topic] }));
     assert.deepEqual(errorNames(failure), ['UNKNOWN_TOPIC_OR_PARTITION']);
     await eventually('the topic', async () => {
       await consumer.subscribe({ topics: [topic] });

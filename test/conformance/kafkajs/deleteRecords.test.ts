@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import type { KafkaJSDeleteTopicRecordsErrorTopic } from 'kafkajs';
-import { cleanUp, errorNames, failureOf } from '../support.ts';
+import { cleanUp, errorNames, expectFailure } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
 describe('KafkaJS admin: records', () => {
@@ -38,7 +38,7 @@ describe('KafkaJS admin: records', () => {
   it('rejects an offset beyond the end', async () => {
     const { topic, admin } = await topicWithRecords();
     const deletion = admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '9' }] });
-    const failure = await failureOf(deletion);
+    const failure = await expectFailure(deletion);
     // The client retries before it fails, and then wraps the error.
     const { partitions = [] } = (failure.cause ?? failure) as Partial<KafkaJSDeleteTopicRecordsErrorTopic>;
     assert.ok(errorNames(partitions[0]?.error).includes('OFFSET_OUT_OF_RANGE'), String(failure));

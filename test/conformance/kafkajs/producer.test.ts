@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import kafkajs from 'kafkajs';
-import { cleanUp, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
 /** Kafka's default `message.max.bytes`, the largest batch that a broker accepts. */
@@ -106,7 +106,7 @@ describe('KafkaJS producer', () => {
     const producer = await connectProducer(clean);
     const large = randomBytes(maxBatchBytes - 200);
     await producer.send({ topic, messages: [{ value: large }] });
-    const failure = await failureOf(
+    const failure = await expectFailure(
       producer.send({ topic, messages: [{ value: randomBytes(maxBatchBytes) }] }),
     );
     assert.equal((failure as { type?: string }).type, 'MESSAGE_TOO_LARGE');

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { Producer } from 'kafkajs';
-import { cleanUp, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
 describe('KafkaJS transactions', () => {
@@ -72,7 +72,7 @@ describe('KafkaJS transactions', () => {
     const transaction = await next.transaction();
     await transaction.send({ topic, messages: [{ value: 'kept' }] });
     await transaction.commit();
-    await failureOf(open.commit());
+    await expectFailure(open.commit());
     assert.deepEqual(texts(await readAll(clean, topic, 1)), ['kept']);
   });
 });

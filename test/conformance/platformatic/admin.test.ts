@@ -6,7 +6,7 @@ import {
   IncrementalAlterConfigOperationTypes as operations,
 } from '@platformatic/kafka';
 import { bootstrapServers } from '../cluster.ts';
-import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { bytes, collect, createTopic, openAdmin, openConsumer, openProducer } from './clients.ts';
 
 type Resources = Parameters<Admin['incrementalAlterConfigs']>[0]['resources'];
@@ -27,7 +27,7 @@ describe('@platformatic/kafka admin', () => {
     assert.equal(created?.configuration['retention.ms'], '60000');
     assert.match(created?.id ?? '', /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
     assert.ok((await admin.listTopics()).includes(topic));
-    assert.ok(errorNames(await failureOf(create())).includes('TOPIC_ALREADY_EXISTS'));
+    assert.ok(errorNames(await expectFailure(create())).includes('TOPIC_ALREADY_EXISTS'));
     await admin.deleteTopics({ topics: [topic] });
     await eventually('gone', async () => (!(await admin.listTopics()).includes(topic) ? true : undefined));
     const [recreated] = await eventually('created again', create);
@@ -35,7 +35,7 @@ describe('@platformatic/kafka admin', () => {
   });
 
   it('fails to delete an unknown topic', async () => {
-    const failure = await failureOf(
+    const failure = await expectFailure(
       openAdmin(clean).deleteTopics({ topics: [unique('conformance.missing')] }),
     );
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'));
@@ -119,7 +119,7 @@ describe('@platformatic/kafka admin', () => {
       'segment.ms': '604800000',
       'cleanup.policy': 'delete,compact',
     });
-    const failure = await failureOf(
+    const failure = await expectFailure(
       alter({ name: 'no.such.setting', configOperation: operations.SET, value: '1' }),
     );
     assert.ok(errorNames(failure).includes('INVALID_CONFIG'), String(errorNames(failure)));
@@ -129,7 +129,7 @@ describe('@platformatic/kafka admin', () => {
     const resources = [
       { resourceType: ConfigResourceTypes.TOPIC, resourceName: unique('conformance.missing') },
     ];
-    const failure = await failureOf(openAdmin(clean).describeConfigs({ resources }));
+    const failure = await expectFailure(openAdmin(clean).describeConfigs({ resources }));
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(errorNames(failure)));
   });
 });
@@ -161,7 +161,7 @@ describe('@platformatic/kafka admin: groups', () => {
     assert.equal(listed.groupType, 'classic');
     assert.ok((await admin.listGroups({ states: ['STABLE'] })).has(groupId));
     assert.ok(!(await admin.listGroups({ states: ['EMPTY'] })).has(groupId));
-    const failure = await failureOf(admin.deleteGroups({ groups: [groupId] }));
+    const failure = await expectFailure(admin.deleteGroups({ groups: [groupId] }));
     assert.ok(errorNames(failure).includes('NON_EMPTY_GROUP'), String(errorNames(failure)));
     await consumer.close(true);
     await admin.deleteGroups({ groups: [groupId] });

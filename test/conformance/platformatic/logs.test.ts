@@ -1,6 +1,6 @@
 /** Describing logs and deleting records with @platformatic/kafka. */
 import assert from 'node:assert/strict';
-import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure } from '../support.ts';
 import { bytes, createTopic, openAdmin, openProducer, readAll, texts } from './clients.ts';
 
 describe('@platformatic/kafka admin: logs', () => {
@@ -30,7 +30,7 @@ describe('@platformatic/kafka admin: logs', () => {
     const topic = await topicWithRecords();
     const partitions = [{ partition: 0, offset: 9n }];
     const deletion = openAdmin(clean).deleteRecords({ topics: [{ name: topic, partitions }] });
-    assert.ok(errorNames(await failureOf(deletion)).includes('OFFSET_OUT_OF_RANGE'));
+    assert.ok(errorNames(await expectFailure(deletion)).includes('OFFSET_OUT_OF_RANGE'));
   });
 
   it('describes the log of every replica', async () => {

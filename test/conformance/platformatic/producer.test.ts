@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { ProduceAcks } from '@platformatic/kafka';
-import { cleanUp, errorNames, failureOf, unique } from '../support.ts';
+import { cleanUp, errorNames, expectFailure, unique } from '../support.ts';
 import { bytes, createTopic, openAdmin, openProducer, readAll, texts } from './clients.ts';
 
 const maxBatchBytes = 1_048_588;
@@ -106,7 +106,7 @@ describe('@platformatic/kafka producer', () => {
     const message = { topic, partition: 0 };
     const send = (size: number) => producer.send({ messages: [{ ...message, value: randomBytes(size) }] });
     await send(maxBatchBytes - 200);
-    assert.ok(errorNames(await failureOf(send(maxBatchBytes))).includes('MESSAGE_TOO_LARGE'));
+    assert.ok(errorNames(await expectFailure(send(maxBatchBytes))).includes('MESSAGE_TOO_LARGE'));
     const after = await send(1);
     assert.equal(after.offsets?.[0]?.offset, 1n);
   });
@@ -142,7 +142,7 @@ describe('@platformatic/kafka producer', () => {
     const topic = unique('conformance.missing');
     const producer = openProducer(clean, { autocreateTopics: false, retries: 1 });
     const messages = [{ topic, partition: 0, value: bytes('lost') }];
-    const failure = await failureOf(producer.send({ messages }));
+    const failure = await expectFailure(producer.send({ messages }));
     assert.match(failure.message, /Unknown topic/);
     assert.ok(!(await openAdmin(clean).listTopics()).includes(topic));
   });

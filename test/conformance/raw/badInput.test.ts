@@ -11,7 +11,7 @@ import { bootstrapServers, captureLog, isEddy, residentBytes } from '../cluster.
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { connectRaw, type RawConnection, software } from './connection.ts';
 import { fetchAll } from './fetching.ts';
-import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './topics.ts';
+import { batchOf, connectLeader, createRawTopic, decodeValues, produce } from './topics.ts';
 
 const header = { correlationId: 1, clientId: 'bad' };
 /** Kafka's `socket.request.max.bytes`. */
@@ -157,7 +157,7 @@ async function assertClusterWorks(clean: CleanUp): Promise<void> {
   const topic = await createRawTopic(clean);
   const leader = await connectLeader(clean, topic);
   assert.equal((await produce(leader, topic, batchOf(['still here']))).errorCode, 0);
-  assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['still here']);
+  assert.deepEqual(decodeValues(await fetchAll(leader, topic)), ['still here']);
 }
 
 async function openMany(clean: CleanUp, count: number): Promise<readonly RawConnection[]> {

@@ -10,9 +10,9 @@ import {
   connectCoordinator,
   connectLeader,
   createRawTopic,
+  decodeValues,
   produce,
   type RawTopic,
-  valuesIn,
 } from './topics.ts';
 
 const highWatermark = -1;
@@ -40,7 +40,7 @@ describe('DeleteRecords', () => {
     );
     const fetched = await fetchOne(leader, topic, { offset: 2 });
     assert.deepEqual([fetched.errorCode, fetched.logStartOffset], [0, 2]);
-    assert.deepEqual(valuesIn(fetched.records), ['a', 'b', 'c', 'd']);
+    assert.deepEqual(decodeValues(fetched.records), ['a', 'b', 'c', 'd']);
   });
 
   it('treats -1 as the high watermark, and the log continues from there', async () => {
@@ -49,7 +49,7 @@ describe('DeleteRecords', () => {
     assert.equal(await listOffset(leader, topic, -2), 4);
     const result = await produce(leader, topic, keyedBatch(['e']));
     assert.deepEqual([result.errorCode, result.baseOffset, result.logStartOffset], [0, 4, 4]);
-    assert.deepEqual(valuesIn((await fetchOne(leader, topic, { offset: 4 })).records), ['e']);
+    assert.deepEqual(decodeValues((await fetchOne(leader, topic, { offset: 4 })).records), ['e']);
   });
 
   it('never moves the log start offset back', async () => {

@@ -9,7 +9,7 @@ import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw, connectTo, software } from './connection.ts';
 import { fetchOne, fetchRequest, fetchVersion } from './fetching.ts';
-import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './topics.ts';
+import { batchOf, connectLeader, createRawTopic, decodeValues, produce } from './topics.ts';
 
 /** A fetch with this wait makes the test time out, unless the broker responds early. */
 const longerThanTheTestMs = 600_000;
@@ -38,7 +38,7 @@ describe('Fetch: responses', () => {
     await produce(leader, topic, batchOf(['x'.repeat(5000)]));
     await produce(leader, topic, batchOf(['y'.repeat(5000)]));
     const limited = await fetchOne(leader, topic, { maxBytes: 1, partitionMaxBytes: 1 });
-    assert.deepEqual(valuesIn(limited.records), ['x'.repeat(5000)]);
+    assert.deepEqual(decodeValues(limited.records), ['x'.repeat(5000)]);
   });
 
   it('returns no more than partitionMaxBytes', async () => {
@@ -102,7 +102,7 @@ describe('Fetch: waiting', () => {
     );
     await produce(producer, topic, batchOf(['new']));
     const response = await waiting();
-    assert.deepEqual(valuesIn(response.responses[0]?.partitions[0]?.records), ['new']);
+    assert.deepEqual(decodeValues(response.responses[0]?.partitions[0]?.records), ['new']);
   });
 
   it('waits until minBytes are available', async () => {
@@ -113,7 +113,7 @@ describe('Fetch: waiting', () => {
     const waiting = consumer.send(fetchApi, fetchVersion, fetchRequest(topic, options));
     for (const value of ['a', 'b', 'c']) await produce(producer, topic, batchOf([value.repeat(1000)]));
     const response = await waiting();
-    assert.equal(valuesIn(response.responses[0]?.partitions[0]?.records).length, 3);
+    assert.equal(decodeValues(response.responses[0]?.partitions[0]?.records).length, 3);
   });
 
   it('returns an empty response after maxWaitMs', async () => {
@@ -175,7 +175,7 @@ describe('Fetch: sessions', () => {
       topics: [],
     };
     const changed = await leader.request(fetchApi, fetchVersion, request);
-    assert.deepEqual(valuesIn(changed.responses[0]?.partitions[0]?.records), ['b']);
+    assert.deepEqual(decodeValues(changed.responses[0]?.partitions[0]?.records), ['b']);
   });
 
   it('omits a forgotten partition', async () => {

@@ -7,7 +7,7 @@ import { captureLog, isEddy } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { fetchAll } from './fetching.ts';
-import { batchOf, connectLeader, createRawTopic, produce, type RawTopic, valuesIn } from './topics.ts';
+import { batchOf, connectLeader, createRawTopic, decodeValues, produce, type RawTopic } from './topics.ts';
 
 describe('Produce: acks', () => {
   const clean = cleanUp();
@@ -18,7 +18,7 @@ describe('Produce: acks', () => {
     leader.send(produceApi, 9, produceRequest(topic, batchOf(['silent']), 0));
     const result = await produce(leader, topic, batchOf(['loud']));
     assert.equal(result.baseOffset, 1);
-    assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['silent', 'loud']);
+    assert.deepEqual(decodeValues(await fetchAll(leader, topic)), ['silent', 'loud']);
   });
 
   it('closes the connection when a request with acks=0 fails', async () => {
@@ -158,7 +158,7 @@ describe('Produce: idempotence', () => {
       const again = await produce(leader, topic, batch(sequence));
       assert.deepEqual([again.errorCode, again.baseOffset], [0, sequence]);
     }
-    assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['0', '1', '2', '3', '4', '5']);
+    assert.deepEqual(decodeValues(await fetchAll(leader, topic)), ['0', '1', '2', '3', '4', '5']);
   });
 
   it('rejects a duplicate of an older batch', async () => {

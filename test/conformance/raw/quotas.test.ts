@@ -9,7 +9,7 @@ import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { fetchRequest, fetchVersion } from './fetching.ts';
-import { ShareMember, shareGroup } from './shareMember.ts';
+import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
 
 const quotaExceeded = 89;
@@ -86,7 +86,7 @@ describe('quotas', () => {
   it('throttle share fetches too', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    const member = await ShareMember.join(clean, await shareGroup(leader), topic);
+    const member = await ShareMember.join(clean, await createShareGroup(leader), topic);
     await setQuota(thisClient, 'consumer_byte_rate', 20_000);
     await eventually('a throttled response', async () => {
       await produce(leader, topic, batchOf(['x'.repeat(70_000)]));

@@ -8,7 +8,7 @@ import { listPartitionReassignmentsApi } from '../../../src/protocol/messages/li
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo } from './connection.ts';
 import { fetchAll, fetchOne } from './fetching.ts';
-import { batchOf, describeTopic, produce, valuesIn } from './topics.ts';
+import { batchOf, decodeValues, describeTopic, produce } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
 interface ElectionResult {
@@ -212,7 +212,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   async function assertValues(topic: string, values: readonly string[]): Promise<void> {
     const { found, connection } = await connectToLeader(topic);
     const fetched = await eventually(`${values.length} records`, async () => {
-      const all = valuesIn(await fetchAll(connection, found));
+      const all = decodeValues(await fetchAll(connection, found));
       return all.length >= values.length ? all : undefined;
     });
     assert.deepEqual(fetched, values);

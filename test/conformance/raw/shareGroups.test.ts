@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { cleanUp, eventually } from '../support.ts';
-import { ShareMember, shareGroup } from './shareMember.ts';
+import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
@@ -15,24 +15,24 @@ describe('share groups', () => {
   const clean = cleanUp();
 
   /** Ten records in batches of two, and a group that begins with the first of them. */
-  async function open(configs: Readonly<Record<string, string>> = {}) {
+  async function setUp(configs: Readonly<Record<string, string>> = {}) {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     for (let value = 0; value < 10; value += 2) {
       await produce(leader, topic, batchOf([`${value}`, `${value + 1}`]));
     }
-    const groupId = await shareGroup(leader, configs);
+    const groupId = await createShareGroup(leader, configs);
     const join = (version?: number) => ShareMember.join(clean, groupId, topic, version);
     return { topic, leader, groupId, join };
   }
 
   for (const version of versionsOf(shareFetchApi)) {
     it(`ShareFetch and ShareAcknowledge v${version}: what is released is delivered again`, async () => {
-      const { join } = await open();
+      const { join } = await setUp();
       const member = await join(version);
-      const taken = await member.fetch();
-      assert.deepEqual(taken.acquired, ['0-9 x1']);
-      assert.deepEqual(taken.values, ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9']);
+      const fetched = await member.fetch();
+      assert.deepEqual(fetched.acquired, ['0-9 x1']);
+      assert.deepEqual(fetched.values, ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9']);
       assert.equal(await member.acknowledge([0, 3, accept], [4, 7, gap, reject, release, accept]), 0);
       const again = await member.fetch([[8, 9, release]]);
       assert.equal(again.acknowledgeErrorCode, 0);
@@ -42,22 +42,22 @@ describe('share groups', () => {
   }
 
   it('nobody else gets what a member has, until it is gone', async () => {
-    const { join } = await open();
-    const [one, other] = [await join(), await join()];
-    assert.deepEqual((await one.fetch()).acquired, ['0-9 x1']);
-    assert.deepEqual((await other.fetch([], { maxWaitMs: 100 })).acquired, []);
-    assert.equal(await other.acknowledge([0, 9, accept]), INVALID_RECORD_STATE);
-    assert.equal(await one.acknowledge([0, 1, accept]), 0);
-    one.leader.socket.destroy();
+    const { join } = await setUp();
+    const [first, second] = [await join(), await join()];
+    assert.deepEqual((await first.fetch()).acquired, ['0-9 x1']);
+    assert.deepEqual((await second.fetch([], { maxWaitMs: 100 })).acquired, []);
+    assert.equal(await second.acknowledge([0, 9, accept]), INVALID_RECORD_STATE);
+    assert.equal(await first.acknowledge([0, 1, accept]), 0);
+    first.leader.socket.destroy();
     const next = await eventually('the released records', async () => {
-      const { acquired } = await other.fetch([], { maxWaitMs: 500 });
+      const { acquired } = await second.fetch([], { maxWaitMs: 500 });
       return acquired.length > 0 ? acquired : undefined;
     });
     assert.deepEqual(next, ['2-9 x2']);
   });
 
   it('limits are kept by whole batches, or exactly', async () => {
-    const { join } = await open();
+    const { join } = await setUp();
     const member = await join();
     assert.deepEqual((await member.fetch([], { maxRecords: 3 })).acquired, ['0-3 x1']);
     assert.deepEqual((await member.fetch([], { maxRecords: 3, isExact: true })).acquired, ['4-6 x1']);
@@ -65,7 +65,7 @@ describe('share groups', () => {
   });
 
   it('a record that was delivered too often is not delivered again', async () => {
-    const { join, topic, leader } = await open({ 'share.delivery.count.limit': '2' });
+    const { join, topic, leader } = await setUp({ 'share.delivery.count.limit': '2' });
     const member = await join();
     assert.deepEqual((await member.fetch([], { maxRecords: 2 })).acquired, ['0-1 x1']);
     assert.equal(await member.acknowledge([0, 1, release]), 0);
@@ -77,7 +77,7 @@ describe('share groups', () => {
   });
 
   it('refuses what makes no sense, and then nothing of it holds', async () => {
-    const { join } = await open();
+    const { join } = await setUp();
     const member = await join();
     await member.fetch();
     assert.equal(await member.acknowledge([0, 1, accept], [2, 1, accept]), INVALID_REQUEST);
@@ -89,7 +89,7 @@ describe('share groups', () => {
   });
 
   it('sessions go on by their epochs', async () => {
-    const { join } = await open();
+    const { join } = await setUp();
     const member = await join();
     member.sessionEpoch = 3;
     assert.equal((await member.fetch()).errorCode, SHARE_SESSION_NOT_FOUND);

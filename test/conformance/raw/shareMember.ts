@@ -11,15 +11,15 @@ import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGrou
 import { type CleanUp, eventually, unique } from '../support.ts';
 import { alterConfigs, set } from './configs.ts';
 import type { RawConnection } from './connection.ts';
-import { connectCoordinator, connectLeader, type RawTopic, valuesIn } from './topics.ts';
+import { connectCoordinator, connectLeader, decodeValues, type RawTopic } from './topics.ts';
 
 const groupResource = 32;
 
 /** From one offset to another, and what became of the records: one type for all, or one for each. */
-export type Said = readonly [firstOffset: number, lastOffset: number, ...types: number[]];
+export type Acknowledgement = readonly [firstOffset: number, lastOffset: number, ...types: number[]];
 
 /** The name of a group that reads topics from their beginning. */
-export async function shareGroup(
+export async function createShareGroup(
   connection: RawConnection,
   configs: Readonly<Record<string, string>> = {},
 ): Promise<string> {
@@ -79,12 +79,12 @@ export class ShareMember {
 
   /** Takes records of the topic's first partition, and says what became of others. */
   async fetch(
-    said: readonly Said[] = [],
-    more: { readonly maxWaitMs?: number; readonly maxRecords?: number; readonly isExact?: boolean } = {},
+    acknowledgements: readonly Acknowledgement[] = [],
+    options: { readonly maxWaitMs?: number; readonly maxRecords?: number; readonly isExact?: boolean } = {},
   ) {
-    const { maxWaitMs = 1_000, maxRecords = 500, isExact = false } = more;
-    const answer = await this.leader.request(shareFetchApi, this.#version, {
-      ...this.#request(said),
+    const { maxWaitMs = 1_000, maxRecords = 500, isExact = false } = options;
+    const response = await this.leader.request(shareFetchApi, this.#version, {
+      ...this.#request(acknowledgements),
       maxWaitMs,
       minBytes: 1,
       maxRecords,
@@ -92,24 +92,28 @@ export class ShareMember {
       ...(this.#version >= 2 && { shareAcquireMode: isExact ? 1 : 0 }),
       forgottenTopicsData: [],
     });
-    const partition = answer.responses[0]?.partitions[0];
+    const partition = response.responses[0]?.partitions[0];
     return {
-      errorCode: answer.errorCode || (partition?.errorCode ?? 0),
-      throttleTimeMs: answer.throttleTimeMs,
+      errorCode: response.errorCode || (partition?.errorCode ?? 0),
+      throttleTimeMs: response.throttleTimeMs,
       acknowledgeErrorCode: partition?.acknowledgeErrorCode ?? 0,
-      values: valuesIn(partition?.records),
+      values: decodeValues(partition?.records),
       /** `0-4 x1`: from, to, and how often they were delivered. Brokers may tell neighbours apart. */
       acquired: mergeRuns(
         partition?.acquiredRecords ?? [],
-        (one, next) => one.deliveryCount === next.deliveryCount,
+        (run, next) => run.deliveryCount === next.deliveryCount,
       ).map(({ firstOffset, lastOffset, deliveryCount }) => `${firstOffset}-${lastOffset} x${deliveryCount}`),
     };
   }
 
   /** The error code. */
-  async acknowledge(...said: readonly Said[]): Promise<number> {
-    const answer = await this.leader.request(shareAcknowledgeApi, this.#version, this.#request(said));
-    return answer.errorCode || (answer.responses[0]?.partitions[0]?.errorCode ?? 0);
+  async acknowledge(...acknowledgements: readonly Acknowledgement[]): Promise<number> {
+    const response = await this.leader.request(
+      shareAcknowledgeApi,
+      this.#version,
+      this.#request(acknowledgements),
+    );
+    return response.errorCode || (response.responses[0]?.partitions[0]?.errorCode ?? 0);
   }
 
   /** Leaves the group and gives back what it has. */
@@ -123,18 +127,18 @@ export class ShareMember {
     this.leader.socket.destroy();
   }
 
-  #request(said: readonly Said[]) {
+  #request(acknowledgements: readonly Acknowledgement[]) {
     const shareSessionEpoch = this.sessionEpoch;
     if (shareSessionEpoch >= 0) this.sessionEpoch += 1;
-    const acknowledgementBatches = said.map(([firstOffset, lastOffset, ...acknowledgeTypes]) => ({
+    const acknowledgementBatches = acknowledgements.map(([firstOffset, lastOffset, ...acknowledgeTypes]) => ({
       firstOffset,
       lastOffset,
       acknowledgeTypes,
     }));
-    const isNamed = shareSessionEpoch === 0 || said.length > 0;
+    const includesTopic = shareSessionEpoch === 0 || acknowledgements.length > 0;
     const partitions = [{ partitionIndex: 0, acknowledgementBatches }];
     const { groupId, memberId, topic } = this;
-    const topics = isNamed ? [{ topicId: topic.id, partitions }] : [];
+    const topics = includesTopic ? [{ topicId: topic.id, partitions }] : [];
     return { groupId, memberId, shareSessionEpoch, topics };
   }
 }

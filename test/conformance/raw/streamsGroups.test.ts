@@ -10,7 +10,7 @@ import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsG
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../../src/protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { StreamsMember, wordCount } from './streamsMember.ts';
+import { StreamsMember, setUpWordCount } from './streamsMember.ts';
 import { createRawTopic, describeTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
@@ -19,7 +19,7 @@ describe('streams groups: every version', () => {
 
   for (const version of versionsOf(streamsGroupHeartbeatApi)) {
     it(`StreamsGroupHeartbeat v${version}`, async () => {
-      const { groupId, topology } = await wordCount(clean);
+      const { groupId, topology } = await setUpWordCount(clean);
       const member = await StreamsMember.connect(clean, groupId);
       const joined = await member.join(topology, {}, version);
       assert.deepEqual([joined.errorCode, joined.errorMessage, joined.memberId], [0, null, member.memberId]);
@@ -30,10 +30,10 @@ describe('streams groups: every version', () => {
       );
       assert.deepEqual([joined.activeTasks, joined.standbyTasks, joined.warmupTasks], [[], [], []]);
       assert.deepEqual([joined.endpointInformationEpoch, joined.partitionsByUserEndpoint], [0, []]);
-      await member.has(4);
+      await member.waitForTasks(4);
       assert.deepEqual(member.active, ['0_0', '0_1', '1_0', '1_1']);
-      const error = async (more: Parameters<typeof member.beat>[0]) =>
-        (await member.beat(more, version)).errorCode;
+      const error = async (overrides: Parameters<typeof member.heartbeat>[0]) =>
+        (await member.heartbeat(overrides, version)).errorCode;
       assert.equal(await error({ memberEpoch: member.epoch + 1 }), 110, 'FENCED_MEMBER_EPOCH');
       assert.equal(await error({ memberId: 'nobody' }), 25, 'UNKNOWN_MEMBER_ID');
       assert.equal(await error({ memberEpoch: -1 }), 0);
@@ -43,17 +43,17 @@ describe('streams groups: every version', () => {
 
   for (const version of versionsOf(streamsGroupDescribeApi)) {
     it(`StreamsGroupDescribe v${version}`, async () => {
-      const { groupId, words, topology } = await wordCount(clean);
+      const { groupId, words, topology } = await setUpWordCount(clean);
       const member = await StreamsMember.connect(clean, groupId);
       await member.join(topology, { userEndpoint: { host: 'one', port: 65_000 } });
-      await member.has(4);
+      await member.waitForTasks(4);
       const request = { groupIds: [groupId], includeAuthorizedOperations: false };
-      const more = version >= 1 ? { includeTopologyDescription: true } : {};
-      const answer = await member.connection.request(streamsGroupDescribeApi, version, {
+      const overrides = version >= 1 ? { includeTopologyDescription: true } : {};
+      const response = await member.connection.request(streamsGroupDescribeApi, version, {
         ...request,
-        ...more,
+        ...overrides,
       });
-      const [group] = answer.groups;
+      const [group] = response.groups;
       assert.deepEqual([group?.errorCode, group?.groupState, group?.groupEpoch], [0, 'Stable', member.epoch]);
       assert.equal(group?.assignorName, version >= 1 ? 'sticky' : null);
       assert.deepEqual([group?.topologyDescription, group?.topologyDescriptionStatus], [null, version]);
@@ -70,12 +70,12 @@ describe('streams groups: every version', () => {
   }
 
   it('no topology is wanted where nothing keeps it', async () => {
-    const { groupId } = await wordCount(clean);
+    const { groupId } = await setUpWordCount(clean);
     const { connection, memberId } = await StreamsMember.connect(clean, groupId);
     const topologyDescription = { subtopologies: [], globalStores: [] };
     const request = { groupId, memberId, topologyEpoch: 0, topologyDescription };
-    const answer = await connection.request(streamsGroupTopologyDescriptionUpdateApi, 0, request);
-    assert.equal(answer.errorCode, 35, 'UNSUPPORTED_VERSION');
+    const response = await connection.request(streamsGroupTopologyDescriptionUpdateApi, 0, request);
+    assert.equal(response.errorCode, 35, 'UNSUPPORTED_VERSION');
   });
 });
 
@@ -83,7 +83,7 @@ describe('streams groups: topics', () => {
   const clean = cleanUp();
 
   it('the coordinator creates what lies between subtopologies, and what keeps their state', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     const { status } = await member.join(topology);
     assert.deepEqual(
@@ -95,24 +95,24 @@ describe('streams groups: topics', () => {
     for (const name of [`${groupId}-words-repartition`, `${groupId}-counts-changelog`]) {
       await eventually(name, () => describeTopic(member.connection, name, 2));
     }
-    await member.has(4);
-    assert.deepEqual((await member.beat()).status, []);
+    await member.waitForTasks(4);
+    assert.deepEqual((await member.heartbeat()).status, []);
   });
 
   it('a group waits for source topics, and says which', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const missing = unique('conformance.later');
     const [reading, counting] = topology.subtopologies;
     assert.ok(reading && counting);
     const waiting = { ...topology, subtopologies: [{ ...reading, sourceTopics: [missing] }, counting] };
     const member = await StreamsMember.connect(clean, groupId);
     const { status, activeTasks } = await member.join(waiting);
-    const told = [{ statusCode: 1, statusDetail: `Source topics ${missing} are missing.` }];
-    assert.deepEqual([status, activeTasks], [told, []]);
+    const result = [{ statusCode: 1, statusDetail: `Source topics ${missing} are missing.` }];
+    assert.deepEqual([status, activeTasks], [result, []]);
   });
 
   it('topics that are joined must have equally many partitions', async () => {
-    const { groupId, words, topology } = await wordCount(clean);
+    const { groupId, words, topology } = await setUpWordCount(clean);
     const names = await createRawTopic(clean, 3);
     const [reading] = topology.subtopologies;
     assert.ok(reading);
@@ -133,87 +133,87 @@ describe('streams groups: tasks', () => {
   const clean = cleanUp();
 
   it('a task is given to nobody before its owner has returned it', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const first = await StreamsMember.connect(clean, groupId);
     await first.join(topology);
-    await first.has(4);
+    await first.waitForTasks(4);
     const second = await StreamsMember.connect(clean, groupId);
     const { activeTasks } = await second.join(topology);
     assert.deepEqual(activeTasks, []);
     const before = first.tasks;
-    const told = await first.beat();
+    const result = await first.heartbeat();
     assert.equal(first.active.length, 2);
-    assert.ok(told.memberEpoch < second.epoch, 'it stays in its epoch until it has revoked the tasks');
+    assert.ok(result.memberEpoch < second.epoch, 'it stays in its epoch until it has revoked the tasks');
     assert.deepEqual(
-      (await second.beat()).activeTasks,
+      (await second.heartbeat()).activeTasks,
       null,
       'the first member has not confirmed the revocation',
     );
-    assert.equal((await first.beat(before)).memberEpoch, told.memberEpoch);
-    assert.deepEqual((await second.beat()).activeTasks, null);
-    assert.equal((await first.beat()).memberEpoch, second.epoch);
-    await second.has(2);
+    assert.equal((await first.heartbeat(before)).memberEpoch, result.memberEpoch);
+    assert.deepEqual((await second.heartbeat()).activeTasks, null);
+    assert.equal((await first.heartbeat()).memberEpoch, second.epoch);
+    await second.waitForTasks(2);
     assert.deepEqual([...first.active, ...second.active].sort(), ['0_0', '0_1', '1_0', '1_1']);
   });
 
   it('states have copies in other processes, which take over', async () => {
-    const { groupId, topology } = await wordCount(clean, { 'streams.num.standby.replicas': '1' });
+    const { groupId, topology } = await setUpWordCount(clean, { 'streams.num.standby.replicas': '1' });
     const first = await StreamsMember.connect(clean, groupId);
     await first.join(topology);
-    await first.has(4);
+    await first.waitForTasks(4);
     assert.deepEqual(first.standby, [], 'no standby in the process of the active task');
     const second = await StreamsMember.connect(clean, groupId);
     await second.join(topology);
     await eventually('the standby tasks', async () => {
-      await first.beat();
-      await second.beat();
+      await first.heartbeat();
+      await second.heartbeat();
       return first.standby.length + second.standby.length === 2 ? true : undefined;
     });
     const stateful = (tasks: readonly string[]) => tasks.filter((task) => task.startsWith('1_'));
     assert.deepEqual(second.standby, stateful(first.active));
-    assert.equal((await first.beat({ memberEpoch: -1 })).errorCode, 0);
-    await second.has(4);
+    assert.equal((await first.heartbeat({ memberEpoch: -1 })).errorCode, 0);
+    await second.waitForTasks(4);
     assert.deepEqual(second.standby, []);
   });
 
   it('a static member keeps its tasks while it is away', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const before = await StreamsMember.connect(clean, groupId, { instanceId: 'one', processId: 'p' });
     await before.join(topology);
-    await before.has(4);
+    await before.waitForTasks(4);
     const after = await StreamsMember.connect(clean, groupId, { instanceId: 'one', processId: 'p' });
     assert.equal((await after.join(topology)).errorCode, 111, 'UNRELEASED_INSTANCE_ID');
-    assert.equal((await before.beat({ memberEpoch: -2 })).errorCode, 0);
-    const back = await after.join(topology);
-    assert.deepEqual([back.errorCode, after.active], [0, ['0_0', '0_1', '1_0', '1_1']]);
-    assert.equal((await before.beat()).errorCode, 82, 'FENCED_INSTANCE_ID');
+    assert.equal((await before.heartbeat({ memberEpoch: -2 })).errorCode, 0);
+    const rejoined = await after.join(topology);
+    assert.deepEqual([rejoined.errorCode, after.active], [0, ['0_0', '0_1', '1_0', '1_1']]);
+    assert.equal((await before.heartbeat()).errorCode, 82, 'FENCED_INSTANCE_ID');
   });
 
   it('everybody hears who answers queries about what', async () => {
-    const { groupId, words, topology } = await wordCount(clean);
+    const { groupId, words, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology, { userEndpoint: { host: 'one', port: 8080 } });
-    await member.has(4);
-    const { partitionsByUserEndpoint, endpointInformationEpoch } = await member.beat();
-    const [one] = partitionsByUserEndpoint ?? [];
-    assert.deepEqual(one?.userEndpoint, { host: 'one', port: 8080 });
+    await member.waitForTasks(4);
+    const { partitionsByUserEndpoint, endpointInformationEpoch } = await member.heartbeat();
+    const [endpoint] = partitionsByUserEndpoint ?? [];
+    assert.deepEqual(endpoint?.userEndpoint, { host: 'one', port: 8080 });
     assert.deepEqual(
-      one?.activePartitions.map(({ topic }) => topic).sort(),
+      endpoint?.activePartitions.map(({ topic }) => topic).sort(),
       [`${groupId}-words-repartition`, words.name].sort(),
     );
-    assert.equal((await member.beat({ endpointInformationEpoch })).partitionsByUserEndpoint, null);
+    assert.equal((await member.heartbeat({ endpointInformationEpoch })).partitionsByUserEndpoint, null);
   });
 
   it('a member that cannot go on stops them all', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const [first, second] = [
       await StreamsMember.connect(clean, groupId),
       await StreamsMember.connect(clean, groupId),
     ];
     await first.join(topology);
     await second.join(topology);
-    await first.beat({ shutdownApplication: true });
-    const { status } = await second.beat();
+    await first.heartbeat({ shutdownApplication: true });
+    const { status } = await second.heartbeat();
     assert.ok(
       status?.some(({ statusCode }) => statusCode === 4),
       'SHUTDOWN_APPLICATION',
@@ -225,11 +225,11 @@ describe('streams groups: beside others', () => {
   const clean = cleanUp();
 
   it('is listed by its kind, and deleted once it is empty', async () => {
-    const { groupId, topology } = await wordCount(clean);
+    const { groupId, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     const { connection } = member;
     await member.join(topology);
-    await member.has(4);
+    await member.waitForTasks(4);
     const listed = async () => {
       const { groups } = await connection.request(listGroupsApi, 5, { typesFilter: ['streams'] });
       return groups.find((group) => group.groupId === groupId);
@@ -239,14 +239,14 @@ describe('streams groups: beside others', () => {
     const remove = async () =>
       (await connection.request(deleteGroupsApi, 2, { groupsNames: [groupId] })).results[0]?.errorCode;
     assert.equal(await remove(), 68, 'NON_EMPTY_GROUP');
-    await member.beat({ memberEpoch: -1 });
+    await member.heartbeat({ memberEpoch: -1 });
     assert.equal((await listed())?.groupState, 'Empty');
     assert.equal(await remove(), 0);
     assert.equal(await listed(), undefined);
   });
 
   it('nobody of another protocol gets in', async () => {
-    const { groupId, topology, words } = await wordCount(clean);
+    const { groupId, topology, words } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology);
     const { connection, memberId } = member;
@@ -258,8 +258,8 @@ describe('streams groups: beside others', () => {
       subscribedTopicNames: [words.name],
       topicPartitions: [],
     });
-    const told = [consumer.errorCode, consumer.errorMessage];
-    assert.deepEqual(told, [69, `Group ${groupId} is not a consumer group.`]);
+    const result = [consumer.errorCode, consumer.errorMessage];
+    assert.deepEqual(result, [69, `Group ${groupId} is not a consumer group.`]);
     const classic = await connection.request(joinGroupApi, 8, {
       groupId,
       sessionTimeoutMs: 10_000,
@@ -274,23 +274,23 @@ describe('streams groups: beside others', () => {
   });
 
   it('keeps offsets in the epochs of its members', async () => {
-    const { groupId, topology, words } = await wordCount(clean);
+    const { groupId, topology, words } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology);
-    await member.has(4);
+    await member.waitForTasks(4);
     const partitions = [{ partitionIndex: 0, committedOffset: 3, committedMetadata: null }];
     const commit = async (memberId: string, generationIdOrMemberEpoch: number, version = 9) => {
       const topics = [{ name: words.name, topicId: words.id, partitions }];
       const request = { groupId, memberId, generationIdOrMemberEpoch, topics };
-      const answer = await member.connection.request(offsetCommitApi, version, request);
-      return answer.topics[0]?.partitions[0]?.errorCode;
+      const response = await member.connection.request(offsetCommitApi, version, request);
+      return response.topics[0]?.partitions[0]?.errorCode;
     };
     assert.equal(await commit(member.memberId, member.epoch), 0);
     assert.equal(await commit(member.memberId, member.epoch + 1), 113, 'STALE_MEMBER_EPOCH');
     assert.equal(await commit(member.memberId, 1), 113, 'it did not have the task then');
     assert.equal(await commit('', -1), 25, 'UNKNOWN_MEMBER_ID');
     assert.equal(await commit(member.memberId, member.epoch, 8), 35, 'UNSUPPORTED_VERSION');
-    await member.beat({ memberEpoch: -1 });
+    await member.heartbeat({ memberEpoch: -1 });
     assert.equal(await commit('', -1), 0, 'an admin client can commit to an empty group');
   });
 });

@@ -10,91 +10,95 @@ import { alterConfigs, set } from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { connectCoordinator, createRawTopic, type RawTopic } from './topics.ts';
 
-type Heartbeat = Encodable<(typeof streamsGroupHeartbeatApi)['request']>;
-type Topology = NonNullable<Heartbeat['topology']>;
-type Answer = Decoded<(typeof streamsGroupHeartbeatApi)['response']>;
+type HeartbeatRequest = Encodable<(typeof streamsGroupHeartbeatApi)['request']>;
+type Topology = NonNullable<HeartbeatRequest['topology']>;
+type HeartbeatResponse = Decoded<(typeof streamsGroupHeartbeatApi)['response']>;
 
 /** `ConfigResource.Type.GROUP` */
 const groupResource = 32;
 
-const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
+const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 
 export class StreamsMember {
   readonly groupId: string;
   readonly connection: RawConnection;
   readonly memberId: string;
-  readonly #more: Partial<Heartbeat>;
+  readonly #overrides: Partial<HeartbeatRequest>;
   /** What it was told last, and acknowledges with the next heartbeat. */
   epoch = 0;
-  tasks: Pick<Answer, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = nothing;
+  tasks: Pick<HeartbeatResponse, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
 
-  private constructor(groupId: string, connection: RawConnection, more: Partial<Heartbeat>) {
+  private constructor(groupId: string, connection: RawConnection, overrides: Partial<HeartbeatRequest>) {
     this.groupId = groupId;
     this.connection = connection;
-    this.memberId = more.memberId ?? randomUUID();
-    this.#more = more;
+    this.memberId = overrides.memberId ?? randomUUID();
+    this.#overrides = overrides;
   }
 
   static async connect(
     clean: CleanUp,
     groupId: string,
-    more: Partial<Heartbeat> = {},
+    overrides: Partial<HeartbeatRequest> = {},
   ): Promise<StreamsMember> {
-    return new StreamsMember(groupId, await connectCoordinator(clean, groupId), more);
+    return new StreamsMember(groupId, await connectCoordinator(clean, groupId), overrides);
   }
 
-  async join(topology: Topology, more: Partial<Heartbeat> = {}, version = 1): Promise<Answer> {
+  async join(
+    topology: Topology,
+    overrides: Partial<HeartbeatRequest> = {},
+    version = 1,
+  ): Promise<HeartbeatResponse> {
     this.epoch = 0;
-    this.tasks = nothing;
+    this.tasks = noTasks;
     const joining = { rebalanceTimeoutMs: 10_000, processId: this.memberId, clientTags: [], topology };
-    return this.beat({ ...joining, ...nothing, ...this.#more, ...more }, version);
+    return this.heartbeat({ ...joining, ...noTasks, ...this.#overrides, ...overrides }, version);
   }
 
   /** Says what it has, and does at once what it is told. */
-  async beat(more: Partial<Heartbeat> = {}, version = 1): Promise<Answer> {
+  async heartbeat(overrides: Partial<HeartbeatRequest> = {}, version = 1): Promise<HeartbeatResponse> {
     const { groupId, memberId, epoch, tasks } = this;
-    const instanceId = this.#more.instanceId ?? null;
-    const known = { groupId, memberId, memberEpoch: epoch, endpointInformationEpoch: -1, instanceId };
-    const answer = await this.connection.request(streamsGroupHeartbeatApi, version, {
-      ...known,
+    const instanceId = this.#overrides.instanceId ?? null;
+    const identity = { groupId, memberId, memberEpoch: epoch, endpointInformationEpoch: -1, instanceId };
+    const response = await this.connection.request(streamsGroupHeartbeatApi, version, {
+      ...identity,
       ...tasks,
-      ...more,
+      ...overrides,
     });
-    if (answer.errorCode === 0) this.epoch = answer.memberEpoch;
-    if (answer.errorCode === 0 && answer.activeTasks !== null) {
-      const { activeTasks, standbyTasks, warmupTasks } = answer;
+    if (response.errorCode === 0) this.epoch = response.memberEpoch;
+    if (response.errorCode === 0 && response.activeTasks !== null) {
+      const { activeTasks, standbyTasks, warmupTasks } = response;
       this.tasks = { activeTasks, standbyTasks, warmupTasks };
     }
-    return answer;
+    return response;
   }
 
   /** Beats until it has as many active tasks. */
-  async has(count: number): Promise<void> {
+  async waitForTasks(count: number): Promise<void> {
     await eventually(`${count} tasks`, async () => {
-      const answer = await this.beat();
-      assert.deepEqual([answer.errorCode, answer.errorMessage], [0, null]);
+      const response = await this.heartbeat();
+      assert.deepEqual([response.errorCode, response.errorMessage], [0, null]);
       return this.active.length === count ? true : undefined;
     });
   }
 
   /** `subtopology_partition`, as Kafka Streams names tasks. */
   get active(): readonly string[] {
-    return namesOf(this.tasks.activeTasks);
+    return taskNames(this.tasks.activeTasks);
   }
 
   get standby(): readonly string[] {
-    return namesOf(this.tasks.standbyTasks);
+    return taskNames(this.tasks.standbyTasks);
   }
 }
 
-function namesOf(tasks: Answer['activeTasks']): readonly string[] {
+function taskNames(tasks: HeartbeatResponse['activeTasks']): readonly string[] {
   return (tasks ?? []).flatMap(({ subtopologyId, partitions }) =>
     partitions.map((partition) => `${subtopologyId}_${partition}`),
   );
 }
 
 /** Reads words, sends each to the partition of its own, and counts them there. */
-export function countWords(source: string, application: string): Topology {
+export function wordCountTopology(source: string, application: string): Topology {
   const repartition = `${application}-words-repartition`;
   const changelog = `${application}-counts-changelog`;
   const topic = { partitions: 0, replicationFactor: 0 };
@@ -122,7 +126,7 @@ export function countWords(source: string, application: string): Topology {
 }
 
 /** A group that waits for nothing, and a topic of words with two partitions: four tasks. */
-export async function wordCount(
+export async function setUpWordCount(
   clean: CleanUp,
   configs: Readonly<Record<string, string>> = {},
 ): Promise<{ readonly groupId: string; readonly words: RawTopic; readonly topology: Topology }> {
@@ -135,7 +139,7 @@ export async function wordCount(
   };
   const connection = await connectRaw(clean);
   const changes = Object.entries(all).map(([name, value]) => [name, set, value] as const);
-  const [error, why] = await alterConfigs(connection, [groupResource, groupId], changes);
-  assert.equal(error, 0, String(why));
-  return { groupId, words, topology: countWords(words.name, groupId) };
+  const [error, errorMessage] = await alterConfigs(connection, [groupResource, groupId], changes);
+  assert.equal(error, 0, String(errorMessage));
+  return { groupId, words, topology: wordCountTopology(words.name, groupId) };
 }

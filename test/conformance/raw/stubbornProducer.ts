@@ -9,19 +9,19 @@ import { type CleanUp, eventually } from '../support.ts';
 import { connectTo, type RawConnection } from './connection.ts';
 import { batchOf, describeTopic, produce, type RawTopic } from './topics.ts';
 
-const giveUpAfterMs = 60_000;
+const deliveryTimeoutMs = 60_000;
 
-export interface StubbornProducer {
+export interface RetryingProducer {
   /** One record to the first partition; resolves with its offset. */
   send(value: string): Promise<number>;
 }
 
 /** @param servers `host:port` of each broker; the shared cluster's when left out */
-export async function stubbornProducer(
+export async function createRetryingProducer(
   clean: CleanUp,
   topicName: string,
   servers: () => readonly string[] = bootstrapServers,
-): Promise<StubbornProducer> {
+): Promise<RetryingProducer> {
   const { producerId } = await eventually('a producer id', async () => {
     const connection = await connectAny(clean, servers());
     const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
@@ -38,15 +38,15 @@ export async function stubbornProducer(
         async () => {
           try {
             leader ??= await findLeader(clean, topicName, servers());
-            const answered = await produce(leader.connection, leader.topic, batch);
-            if (answered.errorCode === 0) return answered.baseOffset;
+            const result = await produce(leader.connection, leader.topic, batch);
+            if (result.errorCode === 0) return result.baseOffset;
           } catch {
             // The connection is gone: whether the batch was written is known only to whoever leads next.
           }
           leader = undefined;
           return undefined;
         },
-        giveUpAfterMs,
+        deliveryTimeoutMs,
       );
       sequence += 1;
       return offset;

@@ -41,12 +41,16 @@ export async function createRawTopic(
   const created = await connection.request(createTopicsApi, 7, { topics });
   assert.equal(created.topics[0]?.errorCode, 0);
   const topic = await eventually(`leaders of ${name}`, () => describeTopic(connection, name, partitions));
-  for (const partition of topic.partitions) await leads(clean, topic, partition);
+  for (const partition of topic.partitions) await waitForLeadership(clean, topic, partition);
   return topic;
 }
 
 /** Metadata may name a leader a moment before that broker has heard of it. */
-async function leads(clean: CleanUp, topic: RawTopic, { index, leader }: RawPartition): Promise<void> {
+async function waitForLeadership(
+  clean: CleanUp,
+  topic: RawTopic,
+  { index, leader }: RawPartition,
+): Promise<void> {
   const connection = await connectTo(clean, leader);
   const topics = [{ name: topic.name, partitions: [{ partitionIndex: index, timestamp: -1 }] }];
   await eventually(`${topic.name} on its leader`, async () => {
@@ -66,15 +70,19 @@ export async function describeTopic(
   const metadata = await connection.request(metadataApi, 12, request);
   const topic = metadata.topics[0];
   const addresses = new Map(metadata.brokers.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]));
-  const led = (topic?.partitions ?? []).filter(({ leaderId }) => addresses.has(leaderId));
-  if (topic === undefined || topic.errorCode !== 0 || led.length !== partitions) return undefined;
-  const found = led.map(({ partitionIndex, leaderId, replicaNodes }) => ({
+  const withLeader = (topic?.partitions ?? []).filter(({ leaderId }) => addresses.has(leaderId));
+  if (topic === undefined || topic.errorCode !== 0 || withLeader.length !== partitions) return undefined;
+  const rawPartitions = withLeader.map(({ partitionIndex, leaderId, replicaNodes }) => ({
     index: partitionIndex,
     leaderId,
     leader: addresses.get(leaderId) ?? '',
     follower: addresses.get(replicaNodes.find((id) => id !== leaderId) ?? -1) ?? '',
   }));
-  return { name, id: topic.topicId, partitions: found.sort((left, right) => left.index - right.index) };
+  return {
+    name,
+    id: topic.topicId,
+    partitions: rawPartitions.sort((left, right) => left.index - right.index),
+  };
 }
 
 /** A connection to the leader of the topic's first partition. */
@@ -89,10 +97,10 @@ export async function connectCoordinator(
   keyType: 'group' | 'transaction' = 'group',
 ): Promise<RawConnection> {
   const connection = await connectRaw(clean);
-  const asked = { keyType: keyType === 'group' ? 0 : 1, coordinatorKeys: [groupId] };
+  const request = { keyType: keyType === 'group' ? 0 : 1, coordinatorKeys: [groupId] };
   const address = await eventually(`the coordinator of ${groupId}`, async () => {
-    const found = await connection.request(findCoordinatorApi, 4, asked);
-    const [coordinator] = found.coordinators;
+    const response = await connection.request(findCoordinatorApi, 4, request);
+    const [coordinator] = response.coordinators;
     return coordinator?.errorCode === 0 ? `${coordinator.host}:${coordinator.port}` : undefined;
   });
   return connectTo(clean, address);
@@ -104,11 +112,11 @@ export const recordTimestamp = Date.now();
 /** A batch of records with these values, without a key unless one is given. */
 export function batchOf(
   values: readonly string[],
-  more: Omit<NewBatch, 'records'> = {},
+  overrides: Omit<NewBatch, 'records'> = {},
   key: string | null = null,
 ): Buffer {
   return encodeBatch({
-    ...more,
+    ...overrides,
     records: values.map((value) => ({
       key: key === null ? null : Buffer.from(key),
       value: Buffer.from(value),
@@ -118,7 +126,7 @@ export function batchOf(
 }
 
 /** The values of all records in these bytes, batch after batch. */
-export function valuesIn(records: Buffer | null | undefined): readonly string[] {
+export function decodeValues(records: Buffer | null | undefined): readonly string[] {
   const values: string[] = [];
   let rest = records ?? Buffer.alloc(0);
   while (rest.length > 0) {

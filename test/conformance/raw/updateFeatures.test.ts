@@ -28,17 +28,17 @@ describe('every version: UpdateFeatures', () => {
         return connection.request(updateFeaturesApi, version, { featureUpdates });
       };
       clean.defer(async () => void (await update(2)));
-      assert.equal((await ask(connection, [[feature, 1, safeDowngrade]])).errorCode, 0);
-      await finalizes(connection, feature, 1);
+      assert.equal((await updateFeatures(connection, [[feature, 1, safeDowngrade]])).errorCode, 0);
+      await waitForLevel(connection, feature, 1);
       const results = version < 2 ? [{ feature, errorCode: 0, errorMessage: 'NONE' }] : [];
-      const done = { throttleTimeMs: 0, errorCode: 0, errorMessage: null, results };
-      assert.deepEqual(await update(2), done);
-      await finalizes(connection, feature, 2);
+      const expected = { throttleTimeMs: 0, errorCode: 0, errorMessage: null, results };
+      assert.deepEqual(await update(2), expected);
+      await waitForLevel(connection, feature, 2);
       assert.equal((await update(1)).errorCode, INVALID_UPDATE_VERSION);
     });
   }
 
-  const refused: readonly (readonly [Update, RegExp])[] = [
+  const invalidUpdates: readonly (readonly [Update, RegExp])[] = [
     [['no.such.feature', 1], /does not support this feature/],
     [['transaction.version', 3], /only supports versions 0-2/],
     [['transaction.version', -1], /cannot be less than 0/],
@@ -49,14 +49,14 @@ describe('every version: UpdateFeatures', () => {
     [['metadata.version', 32, unsafeDowngrade], /metadata/],
     [['kraft.version', 2], /only supports versions/],
   ];
-  for (const [[feature, level, type = upgrade], why] of refused) {
+  for (const [[feature, level, type = upgrade], pattern] of invalidUpdates) {
     it(`${feature} does not go to ${level} by upgrade type ${type}`, async () => {
       const connection = await connectRaw(clean);
       const good: Update = ['group.version', 0, safeDowngrade];
-      const { errorCode, errorMessage } = await ask(connection, [good, [feature, level, type]]);
+      const { errorCode, errorMessage } = await updateFeatures(connection, [good, [feature, level, type]]);
       assert.equal(errorCode, INVALID_UPDATE_VERSION);
-      assert.match(errorMessage ?? '', why);
-      await finalizes(connection, 'group.version', 1);
+      assert.match(errorMessage ?? '', pattern);
+      await waitForLevel(connection, 'group.version', 1);
     });
   }
 
@@ -67,9 +67,12 @@ describe('every version: UpdateFeatures', () => {
       ['kraft.version', 0],
       ['group.version', 1],
     ];
-    assert.equal((await ask(connection, same)).errorCode, 0);
-    assert.equal((await ask(connection, [['group.version', 0, safeDowngrade]], true)).errorCode, 0);
-    await finalizes(connection, 'group.version', 1);
+    assert.equal((await updateFeatures(connection, same)).errorCode, 0);
+    assert.equal(
+      (await updateFeatures(connection, [['group.version', 0, safeDowngrade]], true)).errorCode,
+      0,
+    );
+    await waitForLevel(connection, 'group.version', 1);
   });
 
   const joins = {
@@ -86,12 +89,12 @@ describe('every version: UpdateFeatures', () => {
   for (const [feature, join] of Object.entries(joins)) {
     it(`without ${feature} the groups that it brings are refused, until it is back`, async () => {
       const connection = await connectRaw(clean);
-      clean.defer(async () => void (await ask(connection, [[feature, 1]])));
-      assert.equal((await ask(connection, [[feature, 0, safeDowngrade]])).errorCode, 0);
-      await finalizes(connection, feature, undefined);
+      clean.defer(async () => void (await updateFeatures(connection, [[feature, 1]])));
+      assert.equal((await updateFeatures(connection, [[feature, 0, safeDowngrade]])).errorCode, 0);
+      await waitForLevel(connection, feature, undefined);
       assert.equal(await join(connection), UNSUPPORTED_VERSION);
-      assert.equal((await ask(connection, [[feature, 1]])).errorCode, 0);
-      await finalizes(connection, feature, 1);
+      assert.equal((await updateFeatures(connection, [[feature, 1]])).errorCode, 0);
+      await waitForLevel(connection, feature, 1);
       assert.notEqual(await join(connection), UNSUPPORTED_VERSION);
     });
   }
@@ -110,7 +113,7 @@ function newMember() {
   return { groupId: unique('conformance.group'), memberId: unique('member'), memberEpoch: 0 };
 }
 
-function ask(connection: RawConnection, updates: readonly Update[], validateOnly = false) {
+function updateFeatures(connection: RawConnection, updates: readonly Update[], validateOnly = false) {
   const featureUpdates = updates.map(([feature, maxVersionLevel, upgradeType = upgrade]) => ({
     feature,
     maxVersionLevel,
@@ -120,10 +123,10 @@ function ask(connection: RawConnection, updates: readonly Update[], validateOnly
 }
 
 /** Waits until the broker that is asked says so; undefined where the feature is off. */
-async function finalizes(connection: RawConnection, feature: string, level: number | undefined) {
+async function waitForLevel(connection: RawConnection, feature: string, level: number | undefined) {
   await eventually(`${feature} at ${level}`, async () => {
     const { finalizedFeatures } = await connection.request(apiVersionsApi, 4, software);
-    const found = finalizedFeatures.find(({ name }) => name === feature);
-    return found?.maxVersionLevel === level ? true : undefined;
+    const finalized = finalizedFeatures.find(({ name }) => name === feature);
+    return finalized?.maxVersionLevel === level ? true : undefined;
   });
 }

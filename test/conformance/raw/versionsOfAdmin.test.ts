@@ -72,9 +72,9 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
         const request =
           version < 6 ? { topicNames: [topic.name] } : { topics: [{ name: topic.name, topicId: zeroUuid }] };
         const response = await connection.request(deleteTopicsApi, version, { ...request, timeoutMs: 5000 });
-        const [answered] = response.responses;
-        assert.equal(answered?.name, topic.name);
-        return answered?.errorCode;
+        const [result] = response.responses;
+        assert.equal(result?.name, topic.name);
+        return result?.errorCode;
       };
       assert.equal(await remove(), 0);
       await eventually('gone', async () => ((await remove()) === 3 ? true : undefined));

@@ -20,19 +20,19 @@ describe('every version: AlterConfigs, IncrementalAlterConfigs, ListConfigResour
       it(`${api.name} v${version}`, async () => {
         const topic = await createRawTopic(clean);
         const connection = await connectRaw(clean);
-        const ask = async (resourceName: string, value: string, validateOnly: boolean) => {
+        const alterRetention = async (resourceName: string, value: string, validateOnly: boolean) => {
           const configs = [{ name: 'retention.ms', configOperation: set, value }];
           const resources = [{ resourceType: topicResource, resourceName, configs }];
           const { responses } = await connection.request(api, version, { resources, validateOnly });
-          const [answer] = responses;
-          assert.deepEqual([answer?.resourceType, answer?.resourceName], [topicResource, resourceName]);
-          return answer?.errorCode;
+          const [result] = responses;
+          assert.deepEqual([result?.resourceType, result?.resourceName], [topicResource, resourceName]);
+          return result?.errorCode;
         };
-        assert.equal(await ask(topic.name, '70000', false), 0);
-        assert.equal(await ask(topic.name, '80000', true), 0);
+        assert.equal(await alterRetention(topic.name, '70000', false), 0);
+        assert.equal(await alterRetention(topic.name, '80000', true), 0);
         await waitForConfig(connection, [topicResource, topic.name], 'retention.ms', '70000', fromTopic);
-        assert.equal(await ask(topic.name, 'soon', false), 40, 'INVALID_CONFIG');
-        assert.equal(await ask(unique('conformance.missing'), '70000', false), 3);
+        assert.equal(await alterRetention(topic.name, 'soon', false), 40, 'INVALID_CONFIG');
+        assert.equal(await alterRetention(unique('conformance.missing'), '70000', false), 3);
       });
     }
   }
@@ -50,7 +50,7 @@ describe('every version: AlterConfigs, IncrementalAlterConfigs, ListConfigResour
         );
         return {
           errorCode,
-          names: configResources.map((each) => `${each.resourceType} ${each.resourceName}`),
+          names: configResources.map((resource) => `${resource.resourceType} ${resource.resourceName}`),
         };
       };
       const all = await list([]);

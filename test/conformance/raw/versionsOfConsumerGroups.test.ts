@@ -30,38 +30,38 @@ describe('every version: groups of the new protocol', () => {
       subscribedTopicNames: [topic.name],
       topicPartitions: [],
     };
-    let answer = await coordinator.request(consumerGroupHeartbeatApi, version, joining);
-    assert.deepEqual([answer.errorCode, answer.errorMessage, answer.memberId], [0, null, memberId]);
+    let response = await coordinator.request(consumerGroupHeartbeatApi, version, joining);
+    assert.deepEqual([response.errorCode, response.errorMessage, response.memberId], [0, null, memberId]);
     const assignment = await eventually('an assignment', async () => {
-      if (answer.assignment?.topicPartitions.length) return answer.assignment;
-      const { memberEpoch } = answer;
-      answer = await coordinator.request(consumerGroupHeartbeatApi, version, {
+      if (response.assignment?.topicPartitions.length) return response.assignment;
+      const { memberEpoch } = response;
+      response = await coordinator.request(consumerGroupHeartbeatApi, version, {
         groupId,
         memberId,
         memberEpoch,
       });
-      return answer.assignment?.topicPartitions.length ? answer.assignment : undefined;
+      return response.assignment?.topicPartitions.length ? response.assignment : undefined;
     });
     assert.deepEqual(assignment.topicPartitions, [{ topicId: topic.id, partitions: [0, 1] }]);
-    return { topic, groupId, coordinator, memberId, memberEpoch: answer.memberEpoch };
+    return { topic, groupId, coordinator, memberId, memberEpoch: response.memberEpoch };
   }
 
   for (const version of versionsOf(consumerGroupHeartbeatApi)) {
     it(`ConsumerGroupHeartbeat v${version}`, async () => {
       const { groupId, coordinator, memberId, memberEpoch } = await join(version);
-      const beat = async (epoch: number, who = memberId) => {
-        const request = { groupId, memberId: who, memberEpoch: epoch };
+      const heartbeat = async (epoch: number, id = memberId) => {
+        const request = { groupId, memberId: id, memberEpoch: epoch };
         return (await coordinator.request(consumerGroupHeartbeatApi, version, request)).errorCode;
       };
-      assert.equal(await beat(memberEpoch), 0);
-      assert.equal(await beat(memberEpoch + 1), 110, 'FENCED_MEMBER_EPOCH');
-      assert.equal(await beat(memberEpoch, 'nobody'), 25, 'UNKNOWN_MEMBER_ID');
-      assert.equal(await beat(-1), 0);
-      assert.equal(await beat(memberEpoch), 25, 'it has left');
-      assert.equal(await beat(-3), 42, 'INVALID_REQUEST');
-      const nowhere = { groupId: '', memberId, memberEpoch };
-      const refused = await coordinator.request(consumerGroupHeartbeatApi, version, nowhere);
-      assert.deepEqual([refused.errorCode, refused.errorMessage], [42, "GroupId can't be empty."]);
+      assert.equal(await heartbeat(memberEpoch), 0);
+      assert.equal(await heartbeat(memberEpoch + 1), 110, 'FENCED_MEMBER_EPOCH');
+      assert.equal(await heartbeat(memberEpoch, 'nobody'), 25, 'UNKNOWN_MEMBER_ID');
+      assert.equal(await heartbeat(-1), 0);
+      assert.equal(await heartbeat(memberEpoch), 25, 'it has left');
+      assert.equal(await heartbeat(-3), 42, 'INVALID_REQUEST');
+      const withoutGroupId = { groupId: '', memberId, memberEpoch };
+      const rejected = await coordinator.request(consumerGroupHeartbeatApi, version, withoutGroupId);
+      assert.deepEqual([rejected.errorCode, rejected.errorMessage], [42, "GroupId can't be empty."]);
     });
   }
 
@@ -76,9 +76,9 @@ describe('every version: groups of the new protocol', () => {
       const [member] = group?.members ?? [];
       assert.deepEqual([member?.memberId, member?.memberEpoch], [memberId, memberEpoch]);
       assert.deepEqual(member?.subscribedTopicNames, [topic.name]);
-      const own = [{ topicId: topic.id, topicName: topic.name, partitions: [0, 1] }];
-      assert.deepEqual(member?.assignment.topicPartitions, own);
-      assert.deepEqual(member?.targetAssignment.topicPartitions, own);
+      const assigned = [{ topicId: topic.id, topicName: topic.name, partitions: [0, 1] }];
+      assert.deepEqual(member?.assignment.topicPartitions, assigned);
+      assert.deepEqual(member?.targetAssignment.topicPartitions, assigned);
       assert.equal(member?.memberType, version >= 1 ? 1 : -1);
     });
   }
@@ -101,8 +101,8 @@ describe('every version: groups of the new protocol', () => {
     );
     const missing = unique('conformance.group');
     const other = await connectCoordinator(clean, missing);
-    const answer = await other.request(consumerGroupDescribeApi, 1, { groupIds: [missing] });
-    assert.equal(answer.groups[0]?.errorCode, 69, 'GROUP_ID_NOT_FOUND');
+    const response = await other.request(consumerGroupDescribeApi, 1, { groupIds: [missing] });
+    assert.equal(response.groups[0]?.errorCode, 69, 'GROUP_ID_NOT_FOUND');
   });
 
   it('keeps offsets in the epochs of its members', async () => {
@@ -111,14 +111,14 @@ describe('every version: groups of the new protocol', () => {
     const commit = async (generationIdOrMemberEpoch: number) => {
       const topics = [{ name: topic.name, topicId: topic.id, partitions }];
       const request = { groupId, memberId, generationIdOrMemberEpoch, topics };
-      const answer = await coordinator.request(offsetCommitApi, 9, request);
-      return answer.topics[0]?.partitions[0]?.errorCode;
+      const response = await coordinator.request(offsetCommitApi, 9, request);
+      return response.topics[0]?.partitions[0]?.errorCode;
     };
     assert.equal(await commit(memberEpoch), 0);
     assert.equal(await commit(memberEpoch + 1), 113, 'STALE_MEMBER_EPOCH');
     const fetch = async (epoch: number) => {
-      const asked = { groupId, memberId, memberEpoch: epoch, topics: null };
-      return (await coordinator.request(offsetFetchApi, 9, { groups: [asked] })).groups[0];
+      const groupRequest = { groupId, memberId, memberEpoch: epoch, topics: null };
+      return (await coordinator.request(offsetFetchApi, 9, { groups: [groupRequest] })).groups[0];
     };
     assert.equal((await fetch(memberEpoch))?.topics[0]?.partitions[0]?.committedOffset, 3);
     assert.equal((await fetch(memberEpoch + 1))?.errorCode, 113, 'STALE_MEMBER_EPOCH');

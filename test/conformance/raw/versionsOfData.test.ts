@@ -11,7 +11,7 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { bootstrapServers } from '../cluster.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw } from './connection.ts';
-import { batchOf, connectLeader, createRawTopic, produce, recordTimestamp, valuesIn } from './topics.ts';
+import { batchOf, connectLeader, createRawTopic, decodeValues, produce, recordTimestamp } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
 describe('every version: Metadata', () => {
@@ -28,12 +28,12 @@ describe('every version: Metadata', () => {
         brokers.map(({ host, port }) => `${host}:${port}`),
         bootstrapServers(),
       );
-      const [found] = response.topics;
-      assert.equal(found?.errorCode, 0);
-      assert.equal(found?.name, topic.name);
-      assert.equal(found?.isInternal, false);
-      assert.deepEqual(found?.partitions.map(({ partitionIndex }) => partitionIndex).sort(), [0, 1]);
-      for (const partition of found?.partitions ?? []) {
+      const [described] = response.topics;
+      assert.equal(described?.errorCode, 0);
+      assert.equal(described?.name, topic.name);
+      assert.equal(described?.isInternal, false);
+      assert.deepEqual(described?.partitions.map(({ partitionIndex }) => partitionIndex).sort(), [0, 1]);
+      for (const partition of described?.partitions ?? []) {
         assert.equal(partition.errorCode, 0);
         assert.equal(partition.replicaNodes.length, 3);
         assert.equal(partition.isrNodes.length, 3);
@@ -42,7 +42,7 @@ describe('every version: Metadata', () => {
       }
       if (version >= 1) assert.ok(brokers.some(({ nodeId }) => nodeId === response.controllerId));
       if (version >= 2) assert.match(response.clusterId ?? '', /^[A-Za-z0-9_-]{22}$/);
-      if (version >= 10) assert.equal(found?.topicId, topic.id);
+      if (version >= 10) assert.equal(described?.topicId, topic.id);
     });
 
     it(`v${version} of all topics, and of one that is not there`, async () => {
@@ -53,8 +53,8 @@ describe('every version: Metadata', () => {
       if (version < 4) return; // before v4 asking for a topic may create it
       const missing = unique('conformance.missing');
       const request = { topics: [{ name: missing, topicId: zeroUuid }], allowAutoTopicCreation: false };
-      const [found] = (await connection.request(metadataApi, version, request)).topics;
-      assert.deepEqual([found?.errorCode, found?.name, found?.partitions], [3, missing, []]);
+      const [described] = (await connection.request(metadataApi, version, request)).topics;
+      assert.deepEqual([described?.errorCode, described?.name, described?.partitions], [3, missing, []]);
     });
   }
 
@@ -66,8 +66,8 @@ describe('every version: Metadata', () => {
         const { topics } = await connection.request(metadataApi, version, {
           topics: [{ name: null, topicId }],
         });
-        const told = topics.map(({ errorCode, name, topicId: id }) => [errorCode, name, id]);
-        assert.deepEqual(told, [[42, '', topicId]], 'INVALID_REQUEST');
+        const results = topics.map(({ errorCode, name, topicId: id }) => [errorCode, name, id]);
+        assert.deepEqual(results, [[42, '', topicId]], 'INVALID_REQUEST');
       }
     });
   }
@@ -81,8 +81,11 @@ describe('every version: Metadata', () => {
           topics: [{ name, topicId }],
           allowAutoTopicCreation: false,
         });
-      const [found] = (await byId(topic.id)).topics;
-      assert.deepEqual([found?.errorCode, found?.name, found?.partitions.length], [0, topic.name, 1]);
+      const [described] = (await byId(topic.id)).topics;
+      assert.deepEqual(
+        [described?.errorCode, described?.name, described?.partitions.length],
+        [0, topic.name, 1],
+      );
       const [same] = (await byId(topic.id, '')).topics;
       assert.equal(same?.name, topic.name, 'the Java client leaves the name empty');
       const unknown = Buffer.alloc(16, 7).toString('base64url');
@@ -108,9 +111,12 @@ describe('every version: Produce, Fetch and ListOffsets', () => {
         const partitionData = [{ index: 0, records: batchOf(['a', 'b']) }];
         const topicData = [{ name: topic.name, topicId: topic.id, partitionData }];
         const response = await leader.request(produceApi, version, { acks: -1, timeoutMs: 5000, topicData });
-        const [answered] = response.responses;
-        assert.equal(version < 13 ? answered?.name : answered?.topicId, version < 13 ? topic.name : topic.id);
-        const [partition] = answered?.partitionResponses ?? [];
+        const [topicResponse] = response.responses;
+        assert.equal(
+          version < 13 ? topicResponse?.name : topicResponse?.topicId,
+          version < 13 ? topic.name : topic.id,
+        );
+        const [partition] = topicResponse?.partitionResponses ?? [];
         assert.equal(partition?.index, 0);
         assert.equal(partition?.errorCode, 0);
         assert.equal(partition?.baseOffset, baseOffset);
@@ -135,14 +141,17 @@ describe('every version: Produce, Fetch and ListOffsets', () => {
       const response = await leader.request(fetchApi, version, { ...wait, topics, forgottenTopicsData: [] });
       assert.equal(response.errorCode, 0);
       assert.equal(response.sessionId, 0, 'no session was requested');
-      const [answered] = response.responses;
-      assert.equal(version < 13 ? answered?.topic : answered?.topicId, version < 13 ? topic.name : topic.id);
-      const [partition] = answered?.partitions ?? [];
+      const [topicResponse] = response.responses;
+      assert.equal(
+        version < 13 ? topicResponse?.topic : topicResponse?.topicId,
+        version < 13 ? topic.name : topic.id,
+      );
+      const [partition] = topicResponse?.partitions ?? [];
       assert.equal(partition?.errorCode, 0);
       assert.equal(partition?.highWatermark, 3);
       assert.equal(partition?.lastStableOffset, 3);
       if (version >= 5) assert.equal(partition?.logStartOffset, 0);
-      assert.deepEqual(valuesIn(partition?.records), ['a', 'b', 'c']);
+      assert.deepEqual(decodeValues(partition?.records), ['a', 'b', 'c']);
       assert.equal(partition?.records?.readInt32BE(12), 0, 'the leader wrote its epoch into the batch');
     });
   }
@@ -152,14 +161,14 @@ describe('every version: Produce, Fetch and ListOffsets', () => {
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
       await produce(leader, topic, batchOf(['a', 'b', 'c']));
-      const marks = new Map([
+      const offsetsByTimestamp = new Map([
         [-1, 3],
         [-2, 0],
         [recordTimestamp, 0],
         [recordTimestamp + 1, -1],
       ]);
-      if (version >= 7) marks.set(-3, 0);
-      for (const [timestamp, offset] of marks) {
+      if (version >= 7) offsetsByTimestamp.set(-3, 0);
+      for (const [timestamp, offset] of offsetsByTimestamp) {
         const topics = [{ name: topic.name, partitions: [{ partitionIndex: 0, timestamp }] }];
         const response = await leader.request(listOffsetsApi, version, {
           replicaId: -1,

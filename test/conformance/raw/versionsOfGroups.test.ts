@@ -111,9 +111,12 @@ describe('every version: OffsetCommit and OffsetFetch', () => {
         memberId: '',
         topics,
       });
-      const [answered] = committed.topics;
-      assert.equal(version < 10 ? answered?.name : answered?.topicId, version < 10 ? topic.name : topic.id);
-      assert.deepEqual(answered?.partitions, [{ partitionIndex: 0, errorCode: 0 }]);
+      const [topicResponse] = committed.topics;
+      assert.equal(
+        version < 10 ? topicResponse?.name : topicResponse?.topicId,
+        version < 10 ? topic.name : topic.id,
+      );
+      assert.deepEqual(topicResponse?.partitions, [{ partitionIndex: 0, errorCode: 0 }]);
       const fetched = await coordinator.request(offsetFetchApi, 7, {
         groupId,
         topics: [{ name: topic.name, partitionIndexes: [0] }],
@@ -133,14 +136,14 @@ describe('every version: OffsetCommit and OffsetFetch', () => {
       ];
       const commit = { groupId, memberId: '', topics: [{ name: topic.name, topicId: topic.id, partitions }] };
       await coordinator.request(offsetCommitApi, 9, commit);
-      const wanted = { name: topic.name, topicId: topic.id, partitionIndexes: [0, 1] };
+      const requested = { name: topic.name, topicId: topic.id, partitionIndexes: [0, 1] };
       const fetch = async (all: boolean) => {
-        const topics = all ? null : [wanted];
+        const topics = all ? null : [requested];
         const request = version < 8 ? { groupId, topics } : { groups: [{ groupId, topics }] };
         const response = await coordinator.request(offsetFetchApi, version, request);
-        const found = version < 8 ? response : response.groups[0];
-        assert.equal(found?.errorCode, 0);
-        const [first] = found?.topics ?? [];
+        const result = version < 8 ? response : response.groups[0];
+        assert.equal(result?.errorCode, 0);
+        const [first] = result?.topics ?? [];
         if (version >= 10) assert.equal((first as { topicId?: string }).topicId, topic.id);
         else assert.equal(first?.name, topic.name);
         return [...(first?.partitions ?? [])].sort(
@@ -169,16 +172,16 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
       const key = unique('conformance.group');
       const request = version < 4 ? { key } : { coordinatorKeys: [key] };
       const response = await connection.request(findCoordinatorApi, version, request);
-      const found = version < 4 ? response : response.coordinators[0];
-      assert.equal(found?.errorCode, 0);
-      assert.ok(bootstrapServers().includes(`${found?.host}:${found?.port}`));
+      const result = version < 4 ? response : response.coordinators[0];
+      assert.equal(result?.errorCode, 0);
+      assert.ok(bootstrapServers().includes(`${result?.host}:${result?.port}`));
       if (version >= 4) assert.equal(response.coordinators[0]?.key, key);
       else if (version > 0) assert.equal(response.errorMessage, 'NONE');
     });
   }
 
   /** Offsets make a group that is Empty; nobody ever joined it. */
-  async function emptyGroup() {
+  async function createEmptyGroup() {
     const topic = await createRawTopic(clean);
     const groupId = unique('conformance.group');
     const coordinator = await connectCoordinator(clean, groupId);
@@ -190,7 +193,7 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
 
   for (const version of versionsOf(describeGroupsApi)) {
     it(`DescribeGroups v${version}`, async () => {
-      const { groupId, coordinator } = await emptyGroup();
+      const { groupId, coordinator } = await createEmptyGroup();
       const describe = async (id: string) => {
         const { groups } = await coordinator.request(describeGroupsApi, version, { groups: [id] });
         return groups[0];
@@ -219,13 +222,13 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
 
   for (const version of versionsOf(listGroupsApi)) {
     it(`ListGroups v${version}`, async () => {
-      const { groupId, coordinator } = await emptyGroup();
+      const { groupId, coordinator } = await createEmptyGroup();
       const response = await coordinator.request(listGroupsApi, version, {});
       assert.equal(response.errorCode, 0);
-      const found = response.groups.find((group) => group.groupId === groupId);
-      assert.equal(found?.protocolType, '');
-      if (version >= 4) assert.equal(found?.groupState, 'Empty');
-      if (version >= 5) assert.equal(found?.groupType, 'classic');
+      const result = response.groups.find((group) => group.groupId === groupId);
+      assert.equal(result?.protocolType, '');
+      if (version >= 4) assert.equal(result?.groupState, 'Empty');
+      if (version >= 5) assert.equal(result?.groupType, 'classic');
       if (version < 4) return;
       const filtered = await coordinator.request(listGroupsApi, version, { statesFilter: ['Stable'] });
       assert.ok(!filtered.groups.some((group) => group.groupId === groupId));
@@ -234,7 +237,7 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
 
   for (const version of versionsOf(deleteGroupsApi)) {
     it(`DeleteGroups v${version}`, async () => {
-      const { groupId, coordinator } = await emptyGroup();
+      const { groupId, coordinator } = await createEmptyGroup();
       const remove = async () => {
         const { results } = await coordinator.request(deleteGroupsApi, version, { groupsNames: [groupId] });
         return results.map((result) => [result.groupId, result.errorCode]);

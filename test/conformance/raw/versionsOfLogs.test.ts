@@ -35,8 +35,8 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
       const leader = await connectLeader(clean, topic);
       const batch = batchOf(['a', 'b']);
       await produce(leader, topic, batch);
-      const asked = [{ topic: topic.name, partitions: [0, 5] }];
-      const response = await leader.request(describeLogDirsApi, version, { topics: asked });
+      const requested = [{ topic: topic.name, partitions: [0, 5] }];
+      const response = await leader.request(describeLogDirsApi, version, { topics: requested });
       assert.equal(response.errorCode, 0);
       const [directory] = response.results;
       assert.deepEqual([response.results.length, directory?.errorCode], [1, 0]);
@@ -71,8 +71,12 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
     const leader = await connectLeader(clean, topic);
     const follower = await connectTo(clean, topic.partitions[0]?.follower ?? '');
     await produce(leader, topic, batchOf(['not idempotent']));
-    assert.deepEqual(await producersOf(leader, topic), { errorCode: 0, errorMessage: null, producers: [] });
-    const { producerId } = await newProducer();
+    assert.deepEqual(await describeProducers(leader, topic), {
+      errorCode: 0,
+      errorMessage: null,
+      producers: [],
+    });
+    const { producerId } = await initProducer();
     for (const baseSequence of [0, 2]) {
       const batch = batchOf(['a', 'b'], { producerId, producerEpoch: 0, baseSequence });
       assert.equal((await produce(leader, topic, batch)).errorCode, 0);
@@ -85,9 +89,9 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
       coordinatorEpoch: -1,
       currentTxnStartOffset: -1,
     };
-    assert.deepEqual((await producersOf(leader, topic)).producers, [producer]);
+    assert.deepEqual((await describeProducers(leader, topic)).producers, [producer]);
     await eventually('the follower knows the producer', async () => {
-      const { errorCode, producers } = await producersOf(follower, topic);
+      const { errorCode, producers } = await describeProducers(follower, topic);
       assert.equal(errorCode, 0);
       assert.deepEqual(producers, [producer]);
       return true;
@@ -97,19 +101,19 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
   it('DescribeProducers: a producer stays known when its records are deleted, and a new epoch starts anew', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    const { producerId } = await newProducer();
+    const { producerId } = await initProducer();
     await produce(leader, topic, batchOf(['a', 'b'], { producerId, producerEpoch: 0, baseSequence: 0 }));
     const topics = [{ name: topic.name, partitions: [{ partitionIndex: 0, offset: -1 }] }];
     await leader.request(deleteRecordsApi, 2, { topics, timeoutMs: 10_000 });
-    const known = (await producersOf(leader, topic)).producers;
+    const known = (await describeProducers(leader, topic)).producers;
     assert.deepEqual(
-      known?.map((each) => [each.producerEpoch, each.lastSequence]),
+      known?.map((state) => [state.producerEpoch, state.lastSequence]),
       [[0, 1]],
     );
     await produce(leader, topic, batchOf(['c'], { producerId, producerEpoch: 1, baseSequence: 0 }));
-    const bumped = (await producersOf(leader, topic)).producers;
+    const bumped = (await describeProducers(leader, topic)).producers;
     assert.deepEqual(
-      bumped?.map((each) => [each.producerEpoch, each.lastSequence]),
+      bumped?.map((state) => [state.producerEpoch, state.lastSequence]),
       [[1, 0]],
     );
   });
@@ -117,9 +121,9 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
   it('DescribeProducers of what is not there', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    assert.equal((await producersOf(leader, topic, 4)).errorCode, 3);
+    assert.equal((await describeProducers(leader, topic, 4)).errorCode, 3);
     const missing = { name: unique('conformance.missing') };
-    assert.equal((await producersOf(leader, missing)).errorCode, 3);
+    assert.equal((await describeProducers(leader, missing)).errorCode, 3);
   });
 
   for (const version of versionsOf(alterReplicaLogDirsApi)) {
@@ -127,7 +131,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
       const topic = await createRawTopic(clean, 2);
       const leader = await connectLeader(clean, topic);
       const { results } = await leader.request(describeLogDirsApi, 4, { topics: null });
-      const own = results[0]?.logDir ?? '';
+      const logDir = results[0]?.logDir ?? '';
       const move = async (path: string, name: string, partitions: readonly number[]) => {
         const dirs = [{ path, topics: [{ name, partitions }] }];
         const response = await leader.request(alterReplicaLogDirsApi, version, { dirs });
@@ -136,9 +140,9 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
           Object.fromEntries(moved.map(({ partitionIndex, errorCode }) => [partitionIndex, errorCode])),
         ]);
       };
-      assert.deepEqual(await move(own, topic.name, [0, 7]), [[topic.name, { 0: 0, 7: 3 }]]);
+      assert.deepEqual(await move(logDir, topic.name, [0, 7]), [[topic.name, { 0: 0, 7: 3 }]]);
       assert.deepEqual(await move('/nowhere', topic.name, [0]), [[topic.name, { 0: 57 }]]);
-      assert.deepEqual(await move(own, 'conformance.missing', [0]), [['conformance.missing', { 0: 3 }]]);
+      assert.deepEqual(await move(logDir, 'conformance.missing', [0]), [['conformance.missing', { 0: 3 }]]);
     });
   }
 
@@ -149,21 +153,20 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
       await produce(leader, topic, batchOf(['a', 'b', 'c']));
       const deleted = [{ name: topic.name, partitions: [{ partitionIndex: 0, offset: 2 }] }];
       await leader.request(deleteRecordsApi, 2, { topics: deleted, timeoutMs: 10_000 });
-      const ask = async (timestamp: number) => {
+      const listOffset = async (timestamp: number) => {
         const topics = [{ name: topic.name, partitions: [{ partitionIndex: 0, timestamp }] }];
         const request = { replicaId: -1, topics, timeoutMs: 5000 };
-        const [answered] =
-          (await leader.request(listOffsetsApi, version, request)).topics[0]?.partitions ?? [];
-        return [answered?.errorCode, answered?.offset, answered?.timestamp, answered?.leaderEpoch];
+        const [result] = (await leader.request(listOffsetsApi, version, request)).topics[0]?.partitions ?? [];
+        return [result?.errorCode, result?.offset, result?.timestamp, result?.leaderEpoch];
       };
-      assert.deepEqual(await ask(-2), [0, 2, -1, 0], 'earliest');
-      assert.deepEqual(await ask(-4), [0, 2, -1, 0], 'earliest local');
-      if (version >= 9) assert.deepEqual(await ask(-5), [0, -1, -1, -1], 'latest tiered');
-      if (version >= 11) assert.deepEqual(await ask(-6), [0, -1, -1, -1], 'earliest pending upload');
+      assert.deepEqual(await listOffset(-2), [0, 2, -1, 0], 'earliest');
+      assert.deepEqual(await listOffset(-4), [0, 2, -1, 0], 'earliest local');
+      if (version >= 9) assert.deepEqual(await listOffset(-5), [0, -1, -1, -1], 'latest tiered');
+      if (version >= 11) assert.deepEqual(await listOffset(-6), [0, -1, -1, -1], 'earliest pending upload');
     });
   }
 
-  async function newProducer() {
+  async function initProducer() {
     const connection = await connectRaw(clean);
     const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
     return eventually('a producer id', async () => {
@@ -173,7 +176,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
   }
 });
 
-async function producersOf(connection: RawConnection, { name }: Pick<RawTopic, 'name'>, index = 0) {
+async function describeProducers(connection: RawConnection, { name }: Pick<RawTopic, 'name'>, index = 0) {
   const request = { topics: [{ name, partitionIndexes: [index] }] };
   const response = await connection.request(describeProducersApi, 0, request);
   const [partition] = response.topics[0]?.partitions ?? [];

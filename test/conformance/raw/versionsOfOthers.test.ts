@@ -20,7 +20,7 @@ import { batchOf, connectCoordinator, connectLeader, createRawTopic, produce } f
 import { versionsOf } from './versions.ts';
 
 /** Keys of the APIs whose every version is asked in this folder. */
-const asked = [
+const testedApiKeys = [
   0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31,
   32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 55, 57, 60, 61, 64, 65, 66,
   68, 69, 74, 75, 76, 77, 78, 79, 80, 81, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94,
@@ -34,17 +34,17 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
       await produce(leader, topic, batchOf(['a', 'b']));
-      const ask = async (leaderEpoch: number, currentLeaderEpoch = -1) => {
+      const send = async (leaderEpoch: number, currentLeaderEpoch = -1) => {
         const partitions = [{ partition: 0, leaderEpoch, currentLeaderEpoch }];
         const topics = [{ topic: topic.name, partitions }];
         const response = await leader.request(offsetForLeaderEpochApi, version, { replicaId: -1, topics });
         const [partition] = response.topics[0]?.partitions ?? [];
         return [partition?.errorCode, partition?.leaderEpoch, partition?.endOffset];
       };
-      assert.deepEqual(await ask(0), [0, 0, 2], 'the current epoch ends at the end of the log');
-      assert.deepEqual(await ask(0, 0), [0, 0, 2]);
-      assert.deepEqual(await ask(7), [0, -1, -1], 'an unknown epoch');
-      assert.deepEqual(await ask(0, 7), [75, -1, -1], 'UNKNOWN_LEADER_EPOCH');
+      assert.deepEqual(await send(0), [0, 0, 2], 'the current epoch ends at the end of the log');
+      assert.deepEqual(await send(0, 0), [0, 0, 2]);
+      assert.deepEqual(await send(7), [0, -1, -1], 'an unknown epoch');
+      assert.deepEqual(await send(0, 7), [75, -1, -1], 'UNKNOWN_LEADER_EPOCH');
     });
   }
 
@@ -65,9 +65,9 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     assert.deepEqual(removed.topics, [
       { name: topic.name, partitions: [{ partitionIndex: 0, errorCode: 0 }] },
     ]);
-    const left = await coordinator.request(offsetFetchApi, 7, { groupId, topics: null });
+    const remaining = await coordinator.request(offsetFetchApi, 7, { groupId, topics: null });
     assert.deepEqual(
-      left.topics.map(({ partitions }) => partitions.map(({ partitionIndex }) => partitionIndex)),
+      remaining.topics.map(({ partitions }) => partitions.map(({ partitionIndex }) => partitionIndex)),
       [[1]],
     );
     const missing = { ...removal, groupId: unique('conformance.group') };
@@ -88,7 +88,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
       assert.ok((partition?.highWatermark ?? 0) > 0);
       const voters = partition?.currentVoters.map(({ replicaId }) => replicaId) ?? [];
       assert.deepEqual(
-        voters.sort((left, right) => left - right),
+        voters.sort((remaining, right) => remaining - right),
         [1, 2, 3],
       );
       if (version >= 2) assert.deepEqual(response.nodes.map(({ nodeId }) => nodeId).sort(), [1, 2, 3]);
@@ -112,29 +112,29 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     const quorum = await connection.request(describeQuorumApi, 2, { topics });
     const active = quorum.topics[0]?.partitions[0]?.leaderId ?? 0;
-    const refused = await connection.request(unregisterControllerApi, 0, { controllerId: active });
+    const rejected = await connection.request(unregisterControllerApi, 0, { controllerId: active });
     const reason = 'Controller cannot unregister itself while it is active.';
-    assert.deepEqual([refused.errorCode, refused.errorMessage], [42, reason]);
+    assert.deepEqual([rejected.errorCode, rejected.errorMessage], [42, reason]);
     const known = await connection.request(unregisterControllerApi, 0, { controllerId: (active % 3) + 1 });
     assert.deepEqual([known.errorCode, known.errorMessage], [0, '']);
   });
 
   const voter = { clusterId: null, voterId: 77, voterDirectoryId: 'AAAAAAAAAAAAAAAAAAAAAg' };
   const endpoint = { timeoutMs: 1000, listeners: [{ name: 'CONTROLLER', host: '127.0.0.1', port: 9 }] };
-  const changesOfVoters = [
+  const voterRequests = [
     ...versionsOf(addRaftVoterApi).map((version) => ({ api: addRaftVoterApi, version })),
     ...versionsOf(removeRaftVoterApi).map((version) => ({ api: removeRaftVoterApi, version })),
   ];
-  for (const { api, version } of changesOfVoters) {
+  for (const { api, version } of voterRequests) {
     it(`${api.name} v${version} where the voters are fixed`, async () => {
       const connection = await connectRaw(clean);
-      const ask = (changed: Partial<typeof voter> | { readonly clusterId: string }) =>
+      const send = (changed: Partial<typeof voter> | { readonly clusterId: string }) =>
         connection.request(api, version, { ...voter, ...endpoint, ...changed });
-      const refused = await ask({});
-      assert.equal(refused.errorCode, 35, 'UNSUPPORTED_VERSION');
-      assert.match(String(refused.errorMessage), /the kraft.version feature is 0$/);
-      assert.equal((await ask({ clusterId: 'another' })).errorCode, 104, 'INCONSISTENT_CLUSTER_ID');
-      assert.equal((await ask({ voterDirectoryId: zeroUuid })).errorCode, 42, 'INVALID_REQUEST');
+      const rejected = await send({});
+      assert.equal(rejected.errorCode, 35, 'UNSUPPORTED_VERSION');
+      assert.match(String(rejected.errorMessage), /the kraft.version feature is 0$/);
+      assert.equal((await send({ clusterId: 'another' })).errorCode, 104, 'INCONSISTENT_CLUSTER_ID');
+      assert.equal((await send({ voterDirectoryId: zeroUuid })).errorCode, 42, 'INVALID_REQUEST');
     });
   }
 
@@ -165,9 +165,9 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     if (!isEddy()) this.skip();
     const connection = await connectRaw(clean);
     const { apiKeys } = await connection.request(apiVersionsApi, 0, software);
-    const served = apiKeys.map(({ apiKey }) => apiKey);
+    const supported = apiKeys.map(({ apiKey }) => apiKey);
     assert.deepEqual(
-      served.filter((key) => !asked.includes(key)),
+      supported.filter((key) => !testedApiKeys.includes(key)),
       [],
     );
   });

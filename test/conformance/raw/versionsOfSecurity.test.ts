@@ -25,7 +25,7 @@ const securityDisabled = 54;
 describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, quotas', () => {
   const clean = cleanUp();
 
-  const every = {
+  const matchAll = {
     resourceTypeFilter: 1,
     resourceNameFilter: null,
     patternTypeFilter: 1,
@@ -38,9 +38,9 @@ describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, q
   for (const version of versionsOf(describeAclsApi)) {
     it(`DescribeAcls, CreateAcls and DeleteAcls v${version} without an authorizer`, async () => {
       const connection = await connectRaw(clean);
-      const described = await connection.request(describeAclsApi, version, every);
+      const described = await connection.request(describeAclsApi, version, matchAll);
       assert.deepEqual([described.errorCode, described.resources], [securityDisabled, []]);
-      const { filterResults } = await connection.request(deleteAclsApi, version, { filters: [every] });
+      const { filterResults } = await connection.request(deleteAclsApi, version, { filters: [matchAll] });
       const creation = { resourceType: 2, resourceName: 'x', principal: 'User:x', host: '*' };
       const creations = [{ ...creation, operation: 3, permissionType: 3 }];
       const { results } = await connection.request(createAclsApi, version, { creations });
@@ -103,10 +103,10 @@ describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, q
     }
     assert.equal(await alter({ deletions: [], upsertions: [{ ...credential, mechanism: 3 }] }), 33);
     assert.equal(await alter({ deletions: [], upsertions }), 0);
-    const told = [0, [{ mechanism: 1, iterations: 4096 }]];
+    const expected = [0, [{ mechanism: 1, iterations: 4096 }]];
     await eventually(
       'the user is described',
-      async () => isDeepStrictEqual(await describe(), told) || undefined,
+      async () => isDeepStrictEqual(await describe(), expected) || undefined,
     );
     assert.equal(await alter({ deletions, upsertions: [] }), 0);
   });
@@ -123,11 +123,11 @@ describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, q
       };
       assert.equal(await alter(false), 0);
       const components = [{ entityType: 'client-id', matchType: 0, match: entity[0]?.entityName ?? '' }];
-      const told = [{ entity, values: [{ key: 'consumer_byte_rate', value: 1e6 }] }];
+      const expected = [{ entity, values: [{ key: 'consumer_byte_rate', value: 1e6 }] }];
       await eventually('the quota is described', async () => {
         const body = { components, strict: true };
         const { entries } = await connection.request(describeClientQuotasApi, version, body);
-        return isDeepStrictEqual(JSON.parse(JSON.stringify(entries)), told) || undefined;
+        return isDeepStrictEqual(JSON.parse(JSON.stringify(entries)), expected) || undefined;
       });
       assert.equal(await alter(true), 0);
       const illegal = await connection.request(describeClientQuotasApi, version, {

@@ -22,7 +22,7 @@ import { writeShareGroupStateApi } from '../../../src/protocol/messages/writeSha
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { RawMember } from './members.ts';
-import { ShareMember, shareGroup } from './shareMember.ts';
+import { createShareGroup, ShareMember } from './shareMember.ts';
 import { batchOf, connectCoordinator, connectLeader, createRawTopic, produce } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
@@ -39,7 +39,7 @@ describe('every version: share groups', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a', 'b', 'c', 'd']));
-    const groupId = await shareGroup(leader);
+    const groupId = await createShareGroup(leader);
     return { topic, groupId, member: await ShareMember.join(clean, groupId, topic) };
   }
 
@@ -61,9 +61,9 @@ describe('every version: share groups', () => {
     const { topic, groupId, member } = await join();
     const request = { groupIds: [groupId, unique('nobody')], includeAuthorizedOperations: false };
     const { groups } = await member.coordinator.request(shareGroupDescribeApi, 1, request);
-    const found = groups.find((group) => group.groupId === groupId);
-    assert.deepEqual([found?.errorCode, found?.groupState, found?.assignorName], [0, 'Stable', 'simple']);
-    const [described] = found?.members ?? [];
+    const result = groups.find((group) => group.groupId === groupId);
+    assert.deepEqual([result?.errorCode, result?.groupState, result?.assignorName], [0, 'Stable', 'simple']);
+    const [described] = result?.members ?? [];
     assert.deepEqual(described?.subscribedTopicNames, [topic.name]);
     const topicPartitions = [{ topicId: topic.id, topicName: topic.name, partitions: [0] }];
     assert.deepEqual(described?.assignment, { topicPartitions });
@@ -74,8 +74,8 @@ describe('every version: share groups', () => {
       const { topic, groupId, member } = await join();
       const describe = async (topics: readonly { topicName: string; partitions: number[] }[] | null) => {
         const request = { groups: [{ groupId, topics }] };
-        const answer = await member.coordinator.request(describeShareGroupOffsetsApi, version, request);
-        return answer.groups[0]?.topics.flatMap(({ partitions }) => partitions)[0];
+        const response = await member.coordinator.request(describeShareGroupOffsetsApi, version, request);
+        return response.groups[0]?.topics.flatMap(({ partitions }) => partitions)[0];
       };
       assert.equal((await describe(null))?.startOffset, -1, 'nothing is stored yet');
       await member.fetch();
@@ -95,12 +95,12 @@ describe('every version: share groups', () => {
       const topics = [{ topicName: topic.name, partitions }];
       return coordinator.request(alterShareGroupOffsetsApi, 0, { groupId, topics });
     };
-    const forget = () =>
+    const deleteOffsets = () =>
       coordinator.request(deleteShareGroupOffsetsApi, 0, { groupId, topics: [{ topicName: topic.name }] });
     await member.fetch();
     assert.equal(await member.acknowledge([0, 3, accept]), 0);
     assert.equal((await alter(2)).errorCode, NON_EMPTY_GROUP);
-    assert.equal((await forget()).errorCode, NON_EMPTY_GROUP);
+    assert.equal((await deleteOffsets()).errorCode, NON_EMPTY_GROUP);
     await member.leave();
     const altered = await alter(2);
     assert.deepEqual([altered.errorCode, altered.responses[0]?.partitions[0]?.errorCode], [0, 0]);
@@ -108,8 +108,8 @@ describe('every version: share groups', () => {
     assert.deepEqual((await next.fetch()).acquired, ['2-3 x1']);
     assert.equal(await next.acknowledge([2, 3, accept]), 0);
     await next.leave();
-    const forgotten = await forget();
-    assert.deepEqual([forgotten.errorCode, forgotten.responses[0]?.errorCode], [0, 0]);
+    const deleted = await deleteOffsets();
+    assert.deepEqual([deleted.errorCode, deleted.responses[0]?.errorCode], [0, 0]);
     const last = await ShareMember.join(clean, groupId, topic);
     assert.deepEqual((await last.fetch()).acquired, ['0-3 x1'], 'the group starts from the beginning');
   });
@@ -151,14 +151,14 @@ describe('every version: share groups', () => {
       subscribedTopicNames: [topic.name],
       topicPartitions: [],
     };
-    const refused = await coordinator.request(consumerGroupHeartbeatApi, 1, joining);
-    assert.equal(refused.errorCode, GROUP_ID_NOT_FOUND);
+    const rejected = await coordinator.request(consumerGroupHeartbeatApi, 1, joining);
+    assert.equal(rejected.errorCode, GROUP_ID_NOT_FOUND);
     const { groups } = await coordinator.request(describeGroupsApi, 6, { groups: [groupId] });
     assert.deepEqual([groups[0]?.errorCode, groups[0]?.groupState], [GROUP_ID_NOT_FOUND, 'Dead']);
-    const plain = unique('conformance.group');
-    const other = await connectCoordinator(clean, plain);
+    const classicGroupId = unique('conformance.group');
+    const other = await connectCoordinator(clean, classicGroupId);
     await other.request(offsetCommitApi, 8, {
-      groupId: plain,
+      groupId: classicGroupId,
       generationIdOrMemberEpoch: -1,
       memberId: '',
       topics: [
@@ -169,32 +169,45 @@ describe('every version: share groups', () => {
         },
       ],
     });
-    const stranger = { groupId: plain, memberId, memberEpoch: 0, subscribedTopicNames: [topic.name] };
-    const answer = await other.request(shareGroupHeartbeatApi, 1, stranger);
-    assert.equal(answer.errorCode, GROUP_ID_NOT_FOUND);
+    const shareJoin = {
+      groupId: classicGroupId,
+      memberId,
+      memberEpoch: 0,
+      subscribedTopicNames: [topic.name],
+    };
+    const response = await other.request(shareGroupHeartbeatApi, 1, shareJoin);
+    assert.equal(response.errorCode, GROUP_ID_NOT_FOUND);
   });
 
   it('the state of a partition: versions of Initialize, Read, Write, ReadSummary and Delete', async () => {
     const topic = await createRawTopic(clean);
     const groupId = unique('conformance.share');
-    const keeper = await connectKeeper(`${groupId}:${topic.id}:0`);
-    const ask = (partition: object) => ({
+    const shareCoordinator = await connectShareCoordinator(`${groupId}:${topic.id}:0`);
+    const stateRequest = (partition: object) => ({
       groupId,
       topics: [{ topicId: topic.id, partitions: [partition] }],
     });
-    const outcome = ({ results }: { results: readonly { partitions: readonly { errorCode: number }[] }[] }) =>
-      results[0]?.partitions[0]?.errorCode;
+    const firstErrorCode = ({
+      results,
+    }: {
+      results: readonly { partitions: readonly { errorCode: number }[] }[];
+    }) => results[0]?.partitions[0]?.errorCode;
     const initialize = async (stateEpoch: number) =>
-      outcome(
-        await keeper.request(
+      firstErrorCode(
+        await shareCoordinator.request(
           initializeShareGroupStateApi,
           0,
-          ask({ partition: 0, stateEpoch, startOffset: 5 }) as never,
+          stateRequest({ partition: 0, stateEpoch, startOffset: 5 }) as never,
         ),
       );
     const read = async (leaderEpoch: number) =>
-      (await keeper.request(readShareGroupStateApi, 0, ask({ partition: 0, leaderEpoch }) as never))
-        .results[0]?.partitions[0];
+      (
+        await shareCoordinator.request(
+          readShareGroupStateApi,
+          0,
+          stateRequest({ partition: 0, leaderEpoch }) as never,
+        )
+      ).results[0]?.partitions[0];
     const write = async (version: number, leaderEpoch: number, firstOffset: number, stateEpoch = 2) => {
       const batch = { firstOffset, lastOffset: firstOffset, deliveryState: 2, deliveryCount: 1 };
       const counted = version >= 1 ? { deliveryCompleteCount: version } : {};
@@ -206,13 +219,15 @@ describe('every version: share groups', () => {
         ...counted,
         stateBatches: [batch],
       };
-      return outcome(await keeper.request(writeShareGroupStateApi, version, ask(state) as never));
+      return firstErrorCode(
+        await shareCoordinator.request(writeShareGroupStateApi, version, stateRequest(state) as never),
+      );
     };
     assert.equal((await read(1))?.errorCode, INVALID_REQUEST, 'the state is not initialized');
     assert.equal(await initialize(2), 0);
     assert.equal(await initialize(1), FENCED_STATE_EPOCH);
-    const begun = await read(3);
-    assert.deepEqual([begun?.errorCode, begun?.stateEpoch, begun?.startOffset], [0, 2, 5]);
+    const initialized = await read(3);
+    assert.deepEqual([initialized?.errorCode, initialized?.stateEpoch, initialized?.startOffset], [0, 2, 5]);
     for (const version of versionsOf(writeShareGroupStateApi))
       assert.equal(await write(version, 3, 6 + version), 0);
     assert.equal(await write(1, 2, 9), FENCED_LEADER_EPOCH);
@@ -221,29 +236,31 @@ describe('every version: share groups', () => {
       { firstOffset: 6, lastOffset: 7, deliveryState: 2, deliveryCount: 1 },
     ]);
     for (const version of versionsOf(readShareGroupStateSummaryApi)) {
-      const request = ask({ partition: 0, leaderEpoch: 3 }) as never;
-      const { results } = await keeper.request(readShareGroupStateSummaryApi, version, request);
+      const request = stateRequest({ partition: 0, leaderEpoch: 3 }) as never;
+      const { results } = await shareCoordinator.request(readShareGroupStateSummaryApi, version, request);
       const summary = results[0]?.partitions[0];
       assert.deepEqual([summary?.errorCode, summary?.startOffset, summary?.leaderEpoch], [0, 5, 3]);
       assert.equal(summary?.deliveryCompleteCount, version === 0 ? -1 : 1);
     }
     assert.equal(
-      outcome(await keeper.request(deleteShareGroupStateApi, 0, ask({ partition: 0 }) as never)),
+      firstErrorCode(
+        await shareCoordinator.request(deleteShareGroupStateApi, 0, stateRequest({ partition: 0 }) as never),
+      ),
       0,
     );
     assert.equal((await read(3))?.errorCode, INVALID_REQUEST);
   });
 
   /** A connection to the broker that keeps the state of a group in a partition. */
-  async function connectKeeper(key: string): Promise<RawConnection> {
+  async function connectShareCoordinator(key: string): Promise<RawConnection> {
     const connection = await connectRaw(clean);
     const find = (keyType: number, coordinatorKeys: readonly string[]) =>
       connection.request(findCoordinatorApi, 6, { keyType, coordinatorKeys });
     const { coordinators } = await find(2, ['no such key']);
     assert.equal(coordinators[0]?.errorCode, INVALID_REQUEST);
     return eventually('the share coordinator', async () => {
-      const found = (await find(2, [key])).coordinators[0];
-      return found?.errorCode === 0 ? connectTo(clean, `${found.host}:${found.port}`) : undefined;
+      const result = (await find(2, [key])).coordinators[0];
+      return result?.errorCode === 0 ? connectTo(clean, `${result.host}:${result.port}`) : undefined;
     });
   }
 });

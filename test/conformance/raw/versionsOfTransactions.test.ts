@@ -18,73 +18,79 @@ import { connectCoordinator, connectLeader, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
 /** The last version of AddPartitionsToTxn that clients speak. */
-const lastOfClients = 3;
+const lastClientVersion = 3;
 
-const fencedIsNew = 'INVALID_PRODUCER_EPOCH, from v2 on PRODUCER_FENCED';
+const fencedErrorMessage = 'INVALID_PRODUCER_EPOCH, from v2 on PRODUCER_FENCED';
 
 describe('every version: transactions', () => {
   const clean = cleanUp();
 
-  async function begin() {
+  async function initProducer() {
     const transactionalId = unique('conformance.transaction');
     const coordinator = await connectCoordinator(clean, transactionalId, 'transaction');
-    const asked = { transactionalId, transactionTimeoutMs: 20_000 };
+    const request = { transactionalId, transactionTimeoutMs: 20_000 };
     const { producerId, producerEpoch } = await eventually('a producer', async () => {
-      const answer = await coordinator.request(initProducerIdApi, 4, asked);
-      return answer.errorCode === 0 ? answer : undefined;
+      const response = await coordinator.request(initProducerIdApi, 4, request);
+      return response.errorCode === 0 ? response : undefined;
     });
     return { coordinator, transaction: { transactionalId, producerId, producerEpoch } };
   }
 
-  type Begun = Awaited<ReturnType<typeof begin>>['transaction'];
+  type ProducerIdentity = Awaited<ReturnType<typeof initProducer>>['transaction'];
 
-  async function add(coordinator: RawConnection, transaction: Begun, topic: string, version = 3) {
+  async function addPartition(
+    coordinator: RawConnection,
+    transaction: ProducerIdentity,
+    topic: string,
+    version = 3,
+  ) {
     const topics = [{ name: topic, partitions: [0] }];
     const { transactionalId, producerId, producerEpoch } = transaction;
-    const own = {
+    const clientRequest = {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
       v3AndBelowProducerEpoch: producerEpoch,
       v3AndBelowTopics: topics,
     };
-    const body = version <= lastOfClients ? own : { transactions: [{ ...transaction, topics }] };
-    const answer = await coordinator.request(addPartitionsToTxnApi, version, body);
+    const body =
+      version <= lastClientVersion ? clientRequest : { transactions: [{ ...transaction, topics }] };
+    const response = await coordinator.request(addPartitionsToTxnApi, version, body);
     const results =
-      version <= lastOfClients
-        ? answer.resultsByTopicV3AndBelow
-        : answer.resultsByTransaction[0]?.topicResults;
+      version <= lastClientVersion
+        ? response.resultsByTopicV3AndBelow
+        : response.resultsByTransaction[0]?.topicResults;
     return results?.[0]?.resultsByPartition[0]?.partitionErrorCode;
   }
 
   for (const version of versionsOf(addPartitionsToTxnApi)) {
     it(`AddPartitionsToTxn v${version}`, async () => {
       const { name } = await createRawTopic(clean);
-      const { coordinator, transaction } = await begin();
-      assert.equal(await add(coordinator, transaction, name, version), 0);
-      const missing = await add(coordinator, transaction, unique('missing'), version);
+      const { coordinator, transaction } = await initProducer();
+      assert.equal(await addPartition(coordinator, transaction, name, version), 0);
+      const missing = await addPartition(coordinator, transaction, unique('missing'), version);
       assert.equal(missing, 3, 'UNKNOWN_TOPIC_OR_PARTITION');
-      const fenced = await add(coordinator, { ...transaction, producerEpoch: 77 }, name, version);
-      assert.equal(fenced, version < 2 ? 47 : 90, fencedIsNew);
+      const fenced = await addPartition(coordinator, { ...transaction, producerEpoch: 77 }, name, version);
+      assert.equal(fenced, version < 2 ? 47 : 90, fencedErrorMessage);
     });
   }
 
   for (const version of versionsOf(endTxnApi)) {
     it(`EndTxn v${version}`, async () => {
       const { name } = await createRawTopic(clean);
-      const { coordinator, transaction } = await begin();
-      await add(coordinator, transaction, name);
-      const answer = await coordinator.request(endTxnApi, version, { ...transaction, committed: true });
-      assert.equal(answer.errorCode, 0);
+      const { coordinator, transaction } = await initProducer();
+      await addPartition(coordinator, transaction, name);
+      const response = await coordinator.request(endTxnApi, version, { ...transaction, committed: true });
+      assert.equal(response.errorCode, 0);
       if (version >= 5) {
-        const next = [answer.producerId, answer.producerEpoch];
+        const next = [response.producerId, response.producerEpoch];
         assert.deepEqual(next, [transaction.producerId, transaction.producerEpoch + 1]);
       }
       const old = { ...transaction, producerEpoch: 77 };
-      const refused = await eventually('the end of the transaction', async () => {
+      const fencedErrorCode = await eventually('the end of the transaction', async () => {
         const { errorCode } = await coordinator.request(endTxnApi, version, { ...old, committed: true });
         return errorCode === 51 ? undefined : errorCode;
       });
-      assert.equal(refused, version < 2 ? 47 : 90, fencedIsNew);
+      assert.equal(fencedErrorCode, version < 2 ? 47 : 90, fencedErrorMessage);
     });
   }
 
@@ -94,20 +100,22 @@ describe('every version: transactions', () => {
       const topic = await createRawTopic(clean);
       const groupId = unique('conformance.group');
       const group = await connectCoordinator(clean, groupId);
-      const { coordinator, transaction } = await begin();
+      const { coordinator, transaction } = await initProducer();
       const added = await coordinator.request(addOffsetsToTxnApi, addVersion, { ...transaction, groupId });
       assert.equal(added.errorCode, 0);
       const old = { ...transaction, producerEpoch: 77, groupId };
       const fenced = await coordinator.request(addOffsetsToTxnApi, addVersion, old);
-      assert.equal(fenced.errorCode, addVersion < 2 ? 47 : 90, fencedIsNew);
+      assert.equal(fenced.errorCode, addVersion < 2 ? 47 : 90, fencedErrorMessage);
       const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: '' }];
       const topics = [{ name: topic.name, topicId: topic.id, partitions }];
       const body = { ...transaction, groupId, topics };
       const committed = await group.request(txnOffsetCommitApi, version, body);
       assert.equal(committed.topics[0]?.partitions[0]?.errorCode, 0);
       const read = async (requireStable: boolean) => {
-        const asked = [{ groupId, topics: [{ name: topic.name, topicId: topic.id, partitionIndexes: [0] }] }];
-        const { groups } = await group.request(offsetFetchApi, 8, { groups: asked, requireStable });
+        const request = [
+          { groupId, topics: [{ name: topic.name, topicId: topic.id, partitionIndexes: [0] }] },
+        ];
+        const { groups } = await group.request(offsetFetchApi, 8, { groups: request, requireStable });
         const [partition] = groups[0]?.topics[0]?.partitions ?? [];
         return [partition?.errorCode, partition?.committedOffset];
       };
@@ -122,26 +130,26 @@ describe('every version: transactions', () => {
     it(`WriteTxnMarkers v${version}`, async () => {
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
-      const { transaction } = await begin();
+      const { transaction } = await initProducer();
       const marker = {
         ...transaction,
         transactionResult: false,
         topics: [{ name: topic.name, partitionIndexes: [0] }],
         coordinatorEpoch: 0,
       };
-      const answer = await leader.request(writeTxnMarkersApi, version, { markers: [marker] });
-      assert.equal(answer.markers[0]?.topics[0]?.partitions[0]?.errorCode, 0);
+      const response = await leader.request(writeTxnMarkersApi, version, { markers: [marker] });
+      assert.equal(response.markers[0]?.topics[0]?.partitions[0]?.errorCode, 0);
     });
   }
 
   for (const version of versionsOf(listTransactionsApi)) {
     it(`ListTransactions v${version}, DescribeTransactions v0`, async () => {
       const { name } = await createRawTopic(clean);
-      const { coordinator, transaction } = await begin();
+      const { coordinator, transaction } = await initProducer();
       const { transactionalId, producerId } = transaction;
-      await add(coordinator, transaction, name);
-      const asked = { stateFilters: ['Ongoing', 'Odd'], producerIdFilters: [producerId] };
-      const listed = await coordinator.request(listTransactionsApi, version, asked);
+      await addPartition(coordinator, transaction, name);
+      const request = { stateFilters: ['Ongoing', 'Odd'], producerIdFilters: [producerId] };
+      const listed = await coordinator.request(listTransactionsApi, version, request);
       assert.deepEqual(listed.transactionStates, [
         { transactionalId, producerId, transactionState: 'Ongoing' },
       ]);

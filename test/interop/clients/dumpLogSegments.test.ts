@@ -6,7 +6,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isEddy } from '../../conformance/cluster.ts';
 import { PersistentCluster } from '../../conformance/eddy/persistentCluster.ts';
-import { stubbornProducer } from '../../conformance/raw/stubbornProducer.ts';
+import { createRetryingProducer } from '../../conformance/raw/stubbornProducer.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';
@@ -25,7 +25,7 @@ describe("Kafka's DumpLogSegments on our files", function () {
   it('reads segments, indexes and the metadata log', async () => {
     const classPath = await resolveJars(pom);
     const cluster = await PersistentCluster.start(clean, '--topic', 'dumped:1');
-    const producer = await stubbornProducer(clean, 'dumped', () => cluster.servers);
+    const producer = await createRetryingProducer(clean, 'dumped', () => cluster.servers);
     for (let value = 0; value < records; value++) await producer.send(`${value} ${'x'.repeat(1000)}`);
     await cluster.stop('SIGTERM');
     const dump = (...args: readonly string[]): Promise<string> =>

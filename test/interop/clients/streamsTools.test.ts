@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { bootstrapServers } from '../../conformance/cluster.ts';
-import { StreamsMember, wordCount } from '../../conformance/raw/streamsMember.ts';
+import { StreamsMember, setUpWordCount } from '../../conformance/raw/streamsMember.ts';
 import { batchOf, connectLeader, describeTopic, produce } from '../../conformance/raw/topics.ts';
 import { cleanUp, eventually } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
@@ -27,10 +27,10 @@ describe('kafka-streams-groups', function () {
   };
 
   it('lists, describes and resets a group, and deletes it with its topics', async () => {
-    const { groupId, topology, words } = await wordCount(clean);
+    const { groupId, topology, words } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology);
-    await member.has(4);
+    await member.waitForTasks(4);
     await produce(await connectLeader(clean, words), words, batchOf(['red', 'green', 'blue']));
     const { connection, memberId, epoch } = member;
     const partitions = [{ partitionIndex: 0, committedOffset: 2, committedMetadata: null }];
@@ -42,7 +42,7 @@ describe('kafka-streams-groups', function () {
     });
 
     // The tools may take longer than a session lasts.
-    const beating = setInterval(() => void member.beat(), 5_000);
+    const beating = setInterval(() => void member.heartbeat(), 5_000);
     clean.defer(async () => clearInterval(beating));
     assert.ok((await tool('--list')).includes(groupId));
     assert.match(rowOf(await tool('--describe', '--state', '--group', groupId), groupId), /Stable +1$/);
@@ -55,7 +55,7 @@ describe('kafka-streams-groups', function () {
     assert.equal(last(await tool('--describe', '--group', groupId)), '1');
 
     clearInterval(beating);
-    await member.beat({ memberEpoch: -1 });
+    await member.heartbeat({ memberEpoch: -1 });
     const reset = ['--reset-offsets', '--group', groupId, '--all-input-topics'];
     await tool(...reset, '--to-earliest', '--delete-all-internal-topics', '--execute');
     assert.equal(last(await tool(...reset, '--to-current', '--dry-run')), '0');

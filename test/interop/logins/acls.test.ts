@@ -1,7 +1,7 @@
 /** The rights that Apache Kafka keeps, as the product's client lists them. */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import { cleanUp, failureOf, unique } from '../../conformance/support.ts';
+import { cleanUp, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, clientOf, plain } from './guardedKafka.ts';
 
 describe('the ACLs of Apache Kafka', function () {
@@ -27,7 +27,9 @@ describe('the ACLs of Apache Kafka', function () {
         ],
       },
     );
-    const refused = (await failureOf(clientOf(clean, plain('nobody')).admin.describeAcls())) as KafkaError;
+    const refused = (await expectFailure(
+      clientOf(clean, plain('nobody')).admin.describeAcls(),
+    )) as KafkaError;
     assert.match(refused.message, /^No Describe permission on the cluster/);
   });
 

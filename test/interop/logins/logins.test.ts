@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
 import { checkBearerLogin, unsecuredToken } from '../../conformance/raw/bearerLogin.ts';
-import { cleanUp, eventually, failureOf, unique } from '../../conformance/support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, clientOf, enrol, loginAddress, loginLifetime, plain } from './guardedKafka.ts';
 
 describe('logins of the product’s client at Apache Kafka', function () {
@@ -12,7 +12,7 @@ describe('logins of the product’s client at Apache Kafka', function () {
   const clean = cleanUp();
 
   const failure = async (sasl: SaslOptions): Promise<KafkaError> =>
-    (await failureOf(clientOf(clean, sasl).metadata())) as KafkaError;
+    (await expectFailure(clientOf(clean, sasl).metadata())) as KafkaError;
 
   it('PLAIN lets in who has the password, and says why it refuses another', async () => {
     assert.equal((await clientOf(clean, plain('master')).metadata()).brokers.length, 1);

@@ -4,7 +4,7 @@ import type { PartialResult, PartitionResults } from '../../../src/client/adminS
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { TopicPartition } from '../../../src/client/model.ts';
-import { cleanUp, eventually, failureOf, unique } from '../../conformance/support.ts';
+import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, clientOf, plain } from './guardedKafka.ts';
 
 describe('a user with few rights at Apache Kafka', function () {
@@ -23,7 +23,7 @@ describe('a user with few rights at Apache Kafka', function () {
   });
 
   const lacks = async (action: Promise<unknown>, permission: string): Promise<void> => {
-    const { name, message } = (await failureOf(action)) as KafkaError;
+    const { name, message } = (await expectFailure(action)) as KafkaError;
     const sentence = `No ${permission}. Ask an administrator of the cluster for it.`;
     assert.deepEqual([name.endsWith('_AUTHORIZATION_FAILED'), message], [true, sentence]);
   };

@@ -6,7 +6,7 @@ import type { ServerOptions } from '../../../src/server/control.ts';
 import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
-import { Wire } from '../../storedData/wire.ts';
+import { RawClient } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const nodeIds = [1, 2, 3];
@@ -19,7 +19,7 @@ describe('MemoryPlace', () => {
   let server: KafkaServer;
 
   /** As the worker does it. */
-  async function start(options: Partial<ServerOptions> = {}): Promise<Wire> {
+  async function start(options: Partial<ServerOptions> = {}): Promise<RawClient> {
     lines = [];
     place = await MemoryFileStore.open(file(), nodeIds, (line) => lines.push(line));
     const brokers = { ports: [0, 0, 0], autoCreateTopics: true, defaultPartitions: 1, topics: [] };
@@ -30,7 +30,7 @@ describe('MemoryPlace', () => {
     const host = { onFailure, log: () => {}, memoryChanged: () => {}, disks: place?.disks };
     server = await startCluster({ ...usual, ...options }, host);
     place?.deleteFile();
-    return new Wire(server.nodes[0]?.port ?? 0);
+    return new RawClient(server.nodes[0]?.port ?? 0);
   }
 
   async function stop(milliseconds?: number): Promise<void> {

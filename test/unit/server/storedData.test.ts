@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { accounts, committed, groupId, orders } from '../../storedData/contents.ts';
 import { unpack } from '../../storedData/packed.ts';
-import { type StoredCluster, startStored } from '../../storedData/startStored.ts';
+import { type StoredCluster, startStoredCluster } from '../../storedData/startStored.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const numbered = orders.rounds.flat().map((value, offset) => `${offset}:${value}`);
@@ -22,7 +22,7 @@ describe('Stored data', () => {
   afterEach(() => Promise.all(running.splice(0).map((cluster) => cluster.close())));
 
   const start = async (where = directory(), options: Partial<ServerOptions> = {}): Promise<StoredCluster> => {
-    const cluster = await startStored(where, options);
+    const cluster = await startStoredCluster(where, options);
     running.push(cluster);
     return cluster;
   };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { createClusterWorker } from '../../../src/host/controlChannel.ts';
-import { Wire } from '../../storedData/wire.ts';
+import { RawClient } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const worker = join(import.meta.dirname, '..', '..', '..', 'src', 'server', 'worker.ts');
@@ -30,7 +30,7 @@ describe('the thread of a cluster in memory', () => {
     return outcome.isRestored;
   }
 
-  const wire = (): Wire => new Wire(Number(cluster.bootstrapServers[0]?.split(':')[1]));
+  const wire = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
 
   it('leaves it for the next one when that is asked for, and only then', async () => {
     assert.equal(await start(), false);
