@@ -1,7 +1,7 @@
 /**
- * The promise of replication, kept to real clients over sockets: an idempotent producer at acks=all and a
- * group of three go on while every broker, and the active controller once more, is killed and started again
- * in turn. Only where this run may stop brokers.
+ * Tests the replication guarantee with real clients. An idempotent producer with acks=all and a group of
+ * three consumers keep running while each broker, and then the active controller, is killed and restarted.
+ * Only runs if the test run controls the brokers.
  */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -25,9 +25,9 @@ const partitions = 6;
 const messageCount = 100_000;
 const batchSize = 500;
 const keyCount = 100;
-/** Three brokers, and then whoever is the controller. */
+/** Each of the three brokers, and then the active controller. */
 const killCount = 4;
-/** How long a killed broker stays away at least. */
+/** The minimum time that a killed broker stays down. */
 const downtimeMs = 1_000;
 
 describe('while brokers are killed in turn', function () {
@@ -43,7 +43,7 @@ describe('while brokers are killed in turn', function () {
     await restoreCluster();
   });
 
-  it('100,000 messages arrive: none lost, none twice in the log, each key in order', async () => {
+  it('delivers 100,000 messages without loss or duplicates in the log, in order for each key', async () => {
     const topic = await createTopic(clean);
     const consumed = await startGroup(clean, topic);
     const killed = { rounds: 0 };
@@ -79,9 +79,9 @@ async function createTopic(clean: CleanUp): Promise<string> {
 }
 
 /**
- * Sends everything, a share of it in each round of kills, so that none of them meets an idle producer. One
- * request has one partition: of a request to several leaders, KafkaJS loses or repeats a part when leadership
- * moves between.
+ * Spreads the messages over the rounds of kills, so that the producer is busy during each one. Each request
+ * has a single partition, because KafkaJS loses or repeats part of a multi-leader request when leadership
+ * moves.
  */
 async function produceAll(
   producer: Producer,
@@ -99,13 +99,13 @@ async function produceAll(
   }
 }
 
-/** One that does not give up before the brokers do. */
+/** Connects a producer with enough retries to outlast every outage. */
 function connectRetryingProducer(clean: CleanUp): Promise<Producer> {
   const retry = { retries: 1_000, initialRetryTime: 50, maxRetryTime: 500 };
   return connectProducer(clean, { idempotent: true, maxInFlightRequests: 1, retry });
 }
 
-/** The n-th message is the (n / keyCount)-th of its key. */
+/** Returns the n-th message. Its value is its position among the messages of its key. */
 function message(number: number): {
   readonly key: string;
   readonly value: string;
@@ -117,7 +117,7 @@ function message(number: number): {
 
 interface Consumed {
   readonly distinct: Set<string>;
-  /** Messages that came before one of their key that is still to come: none, when order holds. */
+  /** Messages that arrived before their predecessor with the same key. Empty if the order is preserved. */
   readonly skipped: string[];
 }
 
@@ -164,7 +164,9 @@ async function allInSync(clean: CleanUp, topic: string): Promise<true | undefine
     : undefined;
 }
 
-/** The leader of the metadata quorum: Apache Kafka names any broker in its metadata. */
+/**
+ * Returns the leader of the metadata quorum. Apache Kafka's Metadata response names a random broker instead.
+ */
 async function findControllerId(clean: CleanUp): Promise<number> {
   return eventually('a controller', async () => {
     const connection = await connectRaw(clean);

@@ -1,27 +1,25 @@
 /**
- * What every conformance test needs: unique names, clean-up in reverse order, and waiting for a state
- * instead of for a time. It must not know any client.
+ * Basic helpers for all conformance tests: unique names, clean-up in reverse order, and polling for a
+ * condition. This module must not depend on any Kafka client.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nanoid } from 'nanoid';
 
-/** A name no other test uses, legal for topics and groups. */
+/** Returns a unique name that is valid for topics and groups. */
 export function unique(prefix: string): string {
   return `${prefix}.${nanoid(10)}`;
 }
 
 export interface CleanUp {
-  /**
-   * Runs after the test, the last one added first; a failure in one does not keep the others from running.
-   */
+  /** Registers an action to run after the test. Actions run in reverse order, even if one of them fails. */
   defer(action: () => Promise<unknown>): void;
 }
 
-/** Call it inside a `describe`: what is deferred in a test runs when that test ends. */
+/** Must be called inside a `describe`. Actions that a test defers run when that test ends. */
 export function cleanUp(): CleanUp {
   const actions: (() => Promise<unknown>)[] = [];
   afterEach(async function closeEverything() {
-    // Brokers that a test has killed may have to start again: three JVMs on a small machine take their time.
+    // Killed brokers may have to restart, and three JVMs start slowly on a small machine.
     this.timeout(120_000);
     const failures: unknown[] = [];
     for (let action = actions.pop(); action !== undefined; action = actions.pop()) {
@@ -39,8 +37,8 @@ export function cleanUp(): CleanUp {
 }
 
 /**
- * Asks again until the answer is not undefined. Errors thrown by `ask` count as "not yet"; the last one
- * is the cause when time runs out.
+ * Polls `check` until it returns a value other than undefined. An exception counts as "not yet", and the last
+ * one becomes the cause of the timeout error.
  */
 export async function eventually<Result>(
   description: string,
@@ -66,7 +64,7 @@ export async function eventually<Result>(
   }
 }
 
-/** The error `action` ends with; fails when there is none. */
+/** Returns the error that `action` rejects with. Throws if it succeeds. */
 export async function expectFailure(action: Promise<unknown>): Promise<Error> {
   const rejection = await action.then(
     () => undefined,
@@ -79,8 +77,8 @@ export async function expectFailure(action: Promise<unknown>): Promise<Error> {
 }
 
 /**
- * Kafka's names of every error inside `error`, whichever client threw it: KafkaJS puts them in `type`,
- * @platformatic/kafka in `apiId`, both below `errors` and `cause`.
+ * Returns the Kafka error names in `error` and its nested `errors` and `cause`. KafkaJS stores the name in
+ * `type`, and @platformatic/kafka in `apiId`.
  */
 export function errorNames(error: unknown): readonly string[] {
   if (typeof error !== 'object' || error === null) {

@@ -1,13 +1,13 @@
 /**
- * Puts a cluster back together after a test that took brokers down: every broker there, every replica in
- * sync.
+ * Restores the cluster after a test that stopped brokers, so that all brokers are running and all replicas
+ * are in sync.
  */
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { aliveBrokers, bootstrapServers, startBrokers, waitForCrashedBrokers } from './cluster.ts';
 import { connectRaw } from './raw/connection.ts';
 import { eventually } from './support.ts';
 
-/** How long a hook that calls `restoreCluster` may take. */
+/** The timeout for a hook that calls `restoreCluster`. */
 export const restoreTimeoutMs = 240_000;
 
 export async function restoreCluster(): Promise<void> {
@@ -20,8 +20,8 @@ export async function restoreCluster(): Promise<void> {
 }
 
 /**
- * A replica that is not back in sync cannot take over when the next broker dies; a partition without a leader
- * is one KafkaJS cannot even connect beside, for it asks about all topics.
+ * An out-of-sync replica cannot take over when the next broker fails. A partition without a leader even
+ * prevents KafkaJS from connecting, because it requests the metadata of all topics.
  */
 async function allInSync(): Promise<true | undefined> {
   const clean: (() => Promise<unknown>)[] = [];

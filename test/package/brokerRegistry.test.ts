@@ -1,4 +1,4 @@
-/** `broker --schema-registry` and `--schema`, from the built bundles. */
+/** Tests `broker --schema-registry` and `--schema` with the built bundles. */
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ function assertFails(args: string, code: number, reason: RegExp): void {
 }
 
 describe('the schema registry of the broker command', () => {
-  it('has the files and their imports when it is ready, and its port for itself', async () => {
+  it('registers the files and their imports before it is ready, and reports a port that is in use', async () => {
     const args = '--schema-registry 0 --schema a=order.avsc --schema b=order.proto';
     using broker = spawn(process.execPath, command(args), { cwd });
     const lines = createInterface({ input: broker.stdout })[Symbol.asyncIterator]();

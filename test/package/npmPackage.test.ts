@@ -1,6 +1,6 @@
 /**
- * The npm package as a project gets it: packed, and installed into an empty folder without a registry.
- * Commands and code run there with the Node of the tests and with that of the machine.
+ * Packs the npm package and installs it offline into an empty folder. The programs run there with both the
+ * tests' Node version and the system's.
  */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -18,7 +18,7 @@ await cluster.kill(2);
 await cluster.start(2);
 console.log(cluster.bootstrapServers);
 `;
-/** Nobody stops the cluster: the process ends all the same. */
+/** The programs do not stop the cluster. Their processes must exit anyway. */
 const programs = {
   'program.mjs': `import { startCluster } from 'eddy-kafka';${useCluster}`,
   'program.cjs': `const { startCluster } = require('eddy-kafka');(async () => {${useCluster}})();`,
@@ -51,7 +51,7 @@ describe('the npm package', function () {
 
   before(() => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-npm-'));
-    // The bundles are there: `prepare` would build them again under other tests.
+    // The bundles are already built. `prepare` would rebuild them while other tests use them.
     const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
     const file = execFileSync('npm', pack, { cwd: root, encoding: 'utf8' }).trim();
     assert.ok(statSync(join(folder, file)).size < maxPackageBytes);
@@ -67,14 +67,14 @@ describe('the npm package', function () {
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** Without the folders that npm puts before the machine's. */
+  /** PATH without the folders that npm prepends. */
   const systemPath = (process.env.PATH ?? '')
     .split(delimiter)
     .filter((entry) => !entry.includes('node_modules') && !entry.includes('node-gyp'))
     .join(delimiter);
 
   for (const [name, text] of Object.entries(programs)) {
-    it(`starts a cluster in ${name}, which ends by itself`, () => {
+    it(`starts a cluster in ${name}, and lets the process exit`, () => {
       writeFileSync(join(folder, name), text);
       for (const [node, path] of [
         [process.execPath, process.env.PATH],
@@ -90,7 +90,7 @@ describe('the npm package', function () {
     run(join(root, 'node_modules', '.bin', 'tsc'), [...options, ...Object.keys(typedPrograms)]);
   });
 
-  it('has the commands, and a cluster that ends with its standard input', async () => {
+  it('provides the CLI commands, and stops the cluster when standard input closes', async () => {
     const args = [
       'eddy',
       'broker',
@@ -115,13 +115,13 @@ describe('the npm package', function () {
     assert.deepEqual(await ended, [0, null]);
   });
 
-  it('runs a .kafka file with the template functions that it brings', () => {
+  it('runs a .kafka file with the bundled template functions', () => {
     const text = 'PRODUCER\ntopic: a\n{{string.uuid}}\n###\nCONSUMER\ntopic: a\n-- @expect: size == 36\n';
     writeFileSync(join(folder, 'a.kafka'), text);
     assert.match(run('npx', ['eddy', 'run', 'a.kafka']), /^1 passed$/m);
   });
 
-  it('lints with the grammars that it brings', () => {
+  it('lints with the bundled grammars', () => {
     const listener = 'import org.springframework.kafka.annotation.KafkaListener;\n';
     const text = `${listener}class Orders { @KafkaListener(topics = "orders.v1") void on(String order) {} }\n`;
     writeFileSync(join(folder, 'Orders.java'), text);

@@ -1,6 +1,6 @@
 /**
- * The cluster that other people's tests hold, from the built bundles. How they are installed,
- * `npmPackage.test.ts` sees.
+ * Tests the package's `startCluster` API with the built bundles. `npmPackage.test.ts` covers the
+ * installation.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -22,7 +22,7 @@ const createKafka = (cluster: Cluster): Kafka =>
 describe('startCluster', () => {
   const directory = temporaryDirectory();
 
-  it('has a schema registry when asked for one', async () => {
+  it('starts a schema registry on request', async () => {
     await using cluster = await open({ brokers: 1, schemaRegistry: true });
     const request = { method: 'POST', body: JSON.stringify({ schema: '"string"' }) };
     const response = await fetch(`${cluster.schemaRegistryUrl}/subjects/orders-value/versions`, request);
@@ -31,7 +31,7 @@ describe('startCluster', () => {
     assert.throws(() => plain.schemaRegistryUrl, /schemaRegistry: true/);
   });
 
-  it('makes topics with their configs, and ends with its scope', async () => {
+  it('creates topics with their configs, and stops when it is disposed', async () => {
     const topics = {
       orders: { partitions: 2, configs: { 'cleanup.policy': 'compact', 'min.insync.replicas': 2 } },
       payments: { replicationFactor: 1 },
@@ -58,7 +58,7 @@ describe('startCluster', () => {
     await assert.rejects(stopped.admin().connect());
   });
 
-  it('lets brokers crash, stop and come back, each time until they serve', async () => {
+  it('kills, stops and restarts brokers, and waits until they are ready', async () => {
     await using cluster = await open({ brokers: 3 });
     const admin = createKafka(cluster).admin();
     await admin.connect();
@@ -97,7 +97,7 @@ describe('startCluster', () => {
     await admin.disconnect();
   });
 
-  it('cuts a broker off until it is healed, and lets another one lag', async () => {
+  it('isolates a broker until it is healed, and slows down another one', async () => {
     await using cluster = await open({ brokers: 3 });
     const admin = createKafka(cluster).admin();
     await admin.connect();
@@ -115,7 +115,7 @@ describe('startCluster', () => {
     await assert.rejects(cluster.isolate(4), /no broker 4/);
   });
 
-  it('lets requests suffer as often as it is told', async () => {
+  it('injects a fault the given number of times, or until it is healed', async () => {
     await using cluster = await open({ brokers: 1, topics: { orders: { partitions: 1 } } });
     const client = new Kafka({
       brokers: cluster.brokers,
@@ -136,7 +136,7 @@ describe('startCluster', () => {
     await assert.rejects(cluster.fault({ api: 'Produce', error: 'NOT_AN_ERROR' }), /NOT_AN_ERROR/);
   });
 
-  it('lets a week pass at once, and stays up', async () => {
+  it('advances the clock by a week and stays available', async () => {
     const orders = { partitions: 1, configs: { 'retention.ms': 86_400_000 } };
     await using cluster = await open({ topics: { orders } });
     const client = createKafka(cluster);
@@ -169,7 +169,7 @@ describe('startCluster', () => {
     await Promise.all([admin, producer, transactional].map((connected) => connected.disconnect()));
   });
 
-  it('speaks TLS with the certificate that it is given', async () => {
+  it('serves TLS with the given certificate', async () => {
     const [keyFile, certFile] = [join(directory(), 'broker.key'), join(directory(), 'broker.pem')];
     const files = ['-keyout', keyFile, '-out', certFile, '-subj', '/CN=localhost'];
     const names = ['-addext', 'subjectAltName=IP:127.0.0.1'];
@@ -188,7 +188,7 @@ describe('startCluster', () => {
     await assert.rejects(open({ tls: { key, cert: 'no certificate' } }), /PEM|certificate/i);
   });
 
-  it('lets in who logs in, to what an ACL allows', async () => {
+  it('authenticates users and enforces ACLs', async () => {
     const users = { admin: 'root', anna: 'secret' };
     const sasl = { mechanisms: ['SCRAM-SHA-256'], users } as const;
     await using cluster = await open({ brokers: 1, sasl, authorizer: { superUsers: ['admin'] } });
@@ -213,7 +213,7 @@ describe('startCluster', () => {
     assert.equal(await create('admin', users.admin), true);
   });
 
-  it('goes on with what a directory holds', async () => {
+  it('restores its state from a data directory', async () => {
     const options = { brokers: 1, dataDirectory: join(directory(), 'kept') };
     const first = await open({ ...options, topics: { orders: {} } });
     await first.stop();
@@ -225,7 +225,7 @@ describe('startCluster', () => {
     await admin.disconnect();
   });
 
-  it('says why it does not start', async () => {
+  it('reports why it cannot start', async () => {
     await assert.rejects(open({ brokers: 0 }), /brokers must be a whole number from 1 to 9, not 0/);
     await assert.rejects(open({ topics: { 'not a name': {} } }), /not a name/);
     const entryWithoutWorker = join(directory(), 'index.cjs');

@@ -1,6 +1,6 @@
-/** What the packed clusters hold, whichever format they are in. */
+/** The contents of the packed clusters, which are the same in every data format. */
 
-/** Several segments, each with a round of messages; its configs differ from the defaults. */
+/** A topic with config overrides and one segment for each round of messages. */
 export const orders = {
   name: 'orders',
   configs: { 'retention.ms': '-1', 'segment.ms': '1000', 'max.message.bytes': '700000' },
@@ -11,7 +11,7 @@ export const orders = {
   ],
 } as const;
 
-/** Compacted: of each key the last message is left, behind which others have gone. */
+/** A compacted topic. The last message of each key remains, and earlier ones have been removed. */
 export const accounts = {
   name: 'accounts',
   configs: { 'cleanup.policy': 'compact', 'segment.ms': '1000', 'min.cleanable.dirty.ratio': '0.0' },
@@ -19,5 +19,5 @@ export const accounts = {
 } as const;
 
 export const groupId = 'billing';
-/** On the first partition of `orders`. */
+/** The offset that the group has committed for the first partition of `orders`. */
 export const committed = 7;

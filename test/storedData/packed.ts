@@ -1,9 +1,9 @@
-/** A data directory as one small file, and that file as a directory again. */
+/** Packs a data directory into one small file, and unpacks it again. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-/** @param name of the fixture, without its suffix */
+/** @param name the fixture's name without its extension */
 export function pack(directory: string, name: string): void {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== '.lock')

@@ -1,11 +1,11 @@
-/** A cluster in this process over a data directory, as the product starts it, on free ports. */
+/** Starts an in-process cluster on a data directory and free ports, in the same way as the extension does. */
 import type { ServerOptions } from '../../src/server/control.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
 import { RawClient } from './wire.ts';
 
 export interface StoredCluster {
   readonly wire: RawClient;
-  /** What it has said to a person so far. */
+  /** The log lines so far. */
   readonly lines: readonly string[];
   close(): Promise<void>;
 }

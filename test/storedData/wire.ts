@@ -1,6 +1,6 @@
 /**
- * What the tests of stored data ask a cluster: single requests on connections of their own, until they are
- * answered well.
+ * A minimal client for the stored data tests. It sends each request on a new connection, and retries until it
+ * succeeds.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
@@ -20,7 +20,7 @@ import { ask } from '../bench/ask.ts';
 
 const timeoutMs = 30_000;
 
-/** Asks again while there is no answer. */
+/** Polls `check` until it returns a value other than undefined. */
 export async function until<Result>(
   description: string,
   check: () => Promise<Result | undefined>,
@@ -35,7 +35,7 @@ export async function until<Result>(
 export class RawClient {
   readonly #bootstrap: string;
 
-  /** @param port of some broker */
+  /** @param port the port of any broker */
   constructor(port: number) {
     this.#bootstrap = `127.0.0.1:${port}`;
   }
@@ -51,7 +51,7 @@ export class RawClient {
     return (response?.topics ?? []).map(({ name }) => name ?? '').sort();
   }
 
-  /** The level of a feature; 0 while it is off. */
+  /** Returns the finalized level of a feature, or 0 if it is disabled. */
   async feature(name: string): Promise<number> {
     const software = { clientSoftwareName: 'stored', clientSoftwareVersion: '1' };
     const response = await until('features', () => ask(this.#bootstrap, apiVersionsApi, 4, software));
@@ -64,7 +64,7 @@ export class RawClient {
     await until(feature, async () => (await this.feature(feature)) === maxVersionLevel || undefined);
   }
 
-  /** Those that were set for a topic. */
+  /** Returns the config overrides of a topic. */
   async configs(topic: string): Promise<Readonly<Record<string, string | null>>> {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: null }];
     const request = { resources, includeSynonyms: false, includeDocumentation: false };
@@ -73,7 +73,7 @@ export class RawClient {
     return Object.fromEntries(overrides.map(({ name, value }) => [name, value]));
   }
 
-  /** Each value a batch, acknowledged by all; what is before a `=` is its key. */
+  /** Produces each value as its own batch with acks=all. The text before `=` is the key. */
   async produce(topic: string, values: readonly string[], partition = 0): Promise<void> {
     for (const value of values) {
       const record = { key: Buffer.from(value.split('=')[0] ?? ''), value: Buffer.from(value) };
@@ -87,7 +87,7 @@ export class RawClient {
     }
   }
 
-  /** Everything that is committed, as `offset:value`. */
+  /** Returns all committed records as `offset:value`. */
   async read(topic: string, partition = 0, from = 0): Promise<readonly string[]> {
     const values: string[] = [];
     for (let offset = from; ; ) {

@@ -1,7 +1,7 @@
 /**
- * `node test/storedData/write.ts format-1` writes what a later Eddy must open: a small cluster in today's
- * data format after a clean stop, and the same after a crash, each as one packed file. `contents.ts` says
- * what is in them.
+ * `node test/storedData/write.ts format-1` writes the fixtures that later versions of Eddy must be able to
+ * open. They are two packed files with a small cluster in the current data format: one after a clean shutdown
+ * and one after a crash. `contents.ts` describes their contents.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { accounts, committed, groupId, orders } from './contents.ts';
 import { pack } from './packed.ts';
 import { RawClient, until } from './wire.ts';
 
-/** Few partitions of `__consumer_offsets` and many snapshots, so that little holds everything. */
+/** Few `__consumer_offsets` partitions and frequent snapshots keep the fixtures small but complete. */
 const configs = {
   'offsets.topic.num.partitions': '2',
   'log.cleaner.backoff.ms': '100',
@@ -48,7 +48,7 @@ async function runCluster(dataDirectory: string, ending: string): Promise<void> 
     await client.createTopic(topic, { ...overrides });
     for (const round of rounds) {
       await client.produce(topic, round);
-      // The next message begins a segment.
+      // Wait for `segment.ms`, so that the next message starts a new segment.
       await sleep(1_100);
     }
   }

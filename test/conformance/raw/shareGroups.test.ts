@@ -1,4 +1,4 @@
-/** Share groups (KIP-932): members take records for a time, and say what became of each. */
+/** Share groups (KIP-932). Members acquire records for a limited time and acknowledge each one. */
 import assert from 'node:assert/strict';
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { cleanUp, eventually } from '../support.ts';
@@ -14,7 +14,7 @@ const [INVALID_REQUEST, INVALID_RECORD_STATE, SHARE_SESSION_NOT_FOUND, INVALID_S
 describe('share groups', () => {
   const clean = cleanUp();
 
-  /** Ten records in batches of two, and a group that begins with the first of them. */
+  /** Creates a topic with ten records in batches of two, and a group that starts at the earliest offset. */
   async function setUp(configs: Readonly<Record<string, string>> = {}) {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
@@ -27,7 +27,7 @@ describe('share groups', () => {
   }
 
   for (const version of versionsOf(shareFetchApi)) {
-    it(`ShareFetch and ShareAcknowledge v${version}: what is released is delivered again`, async () => {
+    it(`redeliver released records (ShareFetch and ShareAcknowledge v${version})`, async () => {
       const { join } = await setUp();
       const member = await join(version);
       const fetched = await member.fetch();
@@ -41,7 +41,7 @@ describe('share groups', () => {
     });
   }
 
-  it('nobody else gets what a member has, until it is gone', async () => {
+  it('deliver acquired records to another member only after the first one disconnects', async () => {
     const { join } = await setUp();
     const [first, second] = [await join(), await join()];
     assert.deepEqual((await first.fetch()).acquired, ['0-9 x1']);
@@ -56,7 +56,7 @@ describe('share groups', () => {
     assert.deepEqual(next, ['2-9 x2']);
   });
 
-  it('limits are kept by whole batches, or exactly', async () => {
+  it('apply maxRecords at batch boundaries, or exactly in record limit mode', async () => {
     const { join } = await setUp();
     const member = await join();
     assert.deepEqual((await member.fetch([], { maxRecords: 3 })).acquired, ['0-3 x1']);
@@ -64,7 +64,7 @@ describe('share groups', () => {
     assert.deepEqual((await member.fetch()).acquired, ['7-9 x1']);
   });
 
-  it('a record that was delivered too often is not delivered again', async () => {
+  it('stop delivering a record at the delivery count limit', async () => {
     const { join, topic, leader } = await setUp({ 'share.delivery.count.limit': '2' });
     const member = await join();
     assert.deepEqual((await member.fetch([], { maxRecords: 2 })).acquired, ['0-1 x1']);
@@ -76,7 +76,7 @@ describe('share groups', () => {
     assert.deepEqual((await member.fetch([[2, 9, accept]])).acquired, ['10-10 x1']);
   });
 
-  it('refuses what makes no sense, and then nothing of it holds', async () => {
+  it('reject invalid acknowledgements without applying any part of them', async () => {
     const { join } = await setUp();
     const member = await join();
     await member.fetch();
@@ -88,7 +88,7 @@ describe('share groups', () => {
     assert.equal(await member.acknowledge([0, 9, accept]), 0, 'the records are already acknowledged');
   });
 
-  it('sessions go on by their epochs', async () => {
+  it('validate share session epochs', async () => {
     const { join } = await setUp();
     const member = await join();
     member.sessionEpoch = 3;

@@ -1,6 +1,6 @@
 /**
- * A member of a share group (KIP-932), by raw frames: one connection to its coordinator, one to the leader of
- * the topic's first partition.
+ * A share group member (KIP-932) that sends raw requests. It has one connection to its coordinator and one to
+ * the leader of the topic's first partition.
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -15,10 +15,10 @@ import { connectCoordinator, connectLeader, decodeValues, type RawTopic } from '
 
 const groupResource = 32;
 
-/** From one offset to another, and what became of the records: one type for all, or one for each. */
+/** An offset range with its acknowledge types: either one for all records, or one per record. */
 export type Acknowledgement = readonly [firstOffset: number, lastOffset: number, ...types: number[]];
 
-/** The name of a group that reads topics from their beginning. */
+/** Configures a new group that starts at the earliest offset, and returns its ID. */
 export async function createShareGroup(
   connection: RawConnection,
   configs: Readonly<Record<string, string>> = {},
@@ -53,7 +53,7 @@ export class ShareMember {
     this.#version = version;
   }
 
-  /** Joins, and waits until it has the topic's first partition. */
+  /** Joins the group and waits until the topic's first partition is assigned. */
   static async join(
     clean: CleanUp,
     groupId: string,
@@ -77,7 +77,7 @@ export class ShareMember {
     return this.coordinator.request(shareGroupHeartbeatApi, 1, request);
   }
 
-  /** Takes records of the topic's first partition, and says what became of others. */
+  /** Acquires records from the topic's first partition, and acknowledges earlier ones. */
   async fetch(
     acknowledgements: readonly Acknowledgement[] = [],
     options: { readonly maxWaitMs?: number; readonly maxRecords?: number; readonly isExact?: boolean } = {},
@@ -98,7 +98,10 @@ export class ShareMember {
       throttleTimeMs: response.throttleTimeMs,
       acknowledgeErrorCode: partition?.acknowledgeErrorCode ?? 0,
       values: decodeValues(partition?.records),
-      /** `0-4 x1`: from, to, and how often they were delivered. Brokers may tell neighbours apart. */
+      /**
+       * Formatted as `0-4 x1`: first offset, last offset and delivery count. Adjacent ranges are merged,
+       * because brokers may split them.
+       */
       acquired: mergeRuns(
         partition?.acquiredRecords ?? [],
         (run, next) => run.deliveryCount === next.deliveryCount,
@@ -106,7 +109,7 @@ export class ShareMember {
     };
   }
 
-  /** The error code. */
+  /** Acknowledges records and returns the error code. */
   async acknowledge(...acknowledgements: readonly Acknowledgement[]): Promise<number> {
     const response = await this.leader.request(
       shareAcknowledgeApi,
@@ -116,14 +119,14 @@ export class ShareMember {
     return response.errorCode || (response.responses[0]?.partitions[0]?.errorCode ?? 0);
   }
 
-  /** Leaves the group and gives back what it has. */
+  /** Releases the acquired records and leaves the group. */
   async leave(): Promise<void> {
     if (this.sessionEpoch > 0) {
       this.sessionEpoch = -1;
       assert.equal(await this.acknowledge(), 0);
     }
     assert.equal((await this.heartbeat(null, -1)).errorCode, 0);
-    // Leaders forget how far a group is with the last connection.
+    // A leader drops its cached state of a group when the group's last connection closes.
     this.leader.socket.destroy();
   }
 

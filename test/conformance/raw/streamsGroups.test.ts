@@ -1,4 +1,4 @@
-/** Groups of Kafka Streams by raw frames (KIP-1071): topics, tasks that move, and every way to be wrong. */
+/** Streams groups with raw requests (KIP-1071): internal topics, task assignment and errors. */
 import assert from 'node:assert/strict';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { deleteGroupsApi } from '../../../src/protocol/messages/deleteGroups.ts';
@@ -69,7 +69,7 @@ describe('streams groups: every version', () => {
     });
   }
 
-  it('no topology is wanted where nothing keeps it', async () => {
+  it('reject a topology description update as unsupported', async () => {
     const { groupId } = await setUpWordCount(clean);
     const { connection, memberId } = await StreamsMember.connect(clean, groupId);
     const topologyDescription = { subtopologies: [], globalStores: [] };
@@ -82,7 +82,7 @@ describe('streams groups: every version', () => {
 describe('streams groups: topics', () => {
   const clean = cleanUp();
 
-  it('the coordinator creates what lies between subtopologies, and what keeps their state', async () => {
+  it('creates the repartition and changelog topics', async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     const { status } = await member.join(topology);
@@ -99,7 +99,7 @@ describe('streams groups: topics', () => {
     assert.deepEqual((await member.heartbeat()).status, []);
   });
 
-  it('a group waits for source topics, and says which', async () => {
+  it('reports missing source topics and assigns no tasks', async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const missing = unique('conformance.later');
     const [reading, counting] = topology.subtopologies;
@@ -111,7 +111,7 @@ describe('streams groups: topics', () => {
     assert.deepEqual([status, activeTasks], [result, []]);
   });
 
-  it('topics that are joined must have equally many partitions', async () => {
+  it('requires copartitioned topics to have the same partition count', async () => {
     const { groupId, words, topology } = await setUpWordCount(clean);
     const names = await createRawTopic(clean, 3);
     const [reading] = topology.subtopologies;
@@ -132,7 +132,7 @@ describe('streams groups: topics', () => {
 describe('streams groups: tasks', () => {
   const clean = cleanUp();
 
-  it('a task is given to nobody before its owner has returned it', async () => {
+  it('reassigns a task only after its owner has revoked it', async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const first = await StreamsMember.connect(clean, groupId);
     await first.join(topology);
@@ -156,7 +156,7 @@ describe('streams groups: tasks', () => {
     assert.deepEqual([...first.active, ...second.active].sort(), ['0_0', '0_1', '1_0', '1_1']);
   });
 
-  it('states have copies in other processes, which take over', async () => {
+  it('assigns standby tasks to other processes, which take over when the owner leaves', async () => {
     const { groupId, topology } = await setUpWordCount(clean, { 'streams.num.standby.replicas': '1' });
     const first = await StreamsMember.connect(clean, groupId);
     await first.join(topology);
@@ -176,7 +176,7 @@ describe('streams groups: tasks', () => {
     assert.deepEqual(second.standby, []);
   });
 
-  it('a static member keeps its tasks while it is away', async () => {
+  it('retains the tasks of a static member that leaves temporarily', async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const before = await StreamsMember.connect(clean, groupId, { instanceId: 'one', processId: 'p' });
     await before.join(topology);
@@ -189,7 +189,7 @@ describe('streams groups: tasks', () => {
     assert.equal((await before.heartbeat()).errorCode, 82, 'FENCED_INSTANCE_ID');
   });
 
-  it('everybody hears who answers queries about what', async () => {
+  it('reports the partitions of each interactive query endpoint', async () => {
     const { groupId, words, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology, { userEndpoint: { host: 'one', port: 8080 } });
@@ -204,7 +204,7 @@ describe('streams groups: tasks', () => {
     assert.equal((await member.heartbeat({ endpointInformationEpoch })).partitionsByUserEndpoint, null);
   });
 
-  it('a member that cannot go on stops them all', async () => {
+  it("forwards a member's shutdown request to the other members", async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const [first, second] = [
       await StreamsMember.connect(clean, groupId),
@@ -221,10 +221,10 @@ describe('streams groups: tasks', () => {
   });
 });
 
-describe('streams groups: beside others', () => {
+describe('streams groups: administration and other protocols', () => {
   const clean = cleanUp();
 
-  it('is listed by its kind, and deleted once it is empty', async () => {
+  it('lists a group by type, and deletes it when it is empty', async () => {
     const { groupId, topology } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     const { connection } = member;
@@ -245,7 +245,7 @@ describe('streams groups: beside others', () => {
     assert.equal(await listed(), undefined);
   });
 
-  it('nobody of another protocol gets in', async () => {
+  it('rejects members of other protocols', async () => {
     const { groupId, topology, words } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology);
@@ -273,7 +273,7 @@ describe('streams groups: beside others', () => {
     assert.equal(groups[0]?.errorMessage, `Group ${groupId} is not a classic group.`);
   });
 
-  it('keeps offsets in the epochs of its members', async () => {
+  it('validates the member epoch of offset commits', async () => {
     const { groupId, topology, words } = await setUpWordCount(clean);
     const member = await StreamsMember.connect(clean, groupId);
     await member.join(topology);

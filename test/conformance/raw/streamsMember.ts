@@ -1,5 +1,5 @@
 /**
- * Members of a group of Kafka Streams by raw frames: each is one thread of an application that counts words.
+ * Members of a streams group that send raw requests. Each simulates one thread of a word count application.
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -24,7 +24,7 @@ export class StreamsMember {
   readonly connection: RawConnection;
   readonly memberId: string;
   readonly #overrides: Partial<HeartbeatRequest>;
-  /** What it was told last, and acknowledges with the next heartbeat. */
+  /** The last received epoch and tasks, which the next heartbeat acknowledges. */
   epoch = 0;
   tasks: Pick<HeartbeatResponse, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
 
@@ -54,7 +54,7 @@ export class StreamsMember {
     return this.heartbeat({ ...joining, ...noTasks, ...this.#overrides, ...overrides }, version);
   }
 
-  /** Says what it has, and does at once what it is told. */
+  /** Reports the current tasks, and immediately adopts the assignment in the response. */
   async heartbeat(overrides: Partial<HeartbeatRequest> = {}, version = 1): Promise<HeartbeatResponse> {
     const { groupId, memberId, epoch, tasks } = this;
     const instanceId = this.#overrides.instanceId ?? null;
@@ -72,7 +72,7 @@ export class StreamsMember {
     return response;
   }
 
-  /** Beats until it has as many active tasks. */
+  /** Sends heartbeats until the member has the given number of active tasks. */
   async waitForTasks(count: number): Promise<void> {
     await eventually(`${count} tasks`, async () => {
       const response = await this.heartbeat();
@@ -81,7 +81,7 @@ export class StreamsMember {
     });
   }
 
-  /** `subtopology_partition`, as Kafka Streams names tasks. */
+  /** The active tasks, named `subtopology_partition` as in Kafka Streams. */
   get active(): readonly string[] {
     return taskNames(this.tasks.activeTasks);
   }
@@ -97,7 +97,7 @@ function taskNames(tasks: HeartbeatResponse['activeTasks']): readonly string[] {
   );
 }
 
-/** Reads words, sends each to the partition of its own, and counts them there. */
+/** Returns a topology that reads words, repartitions them by word, and counts them. */
 export function wordCountTopology(source: string, application: string): Topology {
   const repartition = `${application}-words-repartition`;
   const changelog = `${application}-counts-changelog`;
@@ -125,7 +125,10 @@ export function wordCountTopology(source: string, application: string): Topology
   };
 }
 
-/** A group that waits for nothing, and a topic of words with two partitions: four tasks. */
+/**
+ * Configures a group without rebalance delays, and creates a source topic with two partitions. This results
+ * in four tasks.
+ */
 export async function setUpWordCount(
   clean: CleanUp,
   configs: Readonly<Record<string, string>> = {},

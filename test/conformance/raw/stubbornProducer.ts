@@ -1,7 +1,6 @@
 /**
- * An idempotent producer that sends the same batch again, to whoever leads then, until it is acknowledged by
- * all replicas in sync: what the Java client does when a leader dies. It gives up nothing and reorders
- * nothing.
+ * An idempotent producer that resends a batch to the current leader until all in-sync replicas have
+ * acknowledged it, as the Java client does when a leader fails. It never drops or reorders records.
  */
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { bootstrapServers } from '../cluster.ts';
@@ -12,11 +11,11 @@ import { batchOf, describeTopic, produce, type RawTopic } from './topics.ts';
 const deliveryTimeoutMs = 60_000;
 
 export interface RetryingProducer {
-  /** One record to the first partition; resolves with its offset. */
+  /** Sends one record to the first partition, and resolves with its offset. */
   send(value: string): Promise<number>;
 }
 
-/** @param servers `host:port` of each broker; the shared cluster's when left out */
+/** @param servers returns `host:port` of each broker, by default those of the shared cluster */
 export async function createRetryingProducer(
   clean: CleanUp,
   topicName: string,
@@ -41,7 +40,7 @@ export async function createRetryingProducer(
             const result = await produce(leader.connection, leader.topic, batch);
             if (result.errorCode === 0) return result.baseOffset;
           } catch {
-            // The connection is gone: whether the batch was written is known only to whoever leads next.
+            // The connection was lost. Only the next leader knows whether the batch was written.
           }
           leader = undefined;
           return undefined;
@@ -60,7 +59,7 @@ async function findLeader(clean: CleanUp, topicName: string, servers: readonly s
   return { topic, connection: await connectTo(clean, topic.partitions[0]?.leader ?? '') };
 }
 
-/** To the first broker that takes the connection. */
+/** Connects to the first broker that is reachable. */
 async function connectAny(clean: CleanUp, servers: readonly string[]): Promise<RawConnection> {
   for (const address of servers) {
     const connection = await connectTo(clean, address).catch(() => undefined);

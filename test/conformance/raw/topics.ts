@@ -1,7 +1,4 @@
-/**
- * Topics and records for the raw tests, made and found by raw requests: who leads a partition, where a group
- * is coordinated, and batches.
- */
+/** Helpers for the raw tests that create topics and batches, and find partition leaders and coordinators. */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
@@ -24,11 +21,13 @@ export interface RawPartition {
   readonly leaderId: number;
   /** `host:port` */
   readonly leader: string;
-  /** Of a broker that does not lead. */
+  /** `host:port` of a follower. */
   readonly follower: string;
 }
 
-/** A fresh topic on three replicas; resolves once every partition has a leader that knows it is one. */
+/**
+ * Creates a topic with three replicas. Resolves when the leader of every partition accepts requests for it.
+ */
 export async function createRawTopic(
   clean: CleanUp,
   partitions = 1,
@@ -45,7 +44,10 @@ export async function createRawTopic(
   return topic;
 }
 
-/** Metadata may name a leader a moment before that broker has heard of it. */
+/**
+ * Waits until the leader accepts requests. The metadata may name a leader before that broker has applied the
+ * change.
+ */
 async function waitForLeadership(
   clean: CleanUp,
   topic: RawTopic,
@@ -60,7 +62,7 @@ async function waitForLeadership(
   connection.socket.destroy();
 }
 
-/** undefined until every partition has a leader. */
+/** Returns undefined until every partition has a leader. */
 export async function describeTopic(
   connection: RawConnection,
   name: string,
@@ -85,12 +87,12 @@ export async function describeTopic(
   };
 }
 
-/** A connection to the leader of the topic's first partition. */
+/** Connects to the leader of the topic's first partition. */
 export async function connectLeader(clean: CleanUp, topic: RawTopic): Promise<RawConnection> {
   return connectTo(clean, topic.partitions[0]?.leader ?? '');
 }
 
-/** A connection to the coordinator of a group that serves: its log is loaded. */
+/** Waits until a group or transactional ID has a coordinator, and connects to it. */
 export async function connectCoordinator(
   clean: CleanUp,
   groupId: string,
@@ -106,10 +108,10 @@ export async function connectCoordinator(
   return connectTo(clean, address);
 }
 
-/** Of every record that `batchOf` makes: of today, or retention would take it when it looks. */
+/** The timestamp of all records from `batchOf`. It must be recent, or retention would delete them. */
 export const recordTimestamp = Date.now();
 
-/** A batch of records with these values, without a key unless one is given. */
+/** Encodes a batch with the given values. The records have no key by default. */
 export function batchOf(
   values: readonly string[],
   overrides: Omit<NewBatch, 'records'> = {},
@@ -125,7 +127,7 @@ export function batchOf(
   });
 }
 
-/** The values of all records in these bytes, batch after batch. */
+/** Returns the values of all records in a sequence of batches. */
 export function decodeValues(records: Buffer | null | undefined): readonly string[] {
   const values: string[] = [];
   let rest = records ?? Buffer.alloc(0);
@@ -137,7 +139,8 @@ export function decodeValues(records: Buffer | null | undefined): readonly strin
 }
 
 /**
- * Produces to the first partition, in the newest version that names topics; gives its part of the response.
+ * Produces to the first partition with the last version that uses topic names. Returns the partition's part
+ * of the response.
  */
 export async function produce(
   connection: RawConnection,

@@ -1,6 +1,6 @@
 /**
- * UpdateFeatures: levels of the cluster's features go up and down, all that a request names or none (KIP-584,
- * KIP-1022).
+ * UpdateFeatures upgrades and downgrades feature levels. A request applies either all of its updates or none
+ * (KIP-584, KIP-1022).
  */
 import assert from 'node:assert/strict';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
@@ -50,7 +50,7 @@ describe('every version: UpdateFeatures', () => {
     [['kraft.version', 2], /only supports versions/],
   ];
   for (const [[feature, level, type = upgrade], pattern] of invalidUpdates) {
-    it(`${feature} does not go to ${level} by upgrade type ${type}`, async () => {
+    it(`rejects level ${level} of ${feature} with upgrade type ${type}`, async () => {
       const connection = await connectRaw(clean);
       const good: Update = ['group.version', 0, safeDowngrade];
       const { errorCode, errorMessage } = await updateFeatures(connection, [good, [feature, level, type]]);
@@ -60,7 +60,7 @@ describe('every version: UpdateFeatures', () => {
     });
   }
 
-  it('a dry run and levels that are there already change nothing', async () => {
+  it('changes nothing with validateOnly or for the current levels', async () => {
     const connection = await connectRaw(clean);
     const same: readonly Update[] = [
       ['metadata.version', 33],
@@ -87,7 +87,7 @@ describe('every version: UpdateFeatures', () => {
     },
   };
   for (const [feature, join] of Object.entries(joins)) {
-    it(`without ${feature} the groups that it brings are refused, until it is back`, async () => {
+    it(`rejects the corresponding group protocol while ${feature} is disabled`, async () => {
       const connection = await connectRaw(clean);
       clean.defer(async () => void (await updateFeatures(connection, [[feature, 1]])));
       assert.equal((await updateFeatures(connection, [[feature, 0, safeDowngrade]])).errorCode, 0);
@@ -99,7 +99,7 @@ describe('every version: UpdateFeatures', () => {
     });
   }
 
-  it('clients that cannot read level 0 are not told of features that may be off', async () => {
+  it('hides features with minimum level 0 from ApiVersions before v4', async () => {
     const connection = await connectRaw(clean);
     const supported = async (version: number) =>
       (await connection.request(apiVersionsApi, version, software)).supportedFeatures;
@@ -122,7 +122,7 @@ function updateFeatures(connection: RawConnection, updates: readonly Update[], v
   return connection.request(updateFeaturesApi, 2, { featureUpdates, validateOnly });
 }
 
-/** Waits until the broker that is asked says so; undefined where the feature is off. */
+/** Waits until the broker reports the finalized level. `undefined` means that the feature is disabled. */
 async function waitForLevel(connection: RawConnection, feature: string, level: number | undefined) {
   await eventually(`${feature} at ${level}`, async () => {
     const { finalizedFeatures } = await connection.request(apiVersionsApi, 4, software);

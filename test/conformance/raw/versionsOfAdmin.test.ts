@@ -1,4 +1,4 @@
-/** Every version of the administrative APIs: topics, partitions, configurations, the cluster. */
+/** Every version of the admin APIs for topics, partitions, configs and the cluster. */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { createPartitionsApi } from '../../../src/protocol/messages/createPartitions.ts';
@@ -45,7 +45,7 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
     });
   }
 
-  it('CreateTopics v4 takes the defaults for -1', async () => {
+  it('CreateTopics v4 uses the defaults for -1', async () => {
     const connection = await connectRaw(clean);
     const name = unique('conformance.raw');
     const topics = [{ name, numPartitions: -1, replicationFactor: -1 }];
@@ -55,7 +55,7 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
     assert.equal(created.partitions.length, 3);
   });
 
-  it('one refused topic does not keep the others from being created', async () => {
+  it('CreateTopics creates the valid topics when another one is rejected', async () => {
     const connection = await connectRaw(clean);
     const good = { name: unique('conformance.raw'), numPartitions: 1, replicationFactor: 1 };
     const response = await connection.request(createTopicsApi, 7, {

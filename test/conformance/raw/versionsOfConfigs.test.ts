@@ -1,4 +1,4 @@
-/** Every version of the APIs that alter configs and list what has some. */
+/** Every version of the APIs that alter configs and list config resources. */
 import assert from 'node:assert/strict';
 import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';

@@ -1,6 +1,5 @@
 /**
- * Every version of the APIs of the new consumer protocol (KIP-848): a member joins, is described, commits and
- * leaves.
+ * Every version of the consumer protocol APIs (KIP-848). A member joins, is described, commits and leaves.
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -14,7 +13,7 @@ import { cleanUp, eventually, unique } from '../support.ts';
 import { connectCoordinator, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-describe('every version: groups of the new protocol', () => {
+describe('every version: consumer protocol groups', () => {
   const clean = cleanUp();
 
   async function join(version = 1) {
@@ -83,7 +82,7 @@ describe('every version: groups of the new protocol', () => {
     });
   }
 
-  it('lists such a group by its kind, and does not describe it as a classic one', async () => {
+  it('lists a group by type, and does not describe it as a classic group', async () => {
     const { groupId, coordinator } = await join();
     const { groups } = await coordinator.request(listGroupsApi, 5, { typesFilter: ['consumer'] });
     const listed = groups.find((group) => group.groupId === groupId);
@@ -105,7 +104,7 @@ describe('every version: groups of the new protocol', () => {
     assert.equal(response.groups[0]?.errorCode, 69, 'GROUP_ID_NOT_FOUND');
   });
 
-  it('keeps offsets in the epochs of its members', async () => {
+  it('validates the member epoch of OffsetCommit and OffsetFetch', async () => {
     const { topic, groupId, coordinator, memberId, memberEpoch } = await join();
     const partitions = [{ partitionIndex: 0, committedOffset: 3, committedMetadata: null }];
     const commit = async (generationIdOrMemberEpoch: number) => {

@@ -1,5 +1,6 @@
 /**
- * Every version of the APIs that move records: well-formed in, fully decoded out, with the expected content.
+ * Every version of Metadata, Produce, Fetch, ListOffsets and InitProducerId. Each response must decode
+ * completely and have the expected content.
  */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
@@ -18,7 +19,7 @@ describe('every version: Metadata', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(metadataApi)) {
-    it(`v${version} by name`, async () => {
+    it(`v${version} describes a topic by name`, async () => {
       const topic = await createRawTopic(clean, 2);
       const connection = await connectRaw(clean);
       const request = { topics: [{ name: topic.name, topicId: zeroUuid }] };
@@ -45,12 +46,12 @@ describe('every version: Metadata', () => {
       if (version >= 10) assert.equal(described?.topicId, topic.id);
     });
 
-    it(`v${version} of all topics, and of one that is not there`, async () => {
+    it(`v${version} describes all topics, and returns an error for an unknown one`, async () => {
       const topic = await createRawTopic(clean);
       const connection = await connectRaw(clean);
       const all = await connection.request(metadataApi, version, { topics: version === 0 ? [] : null });
       assert.ok(all.topics.some(({ name }) => name === topic.name));
-      if (version < 4) return; // before v4 asking for a topic may create it
+      if (version < 4) return; // Before v4, the request may auto-create the topic.
       const missing = unique('conformance.missing');
       const request = { topics: [{ name: missing, topicId: zeroUuid }], allowAutoTopicCreation: false };
       const [described] = (await connection.request(metadataApi, version, request)).topics;
@@ -59,7 +60,7 @@ describe('every version: Metadata', () => {
   }
 
   for (const version of [10, 11]) {
-    it(`v${version} has ids, and does not look for them`, async () => {
+    it(`v${version} rejects lookups by topic ID`, async () => {
       const topic = await createRawTopic(clean);
       const connection = await connectRaw(clean);
       for (const topicId of [topic.id, 'AAAAAAAAAAAAAAAAAAAAAQ']) {
@@ -73,7 +74,7 @@ describe('every version: Metadata', () => {
   }
 
   for (const version of versionsOf(metadataApi, 12)) {
-    it(`v${version} by topic id`, async () => {
+    it(`v${version} describes a topic by ID`, async () => {
       const topic = await createRawTopic(clean);
       const connection = await connectRaw(clean);
       const byId = (topicId: string, name: string | null = null) =>
@@ -94,7 +95,7 @@ describe('every version: Metadata', () => {
     });
   }
 
-  it('v1 of no topics names none', async () => {
+  it('v1 returns no topics for an empty list', async () => {
     const connection = await connectRaw(clean);
     assert.deepEqual((await connection.request(metadataApi, 1, { topics: [] })).topics, []);
   });
@@ -188,7 +189,7 @@ describe('every version: InitProducerId', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(initProducerIdApi)) {
-    it(`v${version} gives a new identity each time`, async () => {
+    it(`v${version} returns a new producer ID each time`, async () => {
       const connection = await connectRaw(clean);
       const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
       const first = await connection.request(initProducerIdApi, version, request);

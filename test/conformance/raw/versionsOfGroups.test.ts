@@ -1,4 +1,4 @@
-/** Every version of the classic group APIs: a whole session of a member, and what it commits. */
+/** Every version of the classic group APIs: a member's whole session, and offset commits. */
 import assert from 'node:assert/strict';
 import {
   consumerProtocolAssignment,
@@ -21,7 +21,7 @@ import { connectRaw } from './connection.ts';
 import { connectCoordinator, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-/** Version and message, as consumers put them into JoinGroup and SyncGroup. */
+/** Consumers prefix the payloads of JoinGroup and SyncGroup with a version. */
 const version0 = Buffer.from([0, 0]);
 const subscription = Buffer.concat([
   version0,
@@ -180,7 +180,7 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
     });
   }
 
-  /** Offsets make a group that is Empty; nobody ever joined it. */
+  /** Creates an Empty group by committing offsets without joining. */
   async function createEmptyGroup() {
     const topic = await createRawTopic(clean);
     const groupId = unique('conformance.group');
@@ -209,7 +209,7 @@ describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGrou
     });
   }
 
-  /** A group that this coordinator would have: it has deleted it. */
+  /** Deletes the group and then describes it, so that the unknown group belongs to this coordinator. */
   async function describeUnknown(
     coordinator: Awaited<ReturnType<typeof connectCoordinator>>,
     version: number,

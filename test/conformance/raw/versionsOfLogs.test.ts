@@ -1,6 +1,6 @@
 /**
- * Every version of the APIs that look into logs and cut them: DeleteRecords, DescribeLogDirs,
- * AlterReplicaLogDirs, DescribeProducers.
+ * Every version of the APIs that inspect and truncate logs: DeleteRecords, DescribeLogDirs,
+ * AlterReplicaLogDirs and DescribeProducers.
  */
 import assert from 'node:assert/strict';
 import { alterReplicaLogDirsApi } from '../../../src/protocol/messages/alterReplicaLogDirs.ts';
@@ -50,7 +50,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
       if (version >= 5) assert.equal(directory?.isCordoned, false);
     });
 
-    it(`DescribeLogDirs v${version} of all topics, and of one that is not there`, async () => {
+    it(`DescribeLogDirs v${version} describes all topics, and omits an unknown one`, async () => {
       const topic = await createRawTopic(clean, 2);
       const leader = await connectLeader(clean, topic);
       const all = await eventually('both replicas', async () => {
@@ -66,7 +66,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
     });
   }
 
-  it('DescribeProducers v0 of the leader and of a follower', async () => {
+  it('DescribeProducers v0 returns the same state on the leader and on a follower', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const follower = await connectTo(clean, topic.partitions[0]?.follower ?? '');
@@ -98,7 +98,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
     });
   });
 
-  it('DescribeProducers: a producer stays known when its records are deleted, and a new epoch starts anew', async () => {
+  it('DescribeProducers retains a producer whose records were deleted, and a new epoch resets its sequence', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const { producerId } = await initProducer();
@@ -118,7 +118,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
     );
   });
 
-  it('DescribeProducers of what is not there', async () => {
+  it('DescribeProducers returns errors for unknown topics and partitions', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     assert.equal((await describeProducers(leader, topic, 4)).errorCode, 3);
@@ -127,7 +127,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
   });
 
   for (const version of versionsOf(alterReplicaLogDirsApi)) {
-    it(`AlterReplicaLogDirs v${version} where a broker has one directory`, async () => {
+    it(`AlterReplicaLogDirs v${version} accepts only the broker's single log directory`, async () => {
       const topic = await createRawTopic(clean, 2);
       const leader = await connectLeader(clean, topic);
       const { results } = await leader.request(describeLogDirsApi, 4, { topics: null });
@@ -147,7 +147,7 @@ describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () 
   }
 
   for (const version of versionsOf(listOffsetsApi, 8)) {
-    it(`ListOffsets v${version} of the marks of tiered storage, where nothing is tiered`, async () => {
+    it(`ListOffsets v${version} handles the tiered storage timestamps without tiered storage`, async () => {
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
       await produce(leader, topic, batchOf(['a', 'b', 'c']));

@@ -1,4 +1,4 @@
-/** Every version of the APIs that clients ask more rarely; and that none is served without a test here. */
+/** Every version of the less common APIs. Also checks that every supported API has tests in this folder. */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { addRaftVoterApi } from '../../../src/protocol/messages/addRaftVoter.ts';
@@ -19,7 +19,7 @@ import { connectRaw, software } from './connection.ts';
 import { batchOf, connectCoordinator, connectLeader, createRawTopic, produce } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-/** Keys of the APIs whose every version is asked in this folder. */
+/** The keys of the APIs that are tested in every version in this folder. */
 const testedApiKeys = [
   0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31,
   32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 55, 57, 60, 61, 64, 65, 66,
@@ -96,7 +96,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
   }
 
   for (const version of versionsOf(unregisterBrokerApi)) {
-    it(`UnregisterBroker v${version} of a broker that is not there`, async () => {
+    it(`UnregisterBroker v${version} rejects an unknown broker`, async () => {
       const connection = await connectRaw(clean);
       const response = await connection.request(unregisterBrokerApi, version, { brokerId: 77 });
       assert.equal(response.errorCode, 102, 'BROKER_ID_NOT_REGISTERED');
@@ -104,7 +104,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     });
   }
 
-  it('UnregisterController v0 of one that is not there, of the active one, and of another', async () => {
+  it('UnregisterController v0 rejects an unknown and the active controller, and accepts another one', async () => {
     const connection = await connectRaw(clean);
     const missing = await connection.request(unregisterControllerApi, 0, { controllerId: 77 });
     assert.equal(missing.errorCode, 136, 'CONTROLLER_ID_NOT_REGISTERED');
@@ -126,7 +126,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     ...versionsOf(removeRaftVoterApi).map((version) => ({ api: removeRaftVoterApi, version })),
   ];
   for (const { api, version } of voterRequests) {
-    it(`${api.name} v${version} where the voters are fixed`, async () => {
+    it(`${api.name} v${version} is rejected by a static quorum`, async () => {
       const connection = await connectRaw(clean);
       const send = (changed: Partial<typeof voter> | { readonly clusterId: string }) =>
         connection.request(api, version, { ...voter, ...endpoint, ...changed });
@@ -139,7 +139,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
   }
 
   for (const version of versionsOf(saslHandshakeApi)) {
-    it(`SaslHandshake v${version} where nobody has to log in`, async () => {
+    it(`SaslHandshake v${version} is rejected on a listener without SASL`, async () => {
       const connection = await connectRaw(clean);
       const response = await connection.request(saslHandshakeApi, version, { mechanism: 'PLAIN' });
       assert.deepEqual([response.errorCode, response.mechanisms], [34, []], 'ILLEGAL_SASL_STATE');
@@ -147,7 +147,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
   }
 
   for (const version of versionsOf(saslAuthenticateApi)) {
-    it(`SaslAuthenticate v${version} where nobody has to log in`, async () => {
+    it(`SaslAuthenticate v${version} is rejected on a listener without SASL`, async () => {
       const connection = await connectRaw(clean);
       const response = await connection.request(saslAuthenticateApi, version, {
         authBytes: Buffer.from('x'),
@@ -160,8 +160,8 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
     });
   }
 
-  /** Apache Kafka serves many more. */
-  it('nothing is served that these tests do not ask in every version', async function () {
+  /** Apache Kafka supports more APIs. */
+  it('supports no API that these tests do not cover', async function () {
     if (!isEddy()) this.skip();
     const connection = await connectRaw(clean);
     const { apiKeys } = await connection.request(apiVersionsApi, 0, software);

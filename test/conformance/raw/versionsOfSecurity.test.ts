@@ -1,6 +1,6 @@
 /**
- * ACLs in every version, where the brokers have no authorizer (with one, see `eddy/rights.test.ts`), users
- * with passwords, quotas, delegation tokens.
+ * Every version of the APIs for ACLs, SCRAM credentials, quotas and delegation tokens. The brokers have no
+ * authorizer. `eddy/acls.test.ts` tests ACLs with one.
  */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
@@ -22,7 +22,7 @@ import { versionsOf } from './versions.ts';
 
 const securityDisabled = 54;
 
-describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, quotas', () => {
+describe('every version: DescribeAcls, CreateAcls, DeleteAcls, SCRAM credentials, quotas', () => {
   const clean = cleanUp();
 
   const matchAll = {
@@ -60,7 +60,7 @@ describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, q
   ] as const;
   for (const [api, request] of tokenRequests) {
     for (const version of versionsOf(api)) {
-      it(`${api.name} v${version} where nobody logs in`, async () => {
+      it(`${api.name} v${version} is rejected without authentication`, async () => {
         const connection = await connectRaw(clean);
         const owner =
           api.key === 38 && version >= 3 ? { ownerPrincipalType: null, ownerPrincipalName: null } : {};

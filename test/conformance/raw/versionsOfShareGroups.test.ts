@@ -1,6 +1,6 @@
 /**
- * Every version of what administrators and brokers ask of share groups (KIP-932), and what other kinds of
- * group hear of one.
+ * Every version of the admin and inter-broker APIs for share groups (KIP-932), and conflicts with other group
+ * types.
  */
 import assert from 'node:assert/strict';
 import { alterShareGroupOffsetsApi } from '../../../src/protocol/messages/alterShareGroupOffsets.ts';
@@ -87,7 +87,7 @@ describe('every version: share groups', () => {
     });
   }
 
-  it('AlterShareGroupOffsets v0 and DeleteShareGroupOffsets v0, of a group without members', async () => {
+  it('AlterShareGroupOffsets v0 and DeleteShareGroupOffsets v0 require an empty group', async () => {
     const { topic, groupId, member } = await join();
     const { coordinator } = member;
     const alter = (startOffset: number) => {
@@ -114,7 +114,7 @@ describe('every version: share groups', () => {
     assert.deepEqual((await last.fetch()).acquired, ['0-3 x1'], 'the group starts from the beginning');
   });
 
-  it('is listed with its type, and deleted once it has no members', async () => {
+  it('lists a group by type, and deletes it when it is empty', async () => {
     const { groupId, member } = await join();
     const { coordinator } = member;
     const list = async () => {
@@ -137,7 +137,7 @@ describe('every version: share groups', () => {
     assert.equal(await list(), undefined);
   });
 
-  it('keeps its group id from other kinds of group', async () => {
+  it('does not share a group ID with other group types', async () => {
     const { topic, groupId, member } = await join();
     const { coordinator, memberId } = member;
     const classic = await RawMember.connect(clean, groupId);
@@ -179,7 +179,7 @@ describe('every version: share groups', () => {
     assert.equal(response.errorCode, GROUP_ID_NOT_FOUND);
   });
 
-  it('the state of a partition: versions of Initialize, Read, Write, ReadSummary and Delete', async () => {
+  it('initializes, reads, writes, summarizes and deletes the state of a share partition', async () => {
     const topic = await createRawTopic(clean);
     const groupId = unique('conformance.share');
     const shareCoordinator = await connectShareCoordinator(`${groupId}:${topic.id}:0`);
@@ -251,7 +251,7 @@ describe('every version: share groups', () => {
     assert.equal((await read(3))?.errorCode, INVALID_REQUEST);
   });
 
-  /** A connection to the broker that keeps the state of a group in a partition. */
+  /** Connects to the share coordinator for the given key. */
   async function connectShareCoordinator(key: string): Promise<RawConnection> {
     const connection = await connectRaw(clean);
     const find = (keyType: number, coordinatorKeys: readonly string[]) =>

@@ -1,6 +1,6 @@
 /**
- * Every version of the transactions' APIs: a transaction that writes and commits offsets, and what is told of
- * it.
+ * Every version of the transaction APIs: adding partitions, committing offsets, ending, listing and
+ * describing transactions.
  */
 import assert from 'node:assert/strict';
 import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
@@ -17,7 +17,7 @@ import type { RawConnection } from './connection.ts';
 import { connectCoordinator, connectLeader, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-/** The last version of AddPartitionsToTxn that clients speak. */
+/** The last version of AddPartitionsToTxn that clients use. Later ones are for brokers. */
 const lastClientVersion = 3;
 
 const fencedErrorMessage = 'INVALID_PRODUCER_EPOCH, from v2 on PRODUCER_FENCED';
