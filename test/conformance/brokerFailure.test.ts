@@ -16,10 +16,10 @@ import {
 import { openAdmin } from './platformatic/clients.ts';
 import { alterConfigs, set, topicResource } from './raw/configs.ts';
 import { connectRaw, connectTo } from './raw/connection.ts';
-import { createRetryingProducer } from './raw/stubbornProducer.ts';
+import { createRetryingProducer } from './raw/retryingProducer.ts';
 import { batchOf, describeTopic, produce } from './raw/topics.ts';
+import { restoreCluster, restoreTimeoutMs } from './restoreCluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
-import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 describe('when brokers fail', function () {
   this.timeout(180_000);

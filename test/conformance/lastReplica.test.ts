@@ -21,8 +21,8 @@ import {
 import { connectRaw, connectTo } from './raw/connection.ts';
 import { fetchAll } from './raw/fetching.ts';
 import { batchOf, decodeValues, describeTopic, produce, type RawTopic } from './raw/topics.ts';
+import { restoreCluster, restoreTimeoutMs } from './restoreCluster.ts';
 import { cleanUp, eventually, unique } from './support.ts';
-import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 /** The leader, ISR, eligible leader replicas (ELR) and last known ELR of a partition. */
 interface LeadershipState {

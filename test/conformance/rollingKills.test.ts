@@ -18,8 +18,8 @@ import {
   readAll,
 } from './kafkajs/clients.ts';
 import { connectRaw } from './raw/connection.ts';
+import { restoreCluster, restoreTimeoutMs } from './restoreCluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
-import { restoreCluster, restoreTimeoutMs } from './wholeCluster.ts';
 
 const partitions = 6;
 const messageCount = 100_000;

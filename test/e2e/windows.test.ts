@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
-import { RawClient } from '../storedData/wire.ts';
+import { RawClient } from '../storedData/rawClient.ts';
 import {
   captureTestEnd,
   openEddy,

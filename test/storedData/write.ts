@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { KafkaServer } from '../../src/server/server.ts';
 import { accounts, committed, groupId, orders } from './contents.ts';
 import { pack } from './packed.ts';
-import { RawClient, until } from './wire.ts';
+import { RawClient, until } from './rawClient.ts';
 
 /** Few `__consumer_offsets` partitions and frequent snapshots keep the fixtures small but complete. */
 const configs = {

@@ -8,8 +8,8 @@ import { startPracticeConsumer } from '../../../src/client/consume/practiceConsu
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { canStopBrokers, crashBrokers, killBroker, startBrokers } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
+import { restoreCluster, restoreTimeoutMs } from '../restoreCluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { restoreCluster, restoreTimeoutMs } from '../wholeCluster.ts';
 import { bytes, createTestTopic, openClient, profile, read, text } from './clients.ts';
 
 describe("Eddy's client when brokers fail", function () {

@@ -20,7 +20,7 @@ import {
 } from '../cluster.ts';
 import { connectAdmin, readAll, texts } from '../kafkajs/clients.ts';
 import { connectRaw } from '../raw/connection.ts';
-import { createRetryingProducer } from '../raw/stubbornProducer.ts';
+import { createRetryingProducer } from '../raw/retryingProducer.ts';
 import { batchOf, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';

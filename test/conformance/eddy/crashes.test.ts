@@ -8,7 +8,7 @@ import { zeroUuid } from '../../../src/protocol/schema.ts';
 import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';
-import { createRetryingProducer } from '../raw/stubbornProducer.ts';
+import { createRetryingProducer } from '../raw/retryingProducer.ts';
 import { decodeValues, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { PersistentCluster } from './persistentCluster.ts';

@@ -6,7 +6,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isEddy } from '../../conformance/cluster.ts';
 import { PersistentCluster } from '../../conformance/eddy/persistentCluster.ts';
-import { createRetryingProducer } from '../../conformance/raw/stubbornProducer.ts';
+import { createRetryingProducer } from '../../conformance/raw/retryingProducer.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';

@@ -6,7 +6,7 @@ import type { ServerOptions } from '../../../src/server/control.ts';
 import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
-import { RawClient } from '../../storedData/wire.ts';
+import { RawClient } from '../../storedData/rawClient.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const nodeIds = [1, 2, 3];

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { accounts, committed, groupId, orders } from '../../storedData/contents.ts';
 import { unpack } from '../../storedData/packed.ts';
-import { type StoredCluster, startStoredCluster } from '../../storedData/startStored.ts';
+import { type StoredCluster, startStoredCluster } from '../../storedData/startStoredCluster.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const numbered = orders.rounds.flat().map((value, offset) => `${offset}:${value}`);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { createClusterWorker } from '../../../src/host/controlChannel.ts';
-import { RawClient } from '../../storedData/wire.ts';
+import { RawClient } from '../../storedData/rawClient.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const worker = join(import.meta.dirname, '..', '..', '..', 'src', 'server', 'worker.ts');

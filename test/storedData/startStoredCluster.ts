@@ -1,7 +1,7 @@
 /** Starts an in-process cluster on a data directory and free ports, in the same way as the extension does. */
 import type { ServerOptions } from '../../src/server/control.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
-import { RawClient } from './wire.ts';
+import { RawClient } from './rawClient.ts';
 
 export interface StoredCluster {
   readonly wire: RawClient;
