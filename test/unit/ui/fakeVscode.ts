@@ -15,7 +15,7 @@ export interface PickItem {
   readonly picked?: boolean;
 }
 
-/** What the extension has shown since the last `resetUser`, and how the user responds. */
+/** The messages and prompts shown since the last `resetUser`, and the scripted user input. */
 export const user = {
   /** For example `error: No such topic.` */
   messages: [] as string[],
