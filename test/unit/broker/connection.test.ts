@@ -150,7 +150,7 @@ describe('Connection', () => {
       const test = new ConnectionHarness();
       test.fault = { kind: 'cut' };
       test.connection.receive(test.request(1));
-      assert.deepEqual([test.started, test.closeReason], [[], 'a fault cuts Heartbeat']);
+      assert.deepEqual([test.started, test.closeReason], [[], 'an injected fault interrupted Heartbeat']);
       const other = new ConnectionHarness();
       other.fault = { kind: 'lostAnswer' };
       other.connection.receive(other.request(1, 'a'));

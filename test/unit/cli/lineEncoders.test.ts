@@ -76,7 +76,7 @@ describe('eddy publish with a schema', () => {
       messages.map(({ value }) => Buffer.from(value ?? []).toString('utf8', 5)),
       ['{"base64":"AA=="}', '"[1]"'],
     );
-    assert.match(lineError?.reason ?? '', /not decoded/);
+    assert.match(lineError?.reason ?? '', /undecoded bytes/);
   });
 
   it('suggests --format text for a value that looks like the output of eddy read', async () => {

@@ -69,7 +69,7 @@ describe('planRead', () => {
   });
 
   it('rejects an unknown topic or partition', async () => {
-    await assert.rejects(plan({ topic: 'missing' }), /there is no topic missing/);
+    await assert.rejects(plan({ topic: 'missing' }), /topic not found: missing/);
     await assert.rejects(
       plan({ partitions: new Set([1, 7]) }),
       /orders has no partition 7 \(partition count: 2\)/,

@@ -298,7 +298,7 @@ describe('lint on the command line', () => {
       symlinkSync(at('gone'), at('link'));
       const { code, complaints } = await lint(at('link'));
       assert.equal(code, 2);
-      assert.match(complaints, /the link .*link leads nowhere/);
+      assert.match(complaints, /the link .*link is broken/);
     });
 
     it('is 3 for a folder or file that cannot be read, which is told in every format', async function () {

@@ -121,7 +121,7 @@ describe('ClusterLog', () => {
     look();
     test.until('it leads again', () => test.replica(second, 't', 5).role === 'leader');
     assert.deepEqual(look(), [
-      `t-0, t-1, t-2, t-3 and 2 more: broker ${second}, the preferred leader, leads instead of broker ${third}`,
+      `t-0, t-1, t-2, t-3 and 2 more: broker ${second}, the preferred leader, took over from broker ${third}`,
     ]);
   });
 

@@ -69,7 +69,9 @@ describe('MemoryPlace', () => {
     await before.commit('shop', 'orders', 2);
     await stop(0);
     const after = await start();
-    assert.deepEqual(lines, ['orders: there was no time or room to save the oldest 3 messages']);
+    assert.deepEqual(lines, [
+      'orders: the oldest 3 messages were not saved because of the time or size limit',
+    ]);
     await after.produce('orders', ['d']);
     assert.deepEqual(await after.read('orders', 0, 3), ['3:d']);
     assert.equal(await after.committed('shop', 'orders'), 2);
@@ -82,7 +84,7 @@ describe('MemoryPlace', () => {
     await stop();
     truncateSync(file(), statSync(file()).size - 1);
     const after = await start();
-    assert.match(lines.join(), /^the previous cluster cannot be restored: It was not written to its end/);
+    assert.match(lines.join(), /^the previous cluster cannot be restored: The saved file is incomplete/);
     assert.deepEqual(await after.topics(), []);
     await stop();
   });

@@ -77,7 +77,7 @@ describe('Persistence', () => {
     const lines: string[] = [];
     const after = await open(nodes, lines);
     assert.equal(logOf(after).logEndOffset, 1);
-    assert.match(lines.join(), /broker 1: orders-0: cut 9 bytes/);
+    assert.match(lines.join(), /broker 1: orders-0: truncated 9 bytes/);
     await after.close();
   });
 

@@ -71,7 +71,10 @@ describe('Stored data', () => {
     assert.deepEqual(await cluster.wire.read(orders.name), numbered);
     assert.equal(await cluster.wire.committed(groupId, orders.name), committed);
     assert.deepEqual(await cluster.wire.configs(orders.name), { 'retention.ms': '-1' });
-    assert.match(reports(cluster).join(), /the metadata was damaged on all brokers: taken in again .*orders/);
+    assert.match(
+      reports(cluster).join(),
+      /the metadata was damaged on all brokers: topics restored .*orders/,
+    );
   });
 
   it('keeps folders that nobody knows, and takes them in again when it is asked to', async () => {
@@ -83,7 +86,7 @@ describe('Stored data', () => {
     }
     const cluster = await start();
     assert.deepEqual(await cluster.wire.topics(), ['__consumer_offsets', accounts.name, orders.name]);
-    assert.match(reports(cluster).join(), /put aside as forgotten-0\.1-stray/);
+    assert.match(reports(cluster).join(), /moved aside to forgotten-0\.1-stray/);
     await cluster.close();
     const storage = { directory: directory(), flush: 'os', restoresStrays: true } as const;
     const again = await start(directory(), { storage });

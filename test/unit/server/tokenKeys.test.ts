@@ -112,7 +112,7 @@ describe('signed tokens', () => {
     const onlyPublic = createSignatureCheck(parseTokenKeys(String(pem)));
     const forged = tokenOf({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
     const outcome = checkToken(forged, {}, now, onlyPublic);
-    assert.match('reason' in outcome ? outcome.reason : '', /kind HS256/);
+    assert.match('reason' in outcome ? outcome.reason : '', /algorithm HS256/);
     assert.ok('principal' in checkToken(tokenOf({}, pairs.RS256.privateKey), {}, now, onlyPublic));
   });
 

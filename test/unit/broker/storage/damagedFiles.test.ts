@@ -112,7 +112,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
       assert.match(
         reports.join(),
-        /topics restored from their directories: orders, single\. Their configs are gone, and their messages are kept/,
+        /topics restored from their directories: orders, single\. Their configs are lost, so their retention is unlimited/,
       );
     });
 
@@ -129,7 +129,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       const reports: string[] = [];
       const test = startedOn(withoutLastChange(files), reports);
       assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
-      assert.match(reports.join(), /the metadata was damaged on all brokers: taken in again .*: single\./);
+      assert.match(reports.join(), /the metadata was damaged on all brokers: topics restored .*: single\./);
     });
 
     it('it is told once what a segment held that no broker has, and all others can be read', () => {
@@ -165,7 +165,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       assert.deepEqual(valuesOf(test, 'single'), found);
       assert.match(
         reports.join('\n'),
-        /2: single-0: 1 message was damaged on every broker, from offset \d+ on/,
+        /2: single-0: 1 message was damaged on all brokers, starting at offset \d+\./,
       );
     });
   });

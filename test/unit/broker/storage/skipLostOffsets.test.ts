@@ -61,8 +61,8 @@ describe('The end of a log that is gone from every broker', () => {
       }
       const told = reports.filter((line) => line.includes('lost on all brokers'));
       assert.deepEqual(told, [
-        '1: orders-0: the last 1 message was gone from every broker',
-        '2: single-0: the last 1 message was gone from every broker',
+        '1: orders-0: the last 1 message was lost on all brokers',
+        '2: single-0: the last 1 message was lost on all brokers',
       ]);
     });
   }
@@ -75,7 +75,7 @@ describe('The end of a log that is gone from every broker', () => {
       produce(test, topic, 'next');
       assert.deepEqual(offsetsOf(test, topic), [3]);
     }
-    assert.match(reports.join(), /orders-0: the last 3 messages were gone .*single-0: the last 3 messages/);
+    assert.match(reports.join(), /orders-0: the last 3 messages were lost .*single-0: the last 3 messages/);
   });
 
   it('keeps its offsets when messages were deleted right before a power cut, and nothing is told', () => {
@@ -109,7 +109,7 @@ describe('The end of a log that is gone from every broker', () => {
     assert.deepEqual(offsetsOf(test, 'single'), [0, 1, 3]);
     assert.match(
       reports.join(),
-      /orders-0: the last 1 message was gone .*single-0: the last 1 message was gone/,
+      /orders-0: the last 1 message was lost .*single-0: the last 1 message was lost/,
     );
   });
 

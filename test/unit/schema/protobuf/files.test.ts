@@ -48,13 +48,13 @@ describe('files of Protobuf', () => {
     assert.deepEqual(problemsOf(order, references), []);
     assert.ok(readLinkedFile(order, references).registry.getMessage('shared.Money'));
     assert.deepEqual(problemsOf(`${proto3}import "all.proto"; message A { Hidden h = 1; }`, references), [
-      'Hidden: There is no type Hidden in this file or in what it imports.',
+      'Hidden: The type Hidden is not defined in this file or its imports.',
     ]);
   });
 
   it('reads a file without an import that only brings options', () => {
     const text = `${proto3}import "shop/rules.proto"; message A { int32 n = 1 [(shop.rule) = {max: 5}]; }`;
-    assert.deepEqual(problemsOf(text), ['"shop/rules.proto": There is no file shop/rules.proto.']);
+    assert.deepEqual(problemsOf(text), ['"shop/rules.proto": The file shop/rules.proto was not found.']);
     assert.ok(readLinkedFile(text, []).registry.getMessage('A'));
     const other = { name: 'b.proto', text: `${proto3}import "a.proto";` };
     assert.deepEqual(problemsOf('import "b.proto"; import "a.proto";', [other]), [
@@ -72,7 +72,7 @@ describe('files of Protobuf', () => {
         google.type.Date on = 2; }`;
     assert.deepEqual(problemsOf(text), []);
     const own = { name: 'google/type/date.proto', text: `${proto3}package google.type; message Day {}` };
-    assert.match(problemsOf(text, [own]).join(), /There is no type google\.type\.Date/);
+    assert.match(problemsOf(text, [own]).join(), /The type google\.type\.Date is not defined/);
   });
 
   it('takes a map that is written out for a map', () => {
@@ -137,8 +137,8 @@ describe('problems of a .proto file', () => {
     ],
     ['/* message A {}', '/*: Unterminated comment: */ is missing.'],
     ['import "a;\n', '": Unterminated string: " is missing.'],
-    ['message A { int32 é = 1; }', 'é: é has no meaning here.'],
-    ['message A { int32 a = 1; int32 b = 1; }', 'b: a has the number 1, too.'],
+    ['message A { int32 é = 1; }', 'é: Unexpected é.'],
+    ['message A { int32 a = 1; int32 b = 1; }', 'b: a already uses the number 1.'],
     ['message A { int32 a = 1; int32 a = 2; } message A {}', 'a: a appears twice.', 'A: A appears twice.'],
     ['message A { reserved 2 to 4; int32 a = 3; }', 'a: The number 3 is reserved.'],
     ['message A { reserved "a"; int32 a = 3; }', 'a: The name a is reserved.'],
@@ -148,10 +148,10 @@ describe('problems of a .proto file', () => {
     ['message A { oneof a { } }', 'a: A oneof must have at least one field.'],
     ['message A { oneof a { repeated int32 b = 1; } }', 'repeated: A field in a oneof cannot be repeated.'],
     ['enum A { B = 1; }', 'B: The first value of an enum must be 0 in proto3.'],
-    ['enum A { B = 0; C = 0; }', 'C: B has the number 0, too.'],
+    ['enum A { B = 0; C = 0; }', 'C: B already uses the number 0.'],
     [
       'option java_pakage = "x";',
-      'java_pakage: There is no option java_pakage here; one of your own stands in brackets: (java_pakage).',
+      'java_pakage: Unknown option java_pakage. Write a custom option in parentheses: (java_pakage).',
     ],
     ['message A { int32 a = 1 [packed = 5]; }', 'packed: The option packed cannot have this value.'],
   ];
@@ -211,7 +211,7 @@ describe('hostile schemas of Protobuf', () => {
     ).flat();
     assert.ok(readLinkedFile('import "39-0.proto"; message A {}', layers).registry.getMessage('A'));
     const chain = Array.from({ length: 5_000 }, (_, at) => ({ name: `${at}`, text: `import "${at + 1}";` }));
-    assert.match(problemsOf('import "0";', chain).join(), /At most 100 files/);
+    assert.match(problemsOf('import "0";', chain).join(), /nested at most 100 levels/);
   });
 
   it('may use any name', () => {
