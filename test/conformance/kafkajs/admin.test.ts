@@ -95,7 +95,9 @@ describe('KafkaJS admin: topics', () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean);
     await admin.deleteTopics({ topics: [topic] });
-    await eventually('gone', async () => (!(await admin.listTopics()).includes(topic) ? true : undefined));
+    await eventually('the deletion', async () =>
+      !(await admin.listTopics()).includes(topic) ? true : undefined,
+    );
     const adminWithoutRetries = new kafkajs.Kafka({
       brokers: [...bootstrapServers()],
       logLevel: kafkajs.logLevel.NOTHING,

@@ -75,7 +75,7 @@ describe('KafkaJS consumer group', () => {
     const after = await waitForStableGroup(admin, groupId, topic, 1);
     const tookMs = Date.now() - killedAt;
     assert.deepEqual(assignedPartitions(after), [0, 1, 2]);
-    assert.ok(tookMs > 3000, `session timeout is 6000 ms, but the member was gone after ${tookMs} ms`);
+    assert.ok(tookMs > 3000, `session timeout is 6000 ms, but the member was removed after ${tookMs} ms`);
     const producer = await connectProducer(clean);
     const messages = [0, 1, 2].map((partition) => ({ value: String(partition), partition }));
     await producer.send({ topic, messages });

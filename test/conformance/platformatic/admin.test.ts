@@ -29,7 +29,9 @@ describe('@platformatic/kafka admin', () => {
     assert.ok((await admin.listTopics()).includes(topic));
     assert.ok(errorNames(await expectFailure(create())).includes('TOPIC_ALREADY_EXISTS'));
     await admin.deleteTopics({ topics: [topic] });
-    await eventually('gone', async () => (!(await admin.listTopics()).includes(topic) ? true : undefined));
+    await eventually('the deletion', async () =>
+      !(await admin.listTopics()).includes(topic) ? true : undefined,
+    );
     const [recreated] = await eventually('created again', create);
     assert.notEqual(recreated?.id, created?.id);
   });

@@ -77,7 +77,7 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
         return result?.errorCode;
       };
       assert.equal(await remove(), 0);
-      await eventually('gone', async () => ((await remove()) === 3 ? true : undefined));
+      await eventually('the deletion', async () => ((await remove()) === 3 ? true : undefined));
     });
   }
 
@@ -91,7 +91,7 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
     };
     const removed = await remove();
     assert.deepEqual([removed?.errorCode, removed?.name, removed?.topicId], [0, topic.name, topic.id]);
-    await eventually('gone', async () => ((await remove())?.errorCode === 100 ? true : undefined));
+    await eventually('the deletion', async () => ((await remove())?.errorCode === 100 ? true : undefined));
   });
 
   for (const version of versionsOf(createPartitionsApi)) {
