@@ -159,14 +159,18 @@ describe("Eddy's client", () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 7);
     const keys = Array.from({ length: 40 }, (_, index) => `order-${index}`);
-    const ours = await client.produce(keys.map((key) => ({ topic, key: bytes(key), value: bytes('eddy') })));
+    const eddyResults = await client.produce(
+      keys.map((key) => ({ topic, key: bytes(key), value: bytes('eddy') })),
+    );
     const producer = await connectProducer(clean);
     await producer.send({ topic, messages: keys.map((key) => ({ key, value: 'kafkajs' })) });
     const { records, waitForCount } = await read(clean, client, { topics: [topic], from: 'earliest' });
     await waitForCount(80);
     for (const [index, key] of keys.entries()) {
-      const theirs = records.find((record) => text(record.key) === key && text(record.value) === 'kafkajs');
-      assert.equal(theirs?.partition, ours[index]?.partition, key);
+      const kafkaJsRecord = records.find(
+        (record) => text(record.key) === key && text(record.value) === 'kafkajs',
+      );
+      assert.equal(kafkaJsRecord?.partition, eddyResults[index]?.partition, key);
     }
   });
 

@@ -58,15 +58,15 @@ describe('the command line', () => {
     const old = { topic, value: bytes('old'), timestamp: yesterday };
     await client.produce([old, { topic, value: bytes('there') }]);
     const child = start('read', topic, '--from', '-1h', '--follow', '--max', '2', '--format', 'json');
-    let out = '';
+    let stdout = '';
     child.stdout?.on('data', (data: Buffer) => {
-      out += data;
+      stdout += data;
     });
     const closed = once(child, 'close');
-    await eventually('the existing message', () => out.includes('"there"') || undefined);
+    await eventually('the existing message', () => stdout.includes('"there"') || undefined);
     await client.produce([{ topic, value: bytes('new'), timestamp: yesterday }]);
     await closed;
-    assert.match(out, /^.*"there".*\n.*"new".*\n$/);
+    assert.match(stdout, /^.*"there".*\n.*"new".*\n$/);
     assert.equal(child.exitCode, 0);
   });
 
@@ -108,7 +108,7 @@ describe('the command line', () => {
     const topic = await createTestTopic(clean, client, 1);
     const child = start('publish', topic);
     assert.ok(child.stdout !== null && child.stderr !== null);
-    const [out, stderr] = [text(child.stdout), text(child.stderr)];
+    const [stdout, stderr] = [text(child.stdout), text(child.stderr)];
     child.stdin?.write('a\nb\n');
     await eventually(
       'both have arrived',
@@ -116,7 +116,10 @@ describe('the command line', () => {
     );
     child.kill('SIGINT');
     await once(child, 'close');
-    assert.deepEqual([child.exitCode, await out, await stderr], [130, `2 messages sent to ${topic}\n`, '']);
+    assert.deepEqual(
+      [child.exitCode, await stdout, await stderr],
+      [130, `2 messages sent to ${topic}\n`, ''],
+    );
   });
 
   it('prints topics and groups as JSON lines', async () => {

@@ -46,6 +46,6 @@ export function outputLines({ stdout }: CliResult): readonly string[] {
 export async function waitForResult(child: ChildProcess): Promise<CliResult> {
   const { stdout, stderr } = child;
   assert.ok(stdout !== null && stderr !== null);
-  const [out, readerErrors] = await Promise.all([text(stdout), text(stderr), once(child, 'close')]);
-  return { code: child.exitCode, stdout: out, stderr: readerErrors };
+  const [output, errorOutput] = await Promise.all([text(stdout), text(stderr), once(child, 'close')]);
+  return { code: child.exitCode, stdout: output, stderr: errorOutput };
 }
