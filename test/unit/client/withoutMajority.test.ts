@@ -58,10 +58,10 @@ describe('publishing without a majority', () => {
   });
 
   for (const [when, isKnown, isOwn] of [
-    ['as its first message', false, true],
-    ['after others', true, true],
-    ['as the first message of another process', false, false],
-    ['after others of another process', true, false],
+    ['for the first message', false, true],
+    ['after earlier messages', true, true],
+    ['for the first message from another process', false, false],
+    ['after earlier messages from another process', true, false],
   ] as const) {
     it(`fails with NO_MAJORITY on every partition, ${when}`, async () => {
       if (!isOwn) client = new ClusterClient({ profile: client.profile });

@@ -53,12 +53,12 @@ describe('mistyped lines of a producer', () => {
       assert.equal(found.length, 1);
       assert.equal(applied(text, found[0]?.fix), block(meant, json));
       const kept = applied(text, found[0]?.keepFix);
-      assert.deepEqual(warnings(kept), [], 'an empty line above says that it is meant');
+      assert.deepEqual(warnings(kept), [], 'an empty line above marks the text as intended');
       const values = [text, kept].map((one) => {
         const [first] = parseKafkaFile(one).blocks;
         return first?.block.kind === 'producer' ? first.block.value?.text : undefined;
       });
-      assert.equal(values[0], values[1], 'what is sent is the same');
+      assert.equal(values[0], values[1], 'the published value is unchanged');
     });
   }
 
@@ -106,10 +106,10 @@ describe('messages that are meant as they are', () => {
   const messages: Readonly<Record<string, readonly string[]>> = {
     JSON: ['{', '  "key": "a",', '  "value": { "topic": "x" }', '}'],
     'JSON lines': ['{"key":1}', '{"key":2}'],
-    'JSON with turned quotes inside': ['{ "says": "“hi”, “you”" }'],
+    'JSON with typographic quotes inside': ['{ "says": "“hi”, “you”" }'],
     'a JSON string': ['"key"'],
     YAML: ['name: Kim', 'key: 5', 'topic: x'],
-    'YAML that begins with a usual word': ['value: 21.5', 'unit: C'],
+    'YAML that begins with a property-like key': ['value: 21.5', 'unit: C'],
     'YAML of offsets': ['partition: 2', 'offset: 17'],
     'YAML with a comment': ['# sensors of the east', 'name: a', 'unit: C'],
     'a YAML list': ['- topic: a', '- topic: b'],

@@ -4,14 +4,14 @@ import { maskSecrets } from '../../../src/kafkaFile/variables/scope.ts';
 
 describe('a secret is hidden', () => {
   for (const [how, secret, written] of [
-    ['as it is', 'a.b(\\c', 'a.b(\\c'],
+    ['without escapes', 'a.b(\\c', 'a.b(\\c'],
     ['with escaped padding', 'c2VzYW1l==', String.raw`c2VzYW1l\u003d\u003D`],
     ['with escaped slashes', 'ab/cd', String.raw`ab\/cd`],
-    ['in ASCII only', 'sésame', String.raw`s\u00e9same`],
+    ['with Unicode escapes', 'sésame', String.raw`s\u00e9same`],
     ['in JSON inside of JSON', 'se"sa\nme', String.raw`se\\\"sa\\nme`],
     ['when it is as long as a certificate', 'abc/'.repeat(2000), 'abc\\/'.repeat(2000)],
   ] as const) {
-    it(how, () => {
+    it(`masks a secret ${how}`, () => {
       const secrets = new Map([['token', secret]]);
       assert.equal(maskSecrets(`"\\u00e9 ${written} \\n"`, { secrets }), '"\\u00e9 •••• \\n"');
     });

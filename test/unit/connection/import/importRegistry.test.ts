@@ -14,11 +14,11 @@ async function read(...lines: readonly string[]) {
   const file = join(folder, 'client.properties');
   writeFileSync(file, ['bootstrap.servers=kafka.example:9092', ...lines].join('\n'));
   writeFileSync(join(folder, 'ca.pem'), 'the authority');
-  const said: string[] = [];
-  const profile = await readClientConfig(file, undefined, (sentence) => said.push(sentence)).finally(() =>
+  const warnings: string[] = [];
+  const profile = await readClientConfig(file, undefined, (sentence) => warnings.push(sentence)).finally(() =>
     rmSync(folder, { recursive: true }),
   );
-  return { registry: profile.schemaRegistry, said: said.join('\n') };
+  return { registry: profile.schemaRegistry, warnings: warnings.join('\n') };
 }
 
 describe('import of a schema registry', () => {
@@ -40,7 +40,7 @@ describe('import of a schema registry', () => {
         login: { username: 'me', password: 'p:w' },
         tls: {},
       };
-      assert.deepEqual(await read(...lines), { registry, said: '' });
+      assert.deepEqual(await read(...lines), { registry, warnings: '' });
     });
   }
 
@@ -79,10 +79,10 @@ describe('import of a schema registry', () => {
     ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
   ] as const) {
     it(`leaves the brokers usable with ${line}`, async () => {
-      const { registry, said } = await read(url, line);
+      const { registry, warnings } = await read(url, line);
       assert.equal(registry, undefined);
-      assert.match(said, reason);
-      assert.doesNotMatch(said, /secret/);
+      assert.match(warnings, reason);
+      assert.doesNotMatch(warnings, /secret/);
     });
   }
 
