@@ -7,7 +7,7 @@ import { diagnoseFile } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
 import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
-import { shop } from '../unit/kafkaFile/service/support.ts';
+import { shopData } from '../unit/kafkaFile/service/support.ts';
 import { heading, median, milliseconds, say, sayGrowth } from './say.ts';
 
 const megabyte = 1_000_000;
@@ -38,7 +38,7 @@ heading('Parsing 5,000 lines and completing at their end', 'first', 'median');
 const above = `${head}headers: source=web\n${json}\n###\n`.repeat(1000) + head;
 for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{']) {
   const text = above + typed;
-  const run = () => getCompletions(getCursorContext(parseKafkaFile(text), text.length), shop);
+  const run = () => getCompletions(getCursorContext(parseKafkaFile(text), text.length), shopData);
   const times = Array.from({ length: rounds }, () => timeOf(run).milliseconds);
   say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
 }

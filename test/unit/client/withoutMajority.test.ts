@@ -19,7 +19,7 @@ import { FakeBroker, handleApi } from './fakeBroker.ts';
 const value = Buffer.from('x');
 const acknowledged = { index: 0, errorCode: 0, baseOffset: 5, logAppendTimeMs: -1, logStartOffset: 0 };
 
-async function reasonOf(sending: Promise<unknown>): Promise<SendError> {
+async function expectSendError(sending: Promise<unknown>): Promise<SendError> {
   return await sending.then(
     () => assert.fail('it was acknowledged'),
     (error: SendError) => error,
@@ -57,20 +57,20 @@ describe('publishing without a majority', () => {
     await server.close();
   });
 
-  for (const [when, isKnown, isOwn] of [
+  for (const [when, hasPublished, isSameProcess] of [
     ['for the first message', false, true],
     ['after earlier messages', true, true],
     ['for the first message from another process', false, false],
     ['after earlier messages from another process', true, false],
   ] as const) {
     it(`fails with NO_MAJORITY on every partition, ${when}`, async () => {
-      if (!isOwn) client = new ClusterClient({ profile: client.profile });
+      if (!isSameProcess) client = new ClusterClient({ profile: client.profile });
       const record = (partition: number) => ({ topic: 't', partition, value });
-      if (isKnown) await client.produce([0, 1, 2].map(record));
+      if (hasPublished) await client.produce([0, 1, 2].map(record));
       server.killNode(2);
       server.killNode(3);
       for (const partition of [0, 1, 2]) {
-        const { name, message } = await reasonOf(client.produce([record(partition)]));
+        const { name, message } = await expectSendError(client.produce([record(partition)]));
         assert.equal(name, 'NO_MAJORITY');
         assert.match(message, /^No majority: /);
       }
@@ -140,19 +140,21 @@ describe('a send that is cancelled', () => {
   it('ends at once, and so does one that waits behind it; the next one is sent', async () => {
     const [first, second] = [new AbortController(), new AbortController()];
     const records = [{ topic: 't', value }];
-    const one = reasonOf(client.produce(records, { signal: first.signal }));
-    const two = reasonOf(client.produce(records, { signal: second.signal }));
+    const firstError = expectSendError(client.produce(records, { signal: first.signal }));
+    const secondError = expectSendError(client.produce(records, { signal: second.signal }));
     await once(requests, 'produce');
     second.abort();
-    assert.equal((await Promise.race([two, nextTurn()]))?.name, 'CANCELLED');
+    assert.equal((await Promise.race([secondError, nextTurn()]))?.name, 'CANCELLED');
     first.abort();
-    assert.equal((await Promise.race([one, nextTurn()]))?.name, 'CANCELLED');
+    assert.equal((await Promise.race([firstError, nextTurn()]))?.name, 'CANCELLED');
     isSilent = false;
     assert.equal((await client.produce(records))[0]?.offset, 5);
   });
 
   it('is not begun when it was cancelled before', async () => {
-    const error = await reasonOf(client.produce([{ topic: 't', value }], { signal: AbortSignal.abort() }));
+    const error = await expectSendError(
+      client.produce([{ topic: 't', value }], { signal: AbortSignal.abort() }),
+    );
     assert.deepEqual([error.name, error.retriable], ['CANCELLED', false]);
   });
 });

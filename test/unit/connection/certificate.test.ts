@@ -16,30 +16,30 @@ describe('a certificate that Eddy makes', () => {
   const client = createCertificate({ name: 'anna, =ü', hosts: [], from, to });
 
   it('says whose it is, where and how long', () => {
-    const read = new X509Certificate(server.cert);
+    const parsed = new X509Certificate(server.cert);
     assert.deepEqual(
-      [read.subject, read.issuer, read.subjectAltName, read.ca],
+      [parsed.subject, parsed.issuer, parsed.subjectAltName, parsed.ca],
       ['CN=Eddy', 'CN=Eddy', 'DNS:localhost, IP Address:127.0.0.1', false],
     );
     assert.deepEqual(
-      [read.validFrom, read.validTo],
+      [parsed.validFrom, parsed.validTo],
       ['Jan  2 03:04:05 2020 GMT', 'Jan  2 03:04:05 2060 GMT'],
     );
-    assert.ok(read.verify(read.publicKey));
+    assert.ok(parsed.verify(parsed.publicKey));
     assert.match(new X509Certificate(client.cert).subject, /^CN=anna/);
   });
 
   it('lets server and client believe each other, and nobody else', async () => {
-    const listener = createServer({ ...server, ca: client.cert, requestCert: true }, (served) =>
-      served.on('error', () => undefined).end(served.getPeerX509Certificate()?.subject ?? ''),
+    const listener = createServer({ ...server, ca: client.cert, requestCert: true }, (socket) =>
+      socket.on('error', () => undefined).end(socket.getPeerX509Certificate()?.subject ?? ''),
     );
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     const { port } = listener.address() as AddressInfo;
-    const greet = (ca: string): Promise<string> =>
+    const handshake = (ca: string): Promise<string> =>
       text(connect({ port, host: '127.0.0.1', ca, ...client })).catch((error: Error) => error.message);
-    const answers = await Promise.all([greet(server.cert), greet(client.cert)]);
+    const results = await Promise.all([handshake(server.cert), handshake(client.cert)]);
     listener.close();
-    assert.match(answers[0] ?? '', /^CN=anna/);
-    assert.match(answers[1] ?? '', /self-signed certificate/);
+    assert.match(results[0] ?? '', /^CN=anna/);
+    assert.match(results[1] ?? '', /self-signed certificate/);
   });
 });

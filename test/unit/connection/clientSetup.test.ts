@@ -5,7 +5,7 @@ import { importCluster } from '../../../src/connection/import/clientProperties.t
 import { readProperties } from '../../../src/connection/import/propertiesFile.ts';
 
 const bootstrapServers = ['127.0.0.1:9092', '127.0.0.1:9093'];
-const odd = { username: 'anna "ü"', password: `a\\b"c'd ;=€` };
+const specialCredentials = { username: 'anna "ü"', password: `a\\b"c'd ;=€` };
 
 describe('client setup', () => {
   it('is one line for a cluster without security', () => {
@@ -16,7 +16,7 @@ describe('client setup', () => {
   });
 
   it('is what the import reads, whatever the password holds', () => {
-    const login = { mechanism: 'SCRAM-SHA-512', ...odd } as const;
+    const login = { mechanism: 'SCRAM-SHA-512', ...specialCredentials } as const;
     const tls = { caFile: 'C:\\Users\\me\\ca.pem', clientFile: '/home/me/app.pem' };
     const text = generateClientSetup('java', { bootstrapServers, tls, login });
     assert.match(text, /^[\n -~]+$/);
@@ -26,7 +26,7 @@ describe('client setup', () => {
     const { connection, secrets } = importCluster(settings);
     assert.deepEqual(
       [connection.protocol, connection.username, secrets.password],
-      ['SASL_SSL', odd.username, odd.password],
+      ['SASL_SSL', specialCredentials.username, specialCredentials.password],
     );
   });
 
@@ -39,14 +39,17 @@ describe('client setup', () => {
   });
 
   it('is JavaScript that runs, and Python that has the same texts', async () => {
-    const login = { mechanism: 'PLAIN', ...odd } as const;
+    const login = { mechanism: 'PLAIN', ...specialCredentials } as const;
     const text = generateClientSetup('node', { bootstrapServers, login });
     const code = text.replace(
       /^import .*$/m,
       'class Kafka { constructor(options) { this.options = options; } }',
     );
     const { kafka } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-    assert.deepEqual(kafka.options, { brokers: bootstrapServers, sasl: { mechanism: 'plain', ...odd } });
+    assert.deepEqual(kafka.options, {
+      brokers: bootstrapServers,
+      sasl: { mechanism: 'plain', ...specialCredentials },
+    });
     const line = /'sasl\.password': ('.*'),/.exec(
       generateClientSetup('python', { bootstrapServers, login }),
     )?.[1];

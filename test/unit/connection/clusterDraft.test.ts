@@ -15,18 +15,18 @@ const saved: SavedCluster = {
   readOnly: false,
   protocol: 'PLAINTEXT',
 };
-const nothing: Omit<ClusterDraft, 'saved'> = { secrets: {}, stored: new Set() };
+const noSecrets: Omit<ClusterDraft, 'saved'> = { secrets: {}, stored: new Set() };
 
 describe('a cluster that was asked about', () => {
   it('has a secret that was typed, or is stored and not given up', () => {
-    assert.equal(hasSecret({ saved, ...nothing }, 'key'), false);
-    assert.equal(hasSecret({ saved, ...nothing, secrets: { key: 'k' } }, 'key'), true);
+    assert.equal(hasSecret({ saved, ...noSecrets }, 'key'), false);
+    assert.equal(hasSecret({ saved, ...noSecrets, secrets: { key: 'k' } }, 'key'), true);
     assert.equal(hasSecret({ saved, secrets: {}, stored: new Set(['key']) }, 'key'), true);
     assert.equal(hasSecret({ saved, secrets: { key: null }, stored: new Set(['key']) }, 'key'), false);
   });
 
   it('depends on URL-encoding when client id or secret have such signs, or nobody sees them', () => {
-    const draft = { saved: { ...saved, clientId: 'me' }, ...nothing, secrets: { clientSecret: 'a-Z_0.~' } };
+    const draft = { saved: { ...saved, clientId: 'me' }, ...noSecrets, secrets: { clientSecret: 'a-Z_0.~' } };
     assert.equal(dependsOnEncoding(draft), false);
     assert.equal(dependsOnEncoding({ ...draft, secrets: { clientSecret: 'a+b' } }), true);
     assert.equal(dependsOnEncoding({ ...draft, saved: { ...saved, clientId: 'api://me' } }), true);
@@ -36,33 +36,33 @@ describe('a cluster that was asked about', () => {
   });
 
   it('is complete without a login when it has servers', () => {
-    assert.equal(isComplete({ saved, ...nothing }), true);
-    assert.equal(isComplete({ saved: { ...saved, bootstrapServers: [] }, ...nothing }), false);
+    assert.equal(isComplete({ saved, ...noSecrets }), true);
+    assert.equal(isComplete({ saved: { ...saved, bootstrapServers: [] }, ...noSecrets }), false);
   });
 
   it('needs user and password, or a token, or what fetches one', () => {
     const sasl: SavedCluster = { ...saved, protocol: 'SASL_SSL' };
     const secrets = { password: 'p', token: 't' };
-    assert.equal(isComplete({ saved: sasl, ...nothing, secrets }), false);
+    assert.equal(isComplete({ saved: sasl, ...noSecrets, secrets }), false);
     const plain: SavedCluster = { ...sasl, mechanism: 'PLAIN', username: 'me' };
-    assert.equal(isComplete({ saved: plain, ...nothing }), false);
-    assert.equal(isComplete({ saved: plain, ...nothing, secrets }), true);
+    assert.equal(isComplete({ saved: plain, ...noSecrets }), false);
+    assert.equal(isComplete({ saved: plain, ...noSecrets, secrets }), true);
     const oauth: SavedCluster = { ...sasl, mechanism: 'OAUTHBEARER' };
-    assert.equal(isComplete({ saved: oauth, ...nothing, secrets }), true);
-    const fetched = { ...oauth, tokenEndpoint: 'https://x/' };
-    assert.equal(isComplete({ saved: fetched, ...nothing, secrets }), false);
-    assert.equal(isComplete({ saved: fetched, ...nothing, secrets: { clientSecret: 's' } }), true);
+    assert.equal(isComplete({ saved: oauth, ...noSecrets, secrets }), true);
+    const withEndpoint = { ...oauth, tokenEndpoint: 'https://x/' };
+    assert.equal(isComplete({ saved: withEndpoint, ...noSecrets, secrets }), false);
+    assert.equal(isComplete({ saved: withEndpoint, ...noSecrets, secrets: { clientSecret: 's' } }), true);
   });
 
   it('needs the region of Amazon MSK, and keys where neither the environment nor a profile has them', () => {
     const iam: SavedCluster = { ...saved, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
-    assert.equal(isComplete({ saved: iam, ...nothing }), false);
-    assert.equal(isComplete({ saved: { ...iam, awsRegion: 'eu-west-1' }, ...nothing }), true);
-    const told = { ...iam, bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'] };
-    assert.equal(isComplete({ saved: told, ...nothing }), true);
-    const typed = { ...told, hasAwsKeys: true };
-    assert.equal(isComplete({ saved: typed, ...nothing }), false);
+    assert.equal(isComplete({ saved: iam, ...noSecrets }), false);
+    assert.equal(isComplete({ saved: { ...iam, awsRegion: 'eu-west-1' }, ...noSecrets }), true);
+    const mskHost = { ...iam, bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'] };
+    assert.equal(isComplete({ saved: mskHost, ...noSecrets }), true);
+    const withKeys = { ...mskHost, hasAwsKeys: true };
+    assert.equal(isComplete({ saved: withKeys, ...noSecrets }), false);
     const secrets = { accessKeyId: 'i', secretAccessKey: 's' };
-    assert.equal(isComplete({ saved: typed, ...nothing, secrets }), true);
+    assert.equal(isComplete({ saved: withKeys, ...noSecrets, secrets }), true);
   });
 });

@@ -13,7 +13,7 @@ const base: SavedCluster = {
   readOnly: true,
   protocol: 'PLAINTEXT',
 };
-const files = async (path: string): Promise<string> => `text of ${path}`;
+const readFakeFile = async (path: string): Promise<string> => `text of ${path}`;
 
 describe('bootstrap servers', () => {
   it('are hosts with ports, separated by commas', () => {
@@ -22,15 +22,15 @@ describe('bootstrap servers', () => {
       'b.example.com:65535',
       '[::1]:9092',
     ]);
-    for (const wrong of ['', 'a', 'a:', 'a:0', 'a:65536', 'http://a:1', ',', 'a b:1', '::1:9092']) {
-      assert.equal(parseServers(wrong), undefined, wrong);
+    for (const text of ['', 'a', 'a:', 'a:0', 'a:65536', 'http://a:1', ',', 'a b:1', '::1:9092']) {
+      assert.equal(parseServers(text), undefined, text);
     }
   });
 });
 
 describe('the profile of an added cluster', () => {
   it('has no security without TLS and login, whatever secrets are left from before', async () => {
-    const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' }, files);
+    const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' }, readFakeFile);
     assert.deepEqual(profile.security, {});
     assert.equal(profile.readOnly, true);
   });
@@ -45,7 +45,7 @@ describe('the profile of an added cluster', () => {
       certFile: 'c.pem',
       keyFile: 'k.pem',
     };
-    const { security } = await buildClusterProfile(saved, { password: 'p', passphrase: 'q' }, files);
+    const { security } = await buildClusterProfile(saved, { password: 'p', passphrase: 'q' }, readFakeFile);
     assert.deepEqual(security, {
       tls: { ca: 'text of ca.pem', cert: 'text of c.pem', key: 'text of k.pem', passphrase: 'q' },
       sasl: { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'p' },
@@ -60,45 +60,48 @@ describe('the profile of an added cluster', () => {
       cert: 'C',
       serverName: 'kafka.internal',
     };
-    const { security } = await buildClusterProfile(saved, { key: 'K' }, files);
+    const { security } = await buildClusterProfile(saved, { key: 'K' }, readFakeFile);
     assert.deepEqual(security, { tls: { ca: 'A', cert: 'C', key: 'K', serverName: 'kafka.internal' } });
-    const any = await buildClusterProfile({ ...base, protocol: 'SSL', anyName: true }, {}, files);
+    const any = await buildClusterProfile({ ...base, protocol: 'SSL', anyName: true }, {}, readFakeFile);
     assert.deepEqual(any.security, { tls: { anyName: true } });
   });
 
   it('logs in with a token, or fetches one', async () => {
     const oauth: SavedCluster = { ...base, protocol: 'SASL_PLAINTEXT', mechanism: 'OAUTHBEARER' };
-    assert.deepEqual((await buildClusterProfile(oauth, { token: 't' }, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(oauth, { token: 't' }, readFakeFile)).security?.sasl, {
       mechanism: 'OAUTHBEARER',
       token: 't',
     });
     const fetched = { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' };
-    assert.deepEqual((await buildClusterProfile(fetched, { clientSecret: 's' }, files)).security?.sasl, {
-      mechanism: 'OAUTHBEARER',
-      tokenEndpoint: 'https://x/token',
-      clientId: 'c',
-      clientSecret: 's',
-    });
+    assert.deepEqual(
+      (await buildClusterProfile(fetched, { clientSecret: 's' }, readFakeFile)).security?.sasl,
+      {
+        mechanism: 'OAUTHBEARER',
+        tokenEndpoint: 'https://x/token',
+        clientId: 'c',
+        clientSecret: 's',
+      },
+    );
   });
 
   it('logs in to Amazon MSK with a profile, or with keys from the secrets', async () => {
     const iam: SavedCluster = { ...base, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
     const mechanism = 'AWS_MSK_IAM';
-    assert.deepEqual((await buildClusterProfile(iam, {}, files)).security?.sasl, { mechanism });
+    assert.deepEqual((await buildClusterProfile(iam, {}, readFakeFile)).security?.sasl, { mechanism });
     const secrets = { accessKeyId: 'i', secretAccessKey: 's', sessionToken: 't' };
     const dev = { ...iam, awsProfile: 'dev', awsRegion: 'eu-west-1' };
     const region = 'eu-west-1';
-    assert.deepEqual((await buildClusterProfile(dev, secrets, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(dev, secrets, readFakeFile)).security?.sasl, {
       mechanism,
       profile: 'dev',
       region,
     });
-    const typed = {
+    const withKeys = {
       ...iam,
       hasAwsKeys: true,
       bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'],
     };
-    assert.deepEqual((await buildClusterProfile(typed, secrets, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(withKeys, secrets, readFakeFile)).security?.sasl, {
       mechanism,
       keys: secrets,
       region,
@@ -114,12 +117,12 @@ describe('the profile of an added cluster', () => {
       headerUrlencode: false,
       extensions,
     };
-    const pasted = await buildClusterProfile(oauth, { token: 't' }, files);
+    const pasted = await buildClusterProfile(oauth, { token: 't' }, readFakeFile);
     assert.deepEqual(pasted.security?.sasl, { mechanism: 'OAUTHBEARER', token: 't', extensions });
     const fetched = await buildClusterProfile(
       { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' },
       {},
-      files,
+      readFakeFile,
     );
     assert.deepEqual(fetched.security?.sasl, {
       mechanism: 'OAUTHBEARER',

@@ -15,26 +15,29 @@ const cluster: SavedCluster = {
 
 describe('the place where a cluster was saved', () => {
   const here = windowLocation('ssh-remote', 'dev-box');
-  const said = (change: Partial<SavedCluster>): string | undefined =>
+  const noticeFor = (change: Partial<SavedCluster>): string | undefined =>
     formatSavedElsewhere({ ...cluster, savedIn: 'local', ...change }, here, words);
 
   it('is told where it has files or addresses of its machine', () => {
     const machine = /^Saved in a local window\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
-    assert.match(said({ caFile: '/home/me/ca.pem' }) ?? '', machine);
-    assert.match(said({ awsProfile: 'dev' }) ?? '', machine);
+    assert.match(noticeFor({ caFile: '/home/me/ca.pem' }) ?? '', machine);
+    assert.match(noticeFor({ awsProfile: 'dev' }) ?? '', machine);
     for (const server of ['127.0.0.1:9092', 'localhost:9092', '[::1]:9092']) {
-      assert.match(said({ bootstrapServers: ['a:1', server] }) ?? '', machine);
+      assert.match(noticeFor({ bootstrapServers: ['a:1', server] }) ?? '', machine);
     }
-    assert.match(said({ keyFile: 'k', savedIn: windowLocation('wsl', 'x') }) ?? '', /remote window \(wsl\)/);
     assert.match(
-      said({ keyFile: 'k', savedIn: windowLocation('ssh-remote', 'x') }) ?? '',
+      noticeFor({ keyFile: 'k', savedIn: windowLocation('wsl', 'x') }) ?? '',
+      /remote window \(wsl\)/,
+    );
+    assert.match(
+      noticeFor({ keyFile: 'k', savedIn: windowLocation('ssh-remote', 'x') }) ?? '',
       /remote window \(x\)/,
     );
   });
 
   it('is not told where it makes no difference, or is not known', () => {
-    assert.equal(said({}), undefined);
-    assert.equal(said({ caFile: '/ca.pem', savedIn: here }), undefined);
+    assert.equal(noticeFor({}), undefined);
+    assert.equal(noticeFor({ caFile: '/ca.pem', savedIn: here }), undefined);
     const { savedIn: _, ...old } = { ...cluster, savedIn: '', caFile: '/ca.pem' };
     assert.equal(formatSavedElsewhere(old, here, words), undefined);
     for (const name of [undefined, 'wsl', 'dev-container'])

@@ -26,8 +26,8 @@ describe('the question for a secret', () => {
   });
 
   it('shows again what was typed a moment ago', () => {
-    const question = chooseSecretPrompt({ password: 'typed' }, 'password', true, true);
-    assert.deepEqual(question, { kind: 'text', value: 'typed', mayBeEmpty: false });
+    const prompt = chooseSecretPrompt({ password: 'typed' }, 'password', true, true);
+    assert.deepEqual(prompt, { kind: 'text', value: 'typed', mayBeEmpty: false });
   });
 
   it('asks again after a change of mind about giving it up', () => {

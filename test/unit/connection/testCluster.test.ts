@@ -14,13 +14,16 @@ const saved: SavedCluster = {
   protocol: 'SSL',
   caFile: '/no/such/ca.pem',
 };
-const well = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
+const connected = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
 
 describe('the test of a cluster', () => {
   it('names the file that cannot be read', async () => {
     const results = await testCluster(() => buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8')));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
-    assert.match(results.map((one) => formatFinding(one, l10n)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
+    assert.match(
+      results.map((finding) => formatFinding(finding, l10n)).join(),
+      /\/no\/such\/ca\.pem.*ENOENT/,
+    );
   });
 
   it('blames no certificate for what the editor does not give', async () => {
@@ -35,6 +38,6 @@ describe('the test of a cluster', () => {
 
   it('says what the doctor says otherwise', async () => {
     const profile = async () => ({ id: 'x', name: 'x', bootstrapServers: [] });
-    assert.deepEqual(await testCluster(profile, async () => [well]), [well]);
+    assert.deepEqual(await testCluster(profile, async () => [connected]), [connected]);
   });
 });

@@ -23,7 +23,7 @@ const read = (name: string): unknown => JSON.parse(readFileSync(join(media, name
 const snippets = Object.values(read('kafka.snippets.json') as Readonly<Record<string, Snippet>>);
 
 /** What the editor inserts when every placeholder is accepted as it is. */
-function inserted({ body }: Snippet): string {
+function expandSnippet({ body }: Snippet): string {
   return body
     .join('\n')
     .replace(/\$0/g, '')
@@ -42,7 +42,7 @@ describe('snippets', () => {
 
   for (const snippet of snippets) {
     it(`${snippet.prefix} inserts a file without problems`, () => {
-      const file = parseKafkaFile(inserted(snippet));
+      const file = parseKafkaFile(expandSnippet(snippet));
       assert.deepEqual(diagnoseFile(file, createTemplateFunctions(faker)), []);
       const isBlock = !['comment', 'separator'].includes(snippet.prefix);
       assert.equal(file.blocks.length, isBlock ? 1 : 0);
@@ -52,18 +52,18 @@ describe('snippets', () => {
   it('the JSON snippet inserts JSON once its templates are filled in', () => {
     const json = snippets.find(({ prefix }) => prefix === 'json-producer');
     assert.ok(json);
-    const [block] = parseKafkaFile(inserted(json)).blocks.map(({ block }) => block);
+    const [block] = parseKafkaFile(expandSnippet(json)).blocks.map(({ block }) => block);
     const value = block?.kind === 'producer' ? (block.value?.text ?? '') : '';
     JSON.parse(value.replace('{{string.uuid}}', 'x').replace('{{$timestamp}}', '1'));
   });
 });
 
 describe('the table of words', () => {
-  const words = [...propertyTerms, ...pragmaTerms];
+  const terms = [...propertyTerms, ...pragmaTerms];
 
   it('is in the manual, row by row', () => {
     const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
-    const rows = words.map(
+    const rows = terms.map(
       ({ example, locations, description }) =>
         `| \`${example}\` | ${locations.join(', ')} | ${description} |`,
     );
@@ -78,8 +78,8 @@ describe('the table of words', () => {
     const all = [
       ...keywordTerms,
       ...clockVariables,
-      ...words,
-      ...words.flatMap(({ choices = [] }) => choices),
+      ...terms,
+      ...terms.flatMap(({ choices = [] }) => choices),
     ];
     assert.deepEqual(
       all.filter(({ description }) => description !== undefined && !(description in korean)),
@@ -90,8 +90,8 @@ describe('the table of words', () => {
   it('has a colour for each property', () => {
     const { repository } = Object(read('kafka.tmLanguage.json'));
     for (const { example, locations } of propertyTerms) {
-      for (const place of locations) {
-        const patterns: readonly { readonly begin: string }[] = repository[`${place}-property`].patterns;
+      for (const location of locations) {
+        const patterns: readonly { readonly begin: string }[] = repository[`${location}-property`].patterns;
         assert.ok(
           patterns.some(({ begin }) => new RegExp(begin).test(example)),
           example,

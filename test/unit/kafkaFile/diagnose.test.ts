@@ -9,20 +9,20 @@ import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { countingFunctions } from './functions.ts';
 
-function found(text: string): readonly KafkaFileProblem[] {
+function diagnose(text: string): readonly KafkaFileProblem[] {
   return diagnoseFile(parseKafkaFile(text), countingFunctions());
 }
 
 /** `severity code "text at the place"` */
 function summary(...lines: readonly string[]): readonly string[] {
   const text = lines.join('\n');
-  return found(text).map(
+  return diagnose(text).map(
     ({ severity, code, start, end }) => `${severity} ${code} "${text.slice(start, end)}"`,
   );
 }
 
-function sentences(...lines: readonly string[]): readonly string[] {
-  return found(lines.join('\n')).map(({ template, values }) => fillPlaceholders(template, ...values));
+function messages(...lines: readonly string[]): readonly string[] {
+  return diagnose(lines.join('\n')).map(({ template, values }) => fillPlaceholders(template, ...values));
 }
 
 const producer = ['PRODUCER p', 'topic: a'];
@@ -36,7 +36,7 @@ describe('diagnostics of producers', () => {
 
   it('a topic is required', () => {
     assert.deepEqual(summary('PRODUCER', 'v'), ['error topic-missing "PRODUCER"']);
-    assert.deepEqual(sentences('PRODUCER', 'v'), [
+    assert.deepEqual(messages('PRODUCER', 'v'), [
       'The producer needs a topic: write "topic:" and its name below PRODUCER.',
     ]);
     assert.deepEqual(summary('PRODUCER', 'topic:', 'v'), ['error topic-missing "topic:"']);
@@ -44,7 +44,7 @@ describe('diagnostics of producers', () => {
 
   it('a value is required, unless the block is a tombstone', () => {
     assert.deepEqual(summary(...producer), ['error value-missing "PRODUCER"']);
-    assert.deepEqual(sentences(...producer), [
+    assert.deepEqual(messages(...producer), [
       'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.',
     ]);
     assert.deepEqual(summary(...producer, '-- @tombstone'), []);
@@ -62,7 +62,7 @@ describe('diagnostics of producers', () => {
       'warning property-misplaced "topic :"',
     ]);
     const text = lines.join('\n');
-    const fix = found(text)[1]?.fix;
+    const fix = diagnose(text)[1]?.fix;
     assert.ok(fix);
     assert.equal(text.slice(0, fix.start) + fix.newText + text.slice(fix.end), 'PRODUCER\ntopic: a');
   });
@@ -86,7 +86,7 @@ describe('diagnostics of producers', () => {
   it('a block that lacks its separator', () => {
     const text = [...producer, 'v', 'CONSUMER g', 'topic: b'].join('\n');
     assert.deepEqual(summary(text), ['warning block-not-separated "CONSUMER"']);
-    const fix = found(text)[0]?.fix;
+    const fix = diagnose(text)[0]?.fix;
     assert.ok(fix);
     const fixed = text.slice(0, fix.start) + fix.newText + text.slice(fix.end);
     assert.equal(parseKafkaFile(fixed).blocks.length, 2);
@@ -112,7 +112,7 @@ describe('diagnostics of producers', () => {
       ['error template "{{a b}}"', 'error template "nope"', 'error template "nope"'],
     );
     const text = [...producer, 'headers: x=1, y={{nope.x}}', 'v'].join('\n');
-    assert.equal(found(text)[0]?.start, text.indexOf('nope'));
+    assert.equal(diagnose(text)[0]?.start, text.indexOf('nope'));
   });
 
   it('knows unknown functions only once it has the functions', () => {
@@ -152,7 +152,7 @@ describe('diagnostics of consumers', () => {
 
   it('needs a ":" and a name before it', () => {
     assert.deepEqual(summary(...consumer, 'from'), ['error property-colon "from"']);
-    assert.deepEqual(sentences(...consumer, 'from'), ['Missing ":" after "from".']);
+    assert.deepEqual(messages(...consumer, 'from'), ['Missing ":" after "from".']);
     assert.deepEqual(summary(...consumer, ': x'), ['error property-name ": x"']);
   });
 
@@ -165,7 +165,7 @@ describe('diagnostics of consumers', () => {
   });
 
   it('a topic is required', () => {
-    assert.deepEqual(sentences('CONSUMER g'), [
+    assert.deepEqual(messages('CONSUMER g'), [
       'The consumer needs a topic: write "topic:" and its name below CONSUMER.',
     ]);
   });

@@ -15,14 +15,14 @@ function warnings(text: string) {
   );
 }
 
-function applied(text: string, fix: QuickFix | undefined): string {
+function applyFix(text: string, fix: QuickFix | undefined): string {
   assert.ok(fix, `no fix for ${JSON.stringify(text)}`);
   return text.slice(0, fix.start) + fix.newText + text.slice(fix.end);
 }
 
 describe('mistyped lines of a producer', () => {
   const json = '{ "id": 1 }';
-  const mistakes: readonly (readonly [typed: string, meant: string])[] = [
+  const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['Key: a', 'key: a'],
     ['KEY:a', 'key:a'],
     ['key： a', 'key: a'],
@@ -46,16 +46,16 @@ describe('mistyped lines of a producer', () => {
     ['— a comment', '-- a comment'],
     ['  -- a comment', '-- a comment'],
   ];
-  for (const [typed, meant] of mistakes) {
-    it(`${typed} → ${meant}`, () => {
+  for (const [typed, corrected] of typos) {
+    it(`${typed} → ${corrected}`, () => {
       const text = block(typed, json);
-      const found = warnings(text);
-      assert.equal(found.length, 1);
-      assert.equal(applied(text, found[0]?.fix), block(meant, json));
-      const kept = applied(text, found[0]?.keepFix);
-      assert.deepEqual(warnings(kept), [], 'an empty line above marks the text as intended');
-      const values = [text, kept].map((one) => {
-        const [first] = parseKafkaFile(one).blocks;
+      const reported = warnings(text);
+      assert.equal(reported.length, 1);
+      assert.equal(applyFix(text, reported[0]?.fix), block(corrected, json));
+      const dismissed = applyFix(text, reported[0]?.keepFix);
+      assert.deepEqual(warnings(dismissed), [], 'an empty line above marks the text as intended');
+      const values = [text, dismissed].map((variant) => {
+        const [first] = parseKafkaFile(variant).blocks;
         return first?.block.kind === 'producer' ? first.block.value?.text : undefined;
       });
       assert.equal(values[0], values[1], 'the published value is unchanged');
@@ -65,7 +65,7 @@ describe('mistyped lines of a producer', () => {
   it('value: {} needs no name', () => {
     for (const typed of ['value: {}', 'Value：{}', 'value = {}']) {
       const text = block(typed);
-      assert.equal(applied(text, warnings(text)[0]?.fix), block('{}'));
+      assert.equal(applyFix(text, warnings(text)[0]?.fix), block('{}'));
     }
   });
 
@@ -79,26 +79,26 @@ describe('mistyped lines of a producer', () => {
 
   it('a mistyped topic is told even below an empty line, for the block lacks it', () => {
     const text = 'PRODUCER\n\ntopic = a\nv';
-    assert.equal(applied(text, warnings(text)[0]?.fix), 'PRODUCER\n\ntopic: a\nv');
+    assert.equal(applyFix(text, warnings(text)[0]?.fix), 'PRODUCER\n\ntopic: a\nv');
   });
 
   it('properties below JSON move above it', () => {
     const text = block('{', '  "id": 1', '}', 'key: a', 'headers: x=1');
-    const [found, ...more] = warnings(text);
-    assert.deepEqual(more, []);
-    assert.equal(applied(text, found?.fix), block('key: a', 'headers: x=1', '{', '  "id": 1', '}'));
+    const [reported, ...rest] = warnings(text);
+    assert.deepEqual(rest, []);
+    assert.equal(applyFix(text, reported?.fix), block('key: a', 'headers: x=1', '{', '  "id": 1', '}'));
   });
 
   it('a separator in full-width letters, or with blanks before it', () => {
     for (const typed of ['＃＃＃', ' ###', '\t### ']) {
       const text = block('v', typed, 'w');
-      assert.equal(applied(text, warnings(text)[0]?.fix), block('v', '###', 'w'));
+      assert.equal(applyFix(text, warnings(text)[0]?.fix), block('v', '###', 'w'));
     }
   });
 
   it('quotes a word processor has turned', () => {
     const text = block('{ “id”: “x” }');
-    assert.equal(applied(text, warnings(text)[0]?.fix), block('{ "id": "x" }'));
+    assert.equal(applyFix(text, warnings(text)[0]?.fix), block('{ "id": "x" }'));
   });
 });
 
@@ -136,7 +136,7 @@ describe('messages that are meant as they are', () => {
 
 describe('blocks that are none', () => {
   const body = '\ntopic: a\nv';
-  const mistakes: readonly (readonly [typed: string, meant: string])[] = [
+  const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['producer x', 'PRODUCER x'],
     ['  PRODUCER x', 'PRODUCER x'],
     ['Consumer g', 'CONSUMER g'],
@@ -145,13 +145,13 @@ describe('blocks that are none', () => {
     ['# PRODUCER x', 'PRODUCER x'],
     ['### PRODUCER x', '###\nPRODUCER x'],
   ];
-  for (const [typed, meant] of mistakes) {
-    it(`${typed} → ${meant}`, () => {
+  for (const [typed, corrected] of typos) {
+    it(`${typed} → ${corrected}`, () => {
       for (const above of ['', '\n', 'PRODUCER y\ntopic: b\nw\n###\n', '-- a note\n']) {
         const text = above + typed + body;
-        const found = warnings(text);
-        assert.equal(found.length, 1, JSON.stringify(text));
-        assert.equal(applied(text, found[0]?.fix), above + meant + body);
+        const reported = warnings(text);
+        assert.equal(reported.length, 1, JSON.stringify(text));
+        assert.equal(applyFix(text, reported[0]?.fix), above + corrected + body);
       }
     });
   }
@@ -159,12 +159,12 @@ describe('blocks that are none', () => {
   it('a block without its first line', () => {
     const text = 'topic: a\nkey: b\nv';
     assert.equal(warnings(text).length, 1);
-    assert.equal(applied(text, warnings(text)[0]?.fix), `PRODUCER\n${text}`);
+    assert.equal(applyFix(text, warnings(text)[0]?.fix), `PRODUCER\n${text}`);
   });
 
   it('a consumer that lacks ### before a mistyped block', () => {
     const text = 'CONSUMER g\ntopic: a\nproducer x';
-    assert.equal(applied(text, warnings(text)[0]?.fix), 'CONSUMER g\ntopic: a\nPRODUCER x');
+    assert.equal(applyFix(text, warnings(text)[0]?.fix), 'CONSUMER g\ntopic: a\nPRODUCER x');
   });
 
   it('notes outside of blocks are left in peace', () => {
@@ -180,7 +180,7 @@ describe('blocks that are none', () => {
 });
 
 describe('mistyped properties of a consumer', () => {
-  const mistakes: readonly (readonly [typed: string, meant: string])[] = [
+  const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['From: latest', 'from: latest'],
     ['from： latest', 'from: latest'],
     ['from = latest', 'from: latest'],
@@ -192,11 +192,11 @@ describe('mistyped properties of a consumer', () => {
     ['partitions: 0，2－3', 'partitions: 0,2-3'],
     ['partitions: [0, 1]', 'partitions: 0, 1'],
   ];
-  for (const [typed, meant] of mistakes) {
-    it(`${typed} → ${meant}`, () => {
+  for (const [typed, corrected] of typos) {
+    it(`${typed} → ${corrected}`, () => {
       const text = `CONSUMER g\ntopic: a\n${typed}`;
-      const [found] = diagnoseFile(parseKafkaFile(text));
-      assert.equal(applied(text, found?.fix), `CONSUMER g\ntopic: a\n${meant}`);
+      const [reported] = diagnoseFile(parseKafkaFile(text));
+      assert.equal(applyFix(text, reported?.fix), `CONSUMER g\ntopic: a\n${corrected}`);
     });
   }
 });

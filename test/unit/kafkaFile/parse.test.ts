@@ -174,7 +174,7 @@ describe('.kafka files: pragmas', () => {
 
 describe('.kafka files: places', () => {
   /** Every part of a block that claims to stand somewhere in the text. */
-  function texts(block: KafkaFileBlock): readonly TextSpan[] {
+  function textSpans(block: KafkaFileBlock): readonly TextSpan[] {
     const value = block.kind === 'producer' && block.value !== undefined ? [block.value] : [];
     const pairs = [...block.properties, ...block.pragmas].flatMap(({ name, value: text }) => [name, text]);
     return [block.label, ...pairs, ...value];
@@ -209,7 +209,7 @@ describe('.kafka files: places', () => {
           assert.ok(start <= end && end <= text.length);
           const source = text.slice(start, end);
           assert.match(source.slice(block.keyword.start, block.keyword.end), /^(PRODUCER|CONSUMER)$/);
-          for (const part of texts(block)) {
+          for (const part of textSpans(block)) {
             assert.equal(source.slice(part.start, part.end), part.text);
             assert.ok(part.start >= 0 && part.end <= source.length);
           }
@@ -225,9 +225,9 @@ describe('.kafka files: places', () => {
   it('blocks follow each other without overlap', () => {
     fastCheck.assert(
       fastCheck.property(file, (text) => {
-        const found = parseKafkaFile(text).blocks;
-        for (const [index, block] of found.entries()) {
-          assert.ok(block.start >= (found[index - 1]?.end ?? 0));
+        const parsedBlocks = parseKafkaFile(text).blocks;
+        for (const [index, block] of parsedBlocks.entries()) {
+          assert.ok(block.start >= (parsedBlocks[index - 1]?.end ?? 0));
         }
       }),
     );
@@ -254,9 +254,9 @@ describe('.kafka files: edits', () => {
   const pieces = fastCheck.array(piece, { maxLength: 30 }).map((all) => all.join(''));
 
   it('an edited file reads as if it were new, whatever was there before', () => {
-    const place = fastCheck.nat(60);
+    const offset = fastCheck.nat(60);
     fastCheck.assert(
-      fastCheck.property(pieces, place, place, pieces, (text, from, length, typed) => {
+      fastCheck.property(pieces, offset, offset, pieces, (text, from, length, typed) => {
         const edited = text.slice(0, from) + typed + text.slice(from + length);
         assert.deepEqual(parseKafkaFile(edited, parseKafkaFile(text)), parseKafkaFile(edited));
       }),
@@ -268,7 +268,7 @@ describe('.kafka files: edits', () => {
     const text = 'PRODUCER\ntopic: a\nv\n###\n'.repeat(5);
     const before = parseKafkaFile(text);
     const after = parseKafkaFile(`${text.slice(0, 60)}x${text.slice(60)}`, before);
-    const isKept = after.blocks.map(({ block }, index) => block === before.blocks[index]?.block);
-    assert.deepEqual(isKept, [true, true, false, true, true]);
+    const isReused = after.blocks.map(({ block }, index) => block === before.blocks[index]?.block);
+    assert.deepEqual(isReused, [true, true, false, true, true]);
   });
 });

@@ -28,9 +28,9 @@ function consumerPlan(...lines: readonly string[]): ConsumerPlan {
 }
 
 function record(seed: number, ...lines: readonly string[]): FileRecord {
-  const read = renderRecord(producerPlan(...lines), seed, 5000, countingFunctions());
-  assert.ok('value' in read, JSON.stringify(read));
-  return read.value;
+  const result = renderRecord(producerPlan(...lines), seed, 5000, countingFunctions());
+  assert.ok('value' in result, JSON.stringify(result));
+  return result.value;
 }
 
 const text = (bytes: Uint8Array | null | undefined) =>
@@ -45,15 +45,15 @@ describe('records', () => {
       'headers: a={{string.uuid}},b=2',
       '{{string.uuid}} {{$timestamp}}',
     ];
-    const made = record(7, ...lines);
-    assert.equal(made.topic, 't');
-    assert.equal(text(made.key), 'k-uuid8');
+    const rendered = record(7, ...lines);
+    assert.equal(rendered.topic, 't');
+    assert.equal(text(rendered.key), 'k-uuid8');
     assert.deepEqual(
-      made.headers.map(({ key, value }) => `${key}=${text(value)}`),
+      rendered.headers.map(({ key, value }) => `${key}=${text(value)}`),
       ['a=uuid8', 'b=2'],
     );
-    assert.equal(text(made.value), 'uuid8 5000');
-    assert.deepEqual([made.partition, made.timestamp], [undefined, undefined]);
+    assert.equal(text(rendered.value), 'uuid8 5000');
+    assert.deepEqual([rendered.partition, rendered.timestamp], [undefined, undefined]);
     assert.equal(text(record(100, ...lines).value), 'uuid101 5000');
   });
 
@@ -64,21 +64,21 @@ describe('records', () => {
 
   it('have the same value however the file was saved', () => {
     for (const end of ['\n', '\r\n', '\r']) {
-      const [one] = parseKafkaFile(
+      const [located] = parseKafkaFile(
         ['PRODUCER', 'topic: t', '{', '  "a": 1', '}', '', '###'].join(end),
       ).blocks;
-      assert.ok(one?.block.kind === 'producer');
-      const planned = planProducer(one.block);
-      const read = 'plan' in planned ? renderRecord(planned.plan, 0, 0) : undefined;
-      assert.ok(read !== undefined && 'value' in read);
-      assert.equal(text(read.value.value), '{\n  "a": 1\n}');
+      assert.ok(located?.block.kind === 'producer');
+      const planned = planProducer(located.block);
+      const result = 'plan' in planned ? renderRecord(planned.plan, 0, 0) : undefined;
+      assert.ok(result !== undefined && 'value' in result);
+      assert.equal(text(result.value.value), '{\n  "a": 1\n}');
     }
   });
 
   it('have header values with "=" in them, and those that comments say', () => {
-    const made = record(0, 'PRODUCER', 'topic: t', 'headers: x=a=b=c', '-- @header: ["x", null]', 'v');
+    const rendered = record(0, 'PRODUCER', 'topic: t', 'headers: x=a=b=c', '-- @header: ["x", null]', 'v');
     assert.deepEqual(
-      made.headers.map(({ key, value }) => [key, value === null ? null : text(value)]),
+      rendered.headers.map(({ key, value }) => [key, value === null ? null : text(value)]),
       [
         ['x', 'a=b=c'],
         ['x', null],
@@ -92,12 +92,12 @@ describe('records', () => {
   });
 
   it('take partition and timestamp from pragmas', () => {
-    const made = record(0, 'PRODUCER', 'topic: t', '-- @partition: 2', '-- @timestamp: 1000', 'v');
-    assert.deepEqual([made.partition, made.timestamp], [2, 1000]);
+    const rendered = record(0, 'PRODUCER', 'topic: t', '-- @partition: 2', '-- @timestamp: 1000', 'v');
+    assert.deepEqual([rendered.partition, rendered.timestamp], [2, 1000]);
   });
 
   it('are written in their formats', () => {
-    const made = record(
+    const rendered = record(
       0,
       'PRODUCER',
       'topic: t',
@@ -106,8 +106,8 @@ describe('records', () => {
       'value-format: long',
       '{{number.int(1)}}',
     );
-    assert.deepEqual([...(made.key ?? [])], [0, 1]);
-    assert.deepEqual([...(made.value ?? [])], [0, 0, 0, 0, 0, 0, 0, 2]);
+    assert.deepEqual([...(rendered.key ?? [])], [0, 1]);
+    assert.deepEqual([...(rendered.value ?? [])], [0, 0, 0, 0, 0, 0, 0, 2]);
   });
 
   it('the last of two equal properties counts', () => {
@@ -115,18 +115,18 @@ describe('records', () => {
   });
 
   it('say which text does not fit its format', () => {
-    const read = renderRecord(producerPlan('PRODUCER', 'topic: t', 'value-format: integer', 'abc'), 0, 0);
-    assert.ok('problem' in read);
-    assert.deepEqual(read.problem.values, ['abc', 'integer']);
+    const result = renderRecord(producerPlan('PRODUCER', 'topic: t', 'value-format: integer', 'abc'), 0, 0);
+    assert.ok('problem' in result);
+    assert.deepEqual(result.problem.values, ['abc', 'integer']);
   });
 });
 
 describe('templates in records', () => {
   it('that refuse their arguments are a problem with a name', () => {
     const plan = producerPlan('PRODUCER', 'topic: t', '{{date.fail}}');
-    const read = renderRecord(plan, 0, 0, countingFunctions());
-    assert.ok('problem' in read);
-    assert.deepEqual(read.problem.values, ['date.fail', 'date.fail refuses']);
+    const result = renderRecord(plan, 0, 0, countingFunctions());
+    assert.ok('problem' in result);
+    assert.deepEqual(result.problem.values, ['date.fail', 'date.fail refuses']);
   });
 });
 

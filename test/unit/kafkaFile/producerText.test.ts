@@ -29,7 +29,7 @@ const order: ProducerText = {
   every: '3s',
 };
 
-function problemsOf(change: Partial<ProducerText>): readonly string[] {
+function problemsWith(change: Partial<ProducerText>): readonly string[] {
   const planned = planProducerText({ ...order, ...change }, countingFunctions());
   return 'plan' in planned ? [] : planned.problems.map(({ field, problem }) => `${field} ${problem.code}`);
 }
@@ -105,15 +105,18 @@ describe('a producer as fields', () => {
   });
 
   it('says which field is wrong, and sends nothing then', () => {
-    assert.deepEqual(problemsOf({}), []);
-    assert.deepEqual(problemsOf({ key: '{{no.such}}' }), ['key template']);
-    assert.deepEqual(problemsOf({ value: '{{string.uuid' }), ['value template']);
-    assert.deepEqual(problemsOf({ headers: [{ key: 'a', value: '{{no.such}}' }] }), ['headers template']);
-    assert.deepEqual(problemsOf({ keyFormat: 'thrift', valueFormat: 'string(utf99)' }), [
+    assert.deepEqual(problemsWith({}), []);
+    assert.deepEqual(problemsWith({ key: '{{no.such}}' }), ['key template']);
+    assert.deepEqual(problemsWith({ value: '{{string.uuid' }), ['value template']);
+    assert.deepEqual(problemsWith({ headers: [{ key: 'a', value: '{{no.such}}' }] }), ['headers template']);
+    assert.deepEqual(problemsWith({ keyFormat: 'thrift', valueFormat: 'string(utf99)' }), [
       'keyFormat format',
       'valueFormat encoding',
     ]);
-    assert.deepEqual(problemsOf({ timestamp: 'noon', every: '0s' }), ['timestamp pragma', 'every interval']);
+    assert.deepEqual(problemsWith({ timestamp: 'noon', every: '0s' }), [
+      'timestamp pragma',
+      'every interval',
+    ]);
   });
 
   it('knows a key that is the same each time, as the bytes that are sent', () => {

@@ -43,10 +43,10 @@ describe('schema formats', () => {
     ],
   ] as const) {
     it(`are read and written: ${format} ${schema}`, () => {
-      const read = parseSchemaFormat(format, schema);
-      assert.ok(read);
-      assert.deepEqual([read.origin, read.message], [origin, message]);
-      assert.deepEqual(writeSchemaFormat(read), { format, schema });
+      const parsed = parseSchemaFormat(format, schema);
+      assert.ok(parsed);
+      assert.deepEqual([parsed.origin, parsed.message], [origin, message]);
+      assert.deepEqual(writeSchemaFormat(parsed), { format, schema });
     });
   }
 
@@ -78,14 +78,14 @@ describe('schema formats', () => {
     const planned = form && planProducerText(form);
     assert.ok(planned && 'plan' in planned);
     assert.ok('problem' in renderRecord(planned.plan, 0, 0));
-    const made = renderRecord({ ...planned.plan, encoders: { value: order } }, 0, 0);
-    assert.deepEqual('value' in made && [...(made.value.value ?? [])], [2, 97, 2]);
+    const rendered = renderRecord({ ...planned.plan, encoders: { value: order } }, 0, 0);
+    assert.deepEqual('value' in rendered && [...(rendered.value.value ?? [])], [2, 97, 2]);
   });
 
   it('are found before a block has its value, and not for that of a tombstone', () => {
-    const sides = (more: string) =>
-      parseKafkaFile(block('key-format: avro', 'value-format: avro', more))
-        .blocks.flatMap((one) => findSchemaUses(one.block))
+    const sides = (extraLine: string) =>
+      parseKafkaFile(block('key-format: avro', 'value-format: avro', extraLine))
+        .blocks.flatMap((located) => findSchemaUses(located.block))
         .map(({ side }) => side);
     assert.deepEqual(sides(''), ['key', 'value']);
     assert.deepEqual(sides('-- @tombstone'), ['key']);
@@ -93,22 +93,22 @@ describe('schema formats', () => {
 });
 
 describe('a value that does not match its schema', () => {
-  const marked = (text: string) =>
+  const markedTexts = (text: string) =>
     tryEncoding(text, order, 0, countingFunctions())?.problems?.map(({ start, end }) =>
       text.slice(start, end),
     );
 
   it('has each problem where it is written, also in and behind templates', () => {
-    assert.deepEqual(marked('{"id": 1,\r\n"amount": true}'), ['1', 'true']);
-    assert.deepEqual(marked('{"id": {{number.int}}, "amount": true}'), ['{{number.int}}', 'true']);
-    assert.deepEqual(marked('{"id": "{{string.uuid}}", "amount": "a{{string.uuid}}"}'), [
+    assert.deepEqual(markedTexts('{"id": 1,\r\n"amount": true}'), ['1', 'true']);
+    assert.deepEqual(markedTexts('{"id": {{number.int}}, "amount": true}'), ['{{number.int}}', 'true']);
+    assert.deepEqual(markedTexts('{"id": "{{string.uuid}}", "amount": "a{{string.uuid}}"}'), [
       '"a{{string.uuid}}"',
     ]);
   });
 
   it('is not judged while a template is wrong', () => {
     for (const text of ['{{no.such}}', '{{date.fail}}', '{{a b}}', '{{region}}'])
-      assert.equal(marked(text), undefined);
+      assert.equal(markedTexts(text), undefined);
   });
 });
 

@@ -20,13 +20,13 @@ function render(text: string, seed = 0): string {
 /** `severity "text at the place": sentence` */
 function problems(text: string): readonly string[] {
   const template = parseTemplate(text);
-  const found: readonly KafkaFileProblem[] = [
+  const reported: readonly KafkaFileProblem[] = [
     ...template.problems,
     ...unknownCallProblems(template, countingFunctions()),
   ];
-  return found.map(
-    (each) =>
-      `${each.severity} "${text.slice(each.start, each.end)}": ${fillPlaceholders(each.template, ...each.values)}`,
+  return reported.map(
+    (problem) =>
+      `${problem.severity} "${text.slice(problem.start, problem.end)}": ${fillPlaceholders(problem.template, ...problem.values)}`,
   );
 }
 
@@ -66,7 +66,7 @@ describe('templates', () => {
 });
 
 describe('mistakes in templates', () => {
-  const silent = [
+  const validTexts = [
     '{"a":{"b":1}}',
     '{"a":{"b":{"c":{"d":[]}}}}',
     '{"a":{"b":"x.y"}}',
@@ -79,7 +79,7 @@ describe('mistakes in templates', () => {
     'a {{ b',
     '}}',
   ];
-  for (const text of silent) {
+  for (const text of validTexts) {
     it(`says nothing of ${text}`, () => assert.deepEqual(problems(text), []));
   }
 

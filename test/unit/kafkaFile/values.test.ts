@@ -20,13 +20,13 @@ import {
   readTimestamp,
 } from '../../../src/kafkaFile/values.ts';
 
-function sentence(problem: KafkaFileProblem): string {
+function formatProblem(problem: KafkaFileProblem): string {
   return fillPlaceholders(problem.template, ...problem.values);
 }
 
 /** The value, or the sentence that says why there is none. */
-function outcome<T>(read: ValueOrProblem<T>): T | string {
-  return 'problem' in read ? sentence(read.problem) : read.value;
+function valueOrMessage<T>(result: ValueOrProblem<T>): T | string {
+  return 'problem' in result ? formatProblem(result.problem) : result.value;
 }
 
 describe('from', () => {
@@ -38,11 +38,11 @@ describe('from', () => {
     ['1abc', 1],
   ];
   for (const [text, expected] of table) {
-    it(text, () => assert.equal(outcome(readFrom(text)), expected));
+    it(text, () => assert.equal(valueOrMessage(readFrom(text)), expected));
   }
   for (const text of ['-1', 'abc', 'Earliest', '99999999999999999999']) {
     it(`refuses ${JSON.stringify(text)}`, () =>
-      assert.match(String(outcome(readFrom(text))), /" is not a valid start position\./));
+      assert.match(String(valueOrMessage(readFrom(text))), /" is not a valid start position\./));
   }
 });
 
@@ -61,30 +61,33 @@ describe('partitions', () => {
     [',', []],
   ];
   for (const [text, expected] of table) {
-    it(JSON.stringify(text), () => assert.deepEqual(outcome(readPartitions(text)), expected));
+    it(JSON.stringify(text), () => assert.deepEqual(valueOrMessage(readPartitions(text)), expected));
   }
 
   it('names an unexpected character and points at it', () => {
-    const read = readPartitions('0,x');
-    assert.equal(outcome(read), 'Unexpected character "x" in partitions.');
-    assert.ok('problem' in read && read.problem.start === 2 && read.problem.end === 3);
+    const result = readPartitions('0,x');
+    assert.equal(valueOrMessage(result), 'Unexpected character "x" in partitions.');
+    assert.ok('problem' in result && result.problem.start === 2 && result.problem.end === 3);
   });
 
   it('does not count to a thousand million', () => {
-    assert.match(String(outcome(readPartitions('0-999999999'))), /Partition 999999999 is out of range\./);
+    assert.match(
+      String(valueOrMessage(readPartitions('0-999999999'))),
+      /Partition 999999999 is out of range\./,
+    );
   });
 });
 
 describe('every', () => {
   it('reads fractions of a second, seconds, minutes and hours', () => {
     assert.deepEqual(
-      ['100ms', '3s', '5m', '1h'].map((text) => outcome(readInterval(text))),
+      ['100ms', '3s', '5m', '1h'].map((text) => valueOrMessage(readInterval(text))),
       [100, 3000, 300_000, 3_600_000],
     );
   });
   for (const text of ['10x', '', 's', '3', '3 s', '0s', '-1s', '99999h', '99ms', '3 ms']) {
     it(`refuses ${JSON.stringify(text)}`, () =>
-      assert.match(String(outcome(readInterval(text))), /" is not a valid interval\./));
+      assert.match(String(valueOrMessage(readInterval(text))), /" is not a valid interval\./));
   }
 });
 
@@ -118,24 +121,24 @@ describe('headers', () => {
 
 describe('pragma values', () => {
   it('@partition is a number from 0', () => {
-    assert.equal(outcome(readPartition('2')), 2);
+    assert.equal(valueOrMessage(readPartition('2')), 2);
     for (const text of ['', '-1', '1.5', 'x', '1e9'])
-      assert.match(String(outcome(readPartition(text))), /is not a valid partition\./);
+      assert.match(String(valueOrMessage(readPartition(text))), /is not a valid partition\./);
   });
 
   it('@acks is what producers call it', () => {
     assert.deepEqual(
-      ['all', '-1', '1', '0'].map((text) => outcome(readAcks(text))),
+      ['all', '-1', '1', '0'].map((text) => valueOrMessage(readAcks(text))),
       ['all', 'all', '1', '0'],
     );
     for (const text of ['', 'ALL', '2', 'leader'])
-      assert.match(String(outcome(readAcks(text))), /" is not a valid acks value\./);
+      assert.match(String(valueOrMessage(readAcks(text))), /" is not a valid acks value\./);
   });
 
   it('@timestamp is milliseconds or a date', () => {
-    assert.equal(outcome(readTimestamp('1700000000000')), 1_700_000_000_000);
-    assert.equal(outcome(readTimestamp('2026-11-02T10:00:00Z')), 1_793_613_600_000);
-    assert.equal(outcome(readTimestamp('2026-11-02T10:00:00.5+09:00')), 1_793_581_200_500);
+    assert.equal(valueOrMessage(readTimestamp('1700000000000')), 1_700_000_000_000);
+    assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00Z')), 1_793_613_600_000);
+    assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00.5+09:00')), 1_793_581_200_500);
     for (const text of [
       '',
       'now',
@@ -144,20 +147,20 @@ describe('pragma values', () => {
       '2026-11-02 10:00',
       '2026-11-02T10:00:00',
     ]) {
-      assert.match(String(outcome(readTimestamp(text))), /" is not a valid timestamp\./, text);
+      assert.match(String(valueOrMessage(readTimestamp(text))), /" is not a valid timestamp\./, text);
     }
   });
 });
 
 describe('formats', () => {
   const format = (text: string, forConsumer = false): DataFormat => {
-    const read = readFormat(text, forConsumer);
-    assert.ok('value' in read, text);
-    return read.value;
+    const result = readFormat(text, forConsumer);
+    assert.ok('value' in result, text);
+    return result.value;
   };
   const hex = (text: string, name: string): string => {
-    const read = encodeWithFormat(text, format(name));
-    return 'problem' in read ? sentence(read.problem) : Buffer.from(read.value).toString('hex');
+    const result = encodeWithFormat(text, format(name));
+    return 'problem' in result ? formatProblem(result.problem) : Buffer.from(result.value).toString('hex');
   };
 
   const written: readonly (readonly [string, string, string])[] = [
@@ -180,7 +183,7 @@ describe('formats', () => {
     it(`${JSON.stringify(text)} as ${name}`, () => assert.equal(hex(text, name), expected));
   }
 
-  const refused: readonly (readonly [string, string])[] = [
+  const invalidValues: readonly (readonly [string, string])[] = [
     ['abc', 'integer'],
     ['2147483648', 'integer'],
     ['32768', 'short'],
@@ -192,34 +195,34 @@ describe('formats', () => {
     ['a*b', 'string(base64)'],
     ['한', 'string(latin1)'],
   ];
-  for (const [text, name] of refused) {
+  for (const [text, name] of invalidValues) {
     it(`refuses ${JSON.stringify(text)} as ${name}`, () =>
       assert.match(hex(text, name), /" cannot be encoded as/));
   }
 
   it('knows its names; none is for consumers', () => {
     assert.deepEqual(format('none', true), { name: 'none' });
-    assert.match(String(outcome(readFormat('none', false))), /Unknown format "none"/);
-    assert.match(String(outcome(readFormat('text', true))), /Unknown format "text"\./);
+    assert.match(String(valueOrMessage(readFormat('none', false))), /Unknown format "none"/);
+    assert.match(String(valueOrMessage(readFormat('text', true))), /Unknown format "text"\./);
   });
 
   it('points at an unknown encoding', () => {
-    const read = readFormat('string( utf7 )', false);
-    assert.ok('problem' in read && read.problem.code === 'encoding');
-    assert.equal('string( utf7 )'.slice(read.problem.start, read.problem.end), 'utf7');
+    const result = readFormat('string( utf7 )', false);
+    assert.ok('problem' in result && result.problem.code === 'encoding');
+    assert.equal('string( utf7 )'.slice(result.problem.start, result.problem.end), 'utf7');
   });
 
   it('says when the bytes are of another size', () => {
-    const read = decodeWithFormat(Buffer.from('abc'), { name: 'long' });
-    assert.equal(outcome(read), 'A long value must be 8 bytes long, but this one has 3.');
-    assert.equal(outcome(decodeWithFormat(Buffer.from('abc'), { name: 'none' })), '');
+    const result = decodeWithFormat(Buffer.from('abc'), { name: 'long' });
+    assert.equal(valueOrMessage(result), 'A long value must be 8 bytes long, but this one has 3.');
+    assert.equal(valueOrMessage(decodeWithFormat(Buffer.from('abc'), { name: 'none' })), '');
   });
 
   it('reads what it has written', () => {
     const roundTrip = (name: string, text: string): void => {
       const bytes = encodeWithFormat(text, format(name));
       assert.ok('value' in bytes, `${name} ${text}`);
-      assert.equal(outcome(decodeWithFormat(bytes.value, format(name))), text);
+      assert.equal(valueOrMessage(decodeWithFormat(bytes.value, format(name))), text);
     };
     fastCheck.assert(
       fastCheck.property(

@@ -22,7 +22,7 @@ function problems(text: string): string {
   return [
     ...diagnoseFile(file, countingFunctions()),
     ...undefinedVariableProblems(file, ['region']),
-    ...file.blocks.flatMap((at) => unknownColumnProblems(at, ['name'])),
+    ...file.blocks.flatMap((located) => unknownColumnProblems(located, ['name'])),
   ]
     .map(
       ({ severity, start, end, fix }) =>
@@ -52,13 +52,13 @@ describe('variables', () => {
   const file = parseKafkaFile(
     `-- @var n = 2\n-- @var q = it's "x"\nCONSUMER g{{n}}\ntopic: t{{n}}\npartitions: {{n}}`,
   );
-  const [at] = file.blocks;
-  assert.ok(at);
-  const scope = createBlockScope(file, at, createRunVariables());
+  const [located] = file.blocks;
+  assert.ok(located);
+  const scope = createBlockScope(file, located, createRunVariables());
 
   it('are filled into a consumer', () => {
-    assert.ok(at.block.kind === 'consumer');
-    const planned = planConsumer(at.block, scope);
+    assert.ok(located.block.kind === 'consumer');
+    const planned = planConsumer(located.block, scope);
     assert.ok('plan' in planned);
     assert.deepEqual(
       [planned.plan.group, planned.plan.topic.text, planned.plan.partitions],

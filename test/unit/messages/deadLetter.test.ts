@@ -5,25 +5,25 @@ import type { RecordHeader } from '../../../src/messages/message.ts';
 
 type Value = string | Uint8Array | null;
 
-function letter(...headers: readonly (readonly [string, Value])[]) {
+function deadLetter(...headers: readonly (readonly [string, Value])[]) {
   const all = headers.map(
     ([key, value]): RecordHeader => ({ key, value: value === null ? null : Buffer.from(value) }),
   );
   return { topic: 'orders.DLT', key: Buffer.from('7'), value: Buffer.from('v'), headers: all };
 }
 
-const number = (bytes: number, value: number): Uint8Array => {
+const bigEndian = (bytes: number, value: number): Uint8Array => {
   const buffer = Buffer.alloc(bytes);
   buffer.writeUInt32BE(value, bytes - 4);
   return buffer;
 };
 
 /** As Spring's DeadLetterPublishingRecoverer has them. */
-const spring = (topic: string): readonly (readonly [string, Value])[] => [
+const springHeaders = (topic: string): readonly (readonly [string, Value])[] => [
   ['kafka_dlt-original-topic', topic],
-  ['kafka_dlt-original-partition', number(4, 2)],
-  ['kafka_dlt-original-offset', number(8, 41)],
-  ['kafka_dlt-original-timestamp', number(8, 1_000)],
+  ['kafka_dlt-original-partition', bigEndian(4, 2)],
+  ['kafka_dlt-original-offset', bigEndian(8, 41)],
+  ['kafka_dlt-original-timestamp', bigEndian(8, 1_000)],
   ['kafka_dlt-original-timestamp-type', 'CreateTime'],
   ['kafka_dlt-original-consumer-group', 'billing'],
   ['kafka_dlt-exception-fqcn', 'org.springframework.kafka.listener.ListenerExecutionFailedException'],
@@ -33,17 +33,17 @@ const spring = (topic: string): readonly (readonly [string, Value])[] => [
 ];
 
 /** As Spring's retry topics have them. */
-const retried: readonly (readonly [string, Value])[] = [
+const retryHeaders: readonly (readonly [string, Value])[] = [
   ['kafka_original-topic', 'orders'],
-  ['kafka_original-partition', number(4, 2)],
+  ['kafka_original-partition', bigEndian(4, 2)],
   ['kafka_exception-fqcn', 'java.lang.IllegalStateException'],
   ['kafka_dlt-original-consumer-group', 'billing'],
-  ['retry_topic-original-timestamp', number(8, 1_000)],
-  ['retry_topic-attempts', number(4, 4)],
-  ['retry_topic-backoff-timestamp', number(8, 2_000)],
+  ['retry_topic-original-timestamp', bigEndian(8, 1_000)],
+  ['retry_topic-attempts', bigEndian(4, 4)],
+  ['retry_topic-backoff-timestamp', bigEndian(8, 2_000)],
 ];
 
-const connect: readonly (readonly [string, Value])[] = [
+const connectHeaders: readonly (readonly [string, Value])[] = [
   ['__connect.errors.topic', 'payments'],
   ['__connect.errors.partition', '0'],
   ['__connect.errors.offset', '12'],
@@ -56,57 +56,66 @@ const connect: readonly (readonly [string, Value])[] = [
   ['__connect.errors.exception.stacktrace', null],
 ];
 
-const names = ({ headers = [] }: { readonly headers?: readonly RecordHeader[] }) =>
+const headerNames = ({ headers = [] }: { readonly headers?: readonly RecordHeader[] }) =>
   headers.map(({ key }) => key);
 
 describe('dead letters', () => {
   it('say which topic they are from', () => {
-    assert.equal(findOriginalTopic(letter(...spring('orders'))), 'orders');
-    assert.equal(findOriginalTopic(letter(...retried)), 'orders');
-    assert.equal(findOriginalTopic(letter(...connect)), 'payments');
-    assert.equal(findOriginalTopic(letter(['x-original-topic', 'orders'])), 'orders');
-    assert.equal(findOriginalTopic(letter(['__streams.errors.topic', 'orders'])), 'orders');
-    assert.equal(findOriginalTopic(letter(['dead-letter-topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(deadLetter(...springHeaders('orders'))), 'orders');
+    assert.equal(findOriginalTopic(deadLetter(...retryHeaders)), 'orders');
+    assert.equal(findOriginalTopic(deadLetter(...connectHeaders)), 'payments');
+    assert.equal(findOriginalTopic(deadLetter(['x-original-topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(deadLetter(['__streams.errors.topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(deadLetter(['dead-letter-topic', 'orders'])), 'orders');
   });
 
   it('go to the first topic when they failed more than once', () => {
-    assert.equal(findOriginalTopic(letter(...spring('orders'), ...spring('orders-retry'))), 'orders');
-    assert.equal(findOriginalTopic(letter(...connect, ...spring('orders-retry'))), 'payments');
+    assert.equal(
+      findOriginalTopic(deadLetter(...springHeaders('orders'), ...springHeaders('orders-retry'))),
+      'orders',
+    );
+    assert.equal(
+      findOriginalTopic(deadLetter(...connectHeaders, ...springHeaders('orders-retry'))),
+      'payments',
+    );
   });
 
   it('are none without such a header, or in the original topic itself', () => {
-    assert.equal(findOriginalTopic(letter(['source', 'app'])), undefined);
-    assert.equal(findOriginalTopic(letter(['kafka_dlt-original-topic', null])), undefined);
-    assert.equal(findOriginalTopic(letter(...spring('orders.DLT'))), undefined);
+    assert.equal(findOriginalTopic(deadLetter(['source', 'app'])), undefined);
+    assert.equal(findOriginalTopic(deadLetter(['kafka_dlt-original-topic', null])), undefined);
+    assert.equal(findOriginalTopic(deadLetter(...springHeaders('orders.DLT'))), undefined);
   });
 
   it('are sent again without what was added, and else as they were', () => {
-    const own = [
+    const originalHeaders = [
       ['trace', 'a'],
       ['trace', 'b'],
       ['empty', null],
       ['x-original-url', '/'],
     ] as const;
-    for (const added of [spring('orders'), retried, connect]) {
-      const message = letter(...own, ...added);
+    for (const added of [springHeaders('orders'), retryHeaders, connectHeaders]) {
+      const message = deadLetter(...originalHeaders, ...added);
       assert.ok(hasErrorHeaders(message));
       const { key, value, headers, partition, timestamp } = toRedeliveryMessage(message, false);
-      assert.deepEqual([key, value, headers], [message.key, message.value, letter(...own).headers]);
+      assert.deepEqual(
+        [key, value, headers],
+        [message.key, message.value, deadLetter(...originalHeaders).headers],
+      );
       assert.deepEqual([partition, timestamp], [undefined, undefined]);
     }
-    assert.ok(!hasErrorHeaders(letter(...own)));
+    assert.ok(!hasErrorHeaders(deadLetter(...originalHeaders)));
   });
 
   it('keep the headers about the error when asked, but not the count of attempts', () => {
-    const message = letter(...spring('orders'), ...retried);
+    const message = deadLetter(...springHeaders('orders'), ...retryHeaders);
     assert.deepEqual(
-      names(toRedeliveryMessage(message, true)),
-      names(message).filter((name) => !name.startsWith('retry_topic-')),
+      headerNames(toRedeliveryMessage(message, true)),
+      headerNames(message).filter((name) => !name.startsWith('retry_topic-')),
     );
   });
 
   it('may have no key and no value', () => {
-    const { key, value } = toRedeliveryMessage({ ...letter(), key: null, value: null }, false);
+    const { key, value } = toRedeliveryMessage({ ...deadLetter(), key: null, value: null }, false);
     assert.deepEqual([key, value], [undefined, null]);
   });
 });

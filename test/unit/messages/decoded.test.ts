@@ -19,9 +19,9 @@ const decoded: StoredRecord = {
   },
 };
 
-function verdict(text: string, one = decoded, mode: MessageFilter['mode'] = 'expression'): unknown {
+function evaluate(text: string, message = decoded, mode: MessageFilter['mode'] = 'expression'): unknown {
   const compiled = compileFilter({ text, mode, matchCase: false });
-  return 'test' in compiled ? compiled.test?.(one) : compiled.error;
+  return 'test' in compiled ? compiled.test?.(message) : compiled.error;
 }
 
 describe('a decoded message', () => {
@@ -33,13 +33,13 @@ describe('a decoded message', () => {
     'value.low < value.high && value.low > "10"',
     '7 in value.ids && value.low in [8, 9] && value.ids.exists(id, id > 6)',
   ]) {
-    it(`passes ${expression}`, () => assert.equal(verdict(expression), true));
+    it(`passes ${expression}`, () => assert.equal(evaluate(expression), true));
   }
 
-  it('is searched as JSON', () => assert.equal(verdict('"name":"kim"', decoded, 'text'), true));
+  it('is searched as JSON', () => assert.equal(evaluate('"name":"kim"', decoded, 'text'), true));
 
   it('changes nothing for plain JSON', () => {
-    assert.equal(verdict('value.low != 9 && schema.id == null', record(0, { value: json })), true);
+    assert.equal(evaluate('value.low != 9 && schema.id == null', record(0, { value: json })), true);
     assert.equal(isMessageLine('{"schema":"v1","value":3}'), false);
   });
 
@@ -53,7 +53,7 @@ describe('a decoded message', () => {
       assert.deepEqual(
         Array.from(
           parseMessageFile(text),
-          (read) => 'message' in read && [read.message.key, read.message.value],
+          (parsed) => 'message' in parsed && [parsed.message.key, parsed.message.value],
         ),
         records.map(({ key, value }) => [key, value]),
       );

@@ -19,22 +19,22 @@ const repeated: StoredRecord = {
 };
 
 /** True, false, or why it cannot be told. */
-function judge(one: StoredRecord, text: string): boolean | string {
+function evaluate(message: StoredRecord, text: string): boolean | string {
   const compiled = compileFilter({ text, mode: 'expression', matchCase: false });
   assert.ok('test' in compiled && compiled.test !== undefined, `${text}: ${JSON.stringify(compiled)}`);
-  const verdict = compiled.test(one);
-  return typeof verdict === 'boolean' ? verdict : verdict.reason;
+  const result = compiled.test(message);
+  return typeof result === 'boolean' ? result : result.reason;
 }
 
-function gives(one: StoredRecord, expected: Readonly<Record<string, boolean | string>>): void {
-  for (const [text, verdict] of Object.entries(expected)) {
-    assert.equal(judge(one, text), verdict, text);
+function assertResults(message: StoredRecord, expected: Readonly<Record<string, boolean | string>>): void {
+  for (const [text, result] of Object.entries(expected)) {
+    assert.equal(evaluate(message, text), result, text);
   }
 }
 
 describe('an expression over a message', () => {
   it('takes what is missing as null', () => {
-    gives(order, {
+    assertResults(order, {
       'headers.source != "batch"': true,
       'headers.missing != "app"': true,
       'headers["missing"] == null': true,
@@ -45,13 +45,16 @@ describe('an expression over a message', () => {
       '!has(value.missing.deeper)': true,
       'value.?missing.orValue(3) == 3': true,
     });
-    gives({ ...order, timestamp: -1 }, { 'timestamp == null': true });
+    assertResults({ ...order, timestamp: -1 }, { 'timestamp == null': true });
   });
 
   it('keeps the digits of whole numbers, and works with them as with others', () => {
     const before = record(6, { value: '{"long": 9007199254740992}' });
-    gives(before, { 'value.long == 9007199254740993': false, 'value.long == 9007199254740992': true });
-    gives(order, {
+    assertResults(before, {
+      'value.long == 9007199254740993': false,
+      'value.long == 9007199254740992': true,
+    });
+    assertResults(order, {
       'value.long == 9007199254740993': true,
       'value.long > 9007199254740992': true,
       'value.long % 2 == 1 && value.n % 2 == 1': true,
@@ -63,7 +66,7 @@ describe('an expression over a message', () => {
       'offset + 0.5 > 5 && offset % 2.0 == 1': true,
     });
     const list = record(6, { value: '{"ids": [9007199254740993], "id": {"long": 9007199254740993}}' });
-    gives(list, {
+    assertResults(list, {
       'value.ids.exists(id, id == 9007199254740993)': true,
       'value.ids.exists(id, id == 9007199254740992)': false,
       '9007199254740993 in value.ids && !(9007199254740992 in value.ids)': true,
@@ -71,25 +74,25 @@ describe('an expression over a message', () => {
       'value.id.?long.orValue(0) == 9007199254740993': true,
       'value.ids[0] == 9007199254740993': true,
     });
-    gives(record(7, { value: '99999999999999999999' }), { 'value == 99999999999999999999': true });
+    assertResults(record(7, { value: '99999999999999999999' }), { 'value == 99999999999999999999': true });
   });
 
   it('knows a key as JSON, and as the text that it is', () => {
-    gives(order, {
+    assertResults(order, {
       'key.id == 7': true,
       'key["id"] == 7 && has(key.id) && "id" in key': true,
       'key == "{\\"id\\": 7}" && key.contains("id")': true,
       'value.items.exists(key, key.sku == "A")': true,
     });
-    gives(record(8, { key: '7' }), {
+    assertResults(record(8, { key: '7' }), {
       'key == 7 && key < 8': true,
       'key == "7" && key.startsWith("7")': true,
     });
-    gives(record(9, { key: 'seven' }), { 'key == 7': false, 'key.id == 7': 'key is a string' });
+    assertResults(record(9, { key: 'seven' }), { 'key == 7': false, 'key.id == 7': 'key is a string' });
   });
 
   it('has the last of repeated headers, and all of them', () => {
-    gives(repeated, {
+    assertResults(repeated, {
       'headers.a == "2" && headers.b == null': true,
       'headers.all("a") == ["1", "2"]': true,
       'headers.all("a").exists(one, one == "1")': true,
@@ -99,7 +102,7 @@ describe('an expression over a message', () => {
   });
 
   it('says of what it cannot judge what is in the way', () => {
-    gives(order, {
+    assertResults(order, {
       'value.name > 5': 'value.name is a string',
       'value.name.exists(one, one == 5)': 'value.name is a string',
       'value.missing > 5': 'value.missing is null',
@@ -112,7 +115,7 @@ describe('an expression over a message', () => {
       'value.name > 5 || key.id == 7': true,
       'value.name > 5 && key.id == 8': false,
     });
-    gives(record(10, { value: 'no JSON' }), {
+    assertResults(record(10, { value: 'no JSON' }), {
       'value.amount > 5': 'value is a string',
       'has(value.amount) || has(value.customer.name)': false,
     });
@@ -121,16 +124,16 @@ describe('an expression over a message', () => {
   it('gives each message its own reason', () => {
     const compiled = compileFilter({ text: 'value.a.b == 5', mode: 'expression', matchCase: false });
     assert.ok('test' in compiled && compiled.test !== undefined);
-    const verdicts = ['text', { a: [] }, { a: 5 }, 'text'].map((value) =>
+    const results = ['text', { a: [] }, { a: 5 }, 'text'].map((value) =>
       compiled.test?.(record(1, { value })),
     );
     assert.deepEqual(
-      verdicts.map((verdict) => typeof verdict === 'object' && verdict.reason),
+      results.map((result) => typeof result === 'object' && result.reason),
       ['value is a string', 'value.a is a list', 'value.a is a number', 'value is a string'],
     );
   });
 
   it('reads a field that is called constructor', () => {
-    gives(order, { 'value.team.constructor == "B" && value.team.other == null': true });
+    assertResults(order, { 'value.team.constructor == "B" && value.team.other == null': true });
   });
 });

@@ -18,22 +18,22 @@ describe('registry client', () => {
   let requests: IncomingMessage[];
 
   /** An answer with an `error_code` has the status that the code begins with. */
-  async function serve(answers: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<string> {
+  async function serve(responses: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<string> {
     requests = [];
     server = tls === undefined ? createServer() : createSecureServer(tls);
     server.on('request', (request, response) => {
       requests.push(request);
-      const answer = answers[`${request.method} ${request.url}`] ?? { error_code: 404, message: 'Not Found' };
-      const status = Number(String(Object(answer).error_code ?? 200).slice(0, 3));
+      const body = responses[`${request.method} ${request.url}`] ?? { error_code: 404, message: 'Not Found' };
+      const status = Number(String(Object(body).error_code ?? 200).slice(0, 3));
       response.writeHead(status, { location: '/moved', connection: 'close' });
-      response.end(typeof answer === 'string' ? answer : JSON.stringify(answer));
+      response.end(typeof body === 'string' ? body : JSON.stringify(body));
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     return `${tls ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
-  const clientOf = async (answers: Readonly<Record<string, unknown>>) =>
-    new RegistryClient({ url: await serve(answers) });
+  const createClient = async (responses: Readonly<Record<string, unknown>>) =>
+    new RegistryClient({ url: await serve(responses) });
 
   afterEach(() => void server.close());
 
@@ -69,13 +69,13 @@ describe('registry client', () => {
   });
 
   it('checks the certificate, and shows its own', async () => {
-    const made = createCertificate({
+    const certificate = createCertificate({
       name: 'registry',
       hosts: ['127.0.0.1'],
       from: Date.now() - 60_000,
       to: Date.now() + 3_600_000,
     });
-    const tls = { ...made, ca: made.cert };
+    const tls = { ...certificate, ca: certificate.cert };
     const url = await serve({ 'GET /subjects': ['s'] }, { ...tls, requestCert: true });
     await assert.rejects(new RegistryClient({ url }).subjects(), /certificate is not trusted/);
     await assert.rejects(new RegistryClient({ url, tls: { ca: tls.ca } }).subjects(), {
@@ -84,7 +84,7 @@ describe('registry client', () => {
     assert.deepEqual(await new RegistryClient({ url, tls }).subjects(), ['s']);
   });
 
-  for (const [answer, failure, message] of [
+  for (const [body, failure, message] of [
     [{ error_code: 401 }, 'unauthorized', /valid login/],
     [{ error_code: 40301, message: 'No access to s' }, 'unauthorized', /No access to s/],
     [{ error_code: 50002 }, 'unreachable', /HTTP 500/],
@@ -93,15 +93,15 @@ describe('registry client', () => {
     ['<html>', 'rejected', /Check the URL/],
     [{ ...stored, references: [1] }, 'rejected', /Check the URL/],
   ] as const) {
-    it(`explains the answer ${JSON.stringify(answer)}`, async () => {
-      const client = await clientOf({ 'GET /subjects/s/versions/2': answer });
+    it(`explains the answer ${JSON.stringify(body)}`, async () => {
+      const client = await createClient({ 'GET /subjects/s/versions/2': body });
       await assert.rejects(client.version('s', 2), { failure, message });
       assert.equal(requests.length, 1);
     });
   }
 
   it('does with the routes and answers of an older registry', async () => {
-    const client = await clientOf({
+    const client = await createClient({
       'POST /subjects/s/versions': { id: 7 },
       'POST /subjects/s': stored,
       'POST /compatibility/subjects/s/versions/latest?verbose=true': { is_compatible: false },
@@ -116,7 +116,7 @@ describe('registry client', () => {
   });
 
   it('names the wanted subject of a schema that is in several', async () => {
-    const client = await clientOf({
+    const client = await createClient({
       'GET /schemas/ids/7': stored,
       'GET /schemas/ids/7/versions': [stored, { subject: 't', version: 5 }],
     });
@@ -129,12 +129,12 @@ describe('registry client', () => {
   });
 
   it('reads each reference once, also in a circle', async () => {
-    const to = (name: string) => ({ references: [{ name, subject: name, version: 1 }] });
-    const client = await clientOf({
-      'GET /subjects/a/versions/1?deleted=true': { ...stored, ...to('b') },
-      'GET /subjects/b/versions/1?deleted=true': { ...stored, ...to('a') },
+    const referenceTo = (name: string) => ({ references: [{ name, subject: name, version: 1 }] });
+    const client = await createClient({
+      'GET /subjects/a/versions/1?deleted=true': { ...stored, ...referenceTo('b') },
+      'GET /subjects/b/versions/1?deleted=true': { ...stored, ...referenceTo('a') },
     });
-    const { references } = await client.loadSource({ ...schema, ...to('a') });
+    const { references } = await client.loadSource({ ...schema, ...referenceTo('a') });
     assert.deepEqual(
       references.map(({ name }) => name),
       ['b', 'a'],

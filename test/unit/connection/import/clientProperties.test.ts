@@ -7,13 +7,17 @@ import { type ImportNote, importCluster } from '../../../../src/connection/impor
 import { formatImportNote } from '../../../../src/connection/import/formatImportNote.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { l10n } from '../../sidebar/support.ts';
-import { textsOf } from './texts.ts';
+import { toClientSettings } from './texts.ts';
 
 function read(text: string) {
   const [document = new Map()] = readProperties({ name: 'client.properties', text });
-  const { connection, secrets, notes } = importCluster(textsOf(document));
-  const placeOf = (note: ImportNote) => ('key' in note ? document.get(note.key)?.where : undefined);
-  return { connection, secrets, notes: notes.map((note) => formatImportNote(note, l10n, placeOf(note))) };
+  const { connection, secrets, notes } = importCluster(toClientSettings(document));
+  const noteLocation = (note: ImportNote) => ('key' in note ? document.get(note.key)?.where : undefined);
+  return {
+    connection,
+    secrets,
+    notes: notes.map((note) => formatImportNote(note, l10n, noteLocation(note))),
+  };
 }
 
 const jaas = 'org.apache.kafka.common.security';
@@ -152,10 +156,10 @@ sasl.jaas.config=${jaas}.oauthbearer.OAuthBearerLoginModule required clientId="c
       [strimzi.connection, strimzi.secrets, strimzi.notes],
       [expected, { clientSecret: 's' }, []],
     );
-    const open = read(`${common}sasl.oauthbearer.token.endpoint.url=http://login.example.com/token`);
-    assert.equal(open.connection.tokenEndpoint, undefined);
+    const unencrypted = read(`${common}sasl.oauthbearer.token.endpoint.url=http://login.example.com/token`);
+    assert.equal(unencrypted.connection.tokenEndpoint, undefined);
     assert.match(
-      open.notes.join(),
+      unencrypted.notes.join(),
       /Token endpoint http:\/\/login\.example\.com\/token was not imported because it does not start with https:\/\/\./,
     );
   });
@@ -274,7 +278,7 @@ sasl.password="hidden"`);
     const common = `
 bootstrap.servers=b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com:9098
 security.protocol=SASL_SSL`;
-    const own = read(`${common}
+    const iam = read(`${common}
 sasl.mechanism=AWS_MSK_IAM
 sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required awsProfileName="dev" awsRoleArn="arn:x";
 sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler`);
@@ -283,7 +287,7 @@ sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbac
       protocol: 'SASL_SSL',
       mechanism: 'AWS_MSK_IAM',
     };
-    assert.deepEqual(own, {
+    assert.deepEqual(iam, {
       connection: { ...connection, awsProfile: 'dev' },
       secrets: {},
       notes: ['Not imported: sasl.jaas.config: awsRoleArn'],
@@ -308,10 +312,10 @@ sasl.jaas.config=some nonsense password="hunter2"`);
       'bootstrap.servers=b:9098\nsecurity.protocol=SASL_SSL\nsasl.kerberos.service.name=kafka',
     );
     assert.match(kerberos.notes.join(), /GSSAPI.*Not imported: sasl\.kerberos\.service\.name/);
-    const wrong = read(
+    const encrypted = read(
       'bootstrap.servers=b:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=ENC(hunter2)',
     );
-    assert.match(wrong.notes.join(), /Enter the user name and password yourself/);
-    for (const said of [...notes, ...wrong.notes]) assert.doesNotMatch(said, /hunter2/);
+    assert.match(encrypted.notes.join(), /Enter the user name and password yourself/);
+    for (const note of [...notes, ...encrypted.notes]) assert.doesNotMatch(note, /hunter2/);
   });
 });

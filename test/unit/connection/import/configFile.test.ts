@@ -7,26 +7,26 @@ import {
   type ImportCandidate,
   readCandidates,
 } from '../../../../src/connection/import/configFile.ts';
-import { textsOf } from './texts.ts';
+import { toClientSettings } from './texts.ts';
 
 const yml = (text: string, name = 'application.yml') => ({ name, text });
-const serversOf = ({ profile, role, settings }: ImportCandidate) => [
+const summarize = ({ profile, role, settings }: ImportCandidate) => [
   profile,
   role,
   settings.get('bootstrap.servers')?.text,
 ];
 
-async function only(text: string, name?: string) {
+async function importSingle(text: string, name?: string) {
   const candidates = await readCandidates(yml(text, name));
   assert.equal(candidates.length, 1);
   const [candidate] = candidates;
   assert.ok(candidate);
-  return importCluster(textsOf(candidate.settings));
+  return importCluster(toClientSettings(candidate.settings));
 }
 
 describe("Spring's configuration", () => {
   it('names one cluster, with its login in any of the ways in which YAML nests names', async () => {
-    const { connection, secrets, notes } = await only(`
+    const { connection, secrets, notes } = await importSingle(`
 spring:
   application:
     name: orders
@@ -66,7 +66,7 @@ server:
   });
 
   it('has the same in .properties, lists and all', async () => {
-    const { connection, secrets, notes } = await only(
+    const { connection, secrets, notes } = await importSingle(
       `spring.kafka.bootstrapServers[0]=a:1
 spring.kafka.bootstrapServers[1]=b:2
 spring.kafka.security.protocol=SASL_PLAINTEXT
@@ -106,7 +106,7 @@ spring:
 
   it('has a cluster for each profile, those that are the same once', async () => {
     const candidates = await readCandidates(yml(profiles));
-    assert.deepEqual(candidates.map(serversOf), [
+    assert.deepEqual(candidates.map(summarize), [
       [undefined, undefined, 'localhost:9092'],
       ['staging', undefined, 'staging:9092'],
       ['prod', undefined, '${PROD_SERVERS}'],
@@ -126,7 +126,7 @@ spring.kafka:
     properties.security.protocol: PLAINTEXT
 `),
     );
-    assert.deepEqual(candidates.map(serversOf), [
+    assert.deepEqual(candidates.map(summarize), [
       [undefined, 'consumer', 'in:9092'],
       [undefined, 'producer', 'out:9092'],
     ]);
@@ -144,12 +144,12 @@ spring.kafka:
       yml('spring.kafka.bootstrap-servers: prod:9092', 'application-prod.yml'),
       base,
     );
-    assert.deepEqual(candidates.map(serversOf), [['prod', undefined, 'prod:9092']]);
+    assert.deepEqual(candidates.map(summarize), [['prod', undefined, 'prod:9092']]);
     assert.equal(candidates[0]?.settings.get('sasl.mechanism')?.text, 'PLAIN');
   });
 
   it('may use anchors; numbers and words stay as they are written', async () => {
-    const { connection, secrets } = await only(`
+    const { connection, secrets } = await importSingle(`
 common: &common
   security.protocol: SASL_PLAINTEXT
   sasl.mechanism: PLAIN
@@ -177,7 +177,7 @@ spring.config.activate.on-profile: "!dev"
 spring.kafka.bootstrap-servers: others:1
 `),
     );
-    assert.deepEqual(candidates.map(serversOf), [
+    assert.deepEqual(candidates.map(summarize), [
       ['dev', undefined, 'dev:1'],
       [undefined, undefined, 'others:1'],
     ]);
@@ -193,21 +193,23 @@ spring.kafka.bootstrap-servers: \${region}:1
 spring.config.activate.on-profile: us
 region: us
 `;
-    assert.deepEqual((await readCandidates(yml(text))).map(serversOf), [
+    assert.deepEqual((await readCandidates(yml(text))).map(summarize), [
       [undefined, undefined, 'local:1'],
       ['prod,eu', undefined, '${region}:1'],
       ['prod,us', undefined, '${region}:1'],
     ]);
-    const own = yml(
+    const profileFile = yml(
       'spring.config.activate.on-profile: eu\nspring.kafka.bootstrap-servers: eu:1',
       'application-prod.yml',
     );
     const base = yml('spring.kafka.bootstrap-servers: local:1');
-    assert.deepEqual((await readCandidates(own, base)).map(serversOf), [['prod,eu', undefined, 'eu:1']]);
+    assert.deepEqual((await readCandidates(profileFile, base)).map(summarize), [
+      ['prod,eu', undefined, 'eu:1'],
+    ]);
   });
 
   it('leaves out what holds on a cloud platform only, and tells it where that names a cluster', async () => {
-    const leftOut: string[] = [];
+    const skipped: string[] = [];
     const candidates = await readCandidates(
       yml(`
 spring.kafka.bootstrap-servers: local:1
@@ -224,15 +226,15 @@ spring.kafka.client-id: x
 `),
       undefined,
       async (location) => assert.fail(location),
-      ({ text, where }) => leftOut.push(`${where} ${text}`),
+      ({ text, where }) => skipped.push(`${where} ${text}`),
     );
-    assert.deepEqual(candidates.map(serversOf), [[undefined, undefined, 'local:1']]);
+    assert.deepEqual(candidates.map(summarize), [[undefined, undefined, 'local:1']]);
     assert.equal(candidates[0]?.settings.get('client.id')?.text, 'x');
-    assert.deepEqual(leftOut, ['application.yml:4 kubernetes']);
+    assert.deepEqual(skipped, ['application.yml:4 kubernetes']);
   });
 
   it('has names with dashes anywhere, the later one counts', async () => {
-    const { connection } = await only(
+    const { connection } = await importSingle(
       `spring.kafka.bootstrapservers=old:1
 spring.kafka.bootstrap-servers=a:1
 spring.kafka.security.protocol=SSL
@@ -251,7 +253,7 @@ spring.kafka.ssl.keyStoreLocation=client.pem`,
   });
 
   it('reads what it imports after itself, in the same profile', async () => {
-    const asked: string[] = [];
+    const requested: string[] = [];
     const files: Readonly<Record<string, string>> = {
       'optional:file:.env[.properties]': 'spring.kafka.bootstrap-servers=env:1',
       'prod.properties': 'spring.kafka.bootstrap-servers=prod:1',
@@ -264,15 +266,15 @@ spring:
 spring.config: { activate.on-profile: prod, import: prod.properties }
 `;
     const candidates = await readCandidates(yml(text), undefined, async (location, where) => {
-      asked.push(`${where} ${location}`);
+      requested.push(`${where} ${location}`);
       const imported = files[location];
       return imported === undefined ? undefined : { name: 'x.properties', text: imported };
     });
-    assert.deepEqual(candidates.map(serversOf), [
+    assert.deepEqual(candidates.map(summarize), [
       [undefined, undefined, 'env:1'],
       ['prod', undefined, 'prod:1'],
     ]);
-    assert.deepEqual(asked, [
+    assert.deepEqual(requested, [
       'application.yml:3 optional:file:.env[.properties]',
       'application.yml:3 vault://',
       'application.yml:6 prod.properties',
@@ -288,14 +290,14 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
     jaas: { enabled: TRUE, login-module: x.PlainLoginModule, options: { username: me, password: s } }
     properties: { security.protocol: SASL_PLAINTEXT, sasl.mechanism: PLAIN }
 `;
-    const expected = await only(text);
+    const expected = await importSingle(text);
     assert.deepEqual(expected.connection.bootstrapServers, ['a:1']);
     assert.deepEqual(expected.secrets, { password: 's' });
-    for (const same of [
+    for (const variant of [
       text.replaceAll('\n', '\r\n'),
-      text.replaceAll(/^ +/gm, (blanks) => '\u00a0'.repeat(blanks.length)),
+      text.replaceAll(/^ +/gm, (spaces) => '\u00a0'.repeat(spaces.length)),
     ]) {
-      assert.deepEqual(await only(same), expected);
+      assert.deepEqual(await importSingle(variant), expected);
     }
   });
 

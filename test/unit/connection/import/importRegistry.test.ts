@@ -15,7 +15,7 @@ async function read(...lines: readonly string[]) {
   writeFileSync(file, ['bootstrap.servers=kafka.example:9092', ...lines].join('\n'));
   writeFileSync(join(folder, 'ca.pem'), 'the authority');
   const warnings: string[] = [];
-  const profile = await readClientConfig(file, undefined, (sentence) => warnings.push(sentence)).finally(() =>
+  const profile = await readClientConfig(file, undefined, (warning) => warnings.push(warning)).finally(() =>
     rmSync(folder, { recursive: true }),
   );
   return { registry: profile.schemaRegistry, warnings: warnings.join('\n') };
@@ -65,7 +65,7 @@ describe('import of a schema registry', () => {
       'client.secret=b',
       'identity.pool.id=p',
     ];
-    const { registry } = await read(url, ...settings.map((one) => `bearer.auth.${one}`));
+    const { registry } = await read(url, ...settings.map((setting) => `bearer.auth.${setting}`));
     assert.partialDeepStrictEqual(registry, {
       login: { tokenEndpoint: 'https://id.example', clientId: 'a', clientSecret: 'b' },
       identityPool: 'p',

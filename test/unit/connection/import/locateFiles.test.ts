@@ -8,47 +8,50 @@ import { locateFiles } from '../../../../src/connection/import/locateFiles.ts';
 const root = join('/', 'work', 'shop');
 const directory = join(root, 'config');
 
-function naming(caFile: string, keyFile?: string): ImportedCluster {
+function clusterWithFiles(caFile: string, keyFile?: string): ImportedCluster {
   const files = { caFile, ...(keyFile === undefined ? {} : { certFile: keyFile, keyFile }) };
   return { connection: { bootstrapServers: ['a:1'], protocol: 'SSL', ...files }, secrets: {}, notes: [] };
 }
 
-async function place(cluster: ImportedCluster, ...there: readonly string[]) {
-  const kindOf = async (path: string) =>
-    there.includes(path) ? 'file' : there.includes(`${path}/`) ? 'folder' : undefined;
-  const { connection, notes } = await locateFiles(cluster, { directory, roots: [root] }, kindOf);
+async function locate(cluster: ImportedCluster, ...existingPaths: readonly string[]) {
+  const getFileKind = async (path: string) =>
+    existingPaths.includes(path) ? 'file' : existingPaths.includes(`${path}/`) ? 'folder' : undefined;
+  const { connection, notes } = await locateFiles(cluster, { directory, roots: [root] }, getFileKind);
   return [connection.caFile, notes];
 }
 
 describe('a file that a configuration names', () => {
   it('is beside it, or in the workspace', async () => {
-    const beside = join(directory, 'ca.pem');
-    assert.deepEqual(await place(naming('ca.pem'), beside), [beside, []]);
-    const below = join(root, 'certs', 'ca.pem');
-    assert.deepEqual(await place(naming('file:certs/ca.pem'), below), [below, []]);
+    const sibling = join(directory, 'ca.pem');
+    assert.deepEqual(await locate(clusterWithFiles('ca.pem'), sibling), [sibling, []]);
+    const inWorkspace = join(root, 'certs', 'ca.pem');
+    assert.deepEqual(await locate(clusterWithFiles('file:certs/ca.pem'), inWorkspace), [inWorkspace, []]);
   });
 
   it('may be on the class path', async () => {
     const resource = join(root, 'src', 'main', 'resources', 'certs', 'ca.pem');
-    assert.deepEqual(await place(naming('classpath:certs/ca.pem'), resource), [resource, []]);
-    assert.deepEqual(await place(naming('classpath:/certs/ca.pem'), resource), [resource, []]);
+    assert.deepEqual(await locate(clusterWithFiles('classpath:certs/ca.pem'), resource), [resource, []]);
+    assert.deepEqual(await locate(clusterWithFiles('classpath:/certs/ca.pem'), resource), [resource, []]);
   });
 
   it('stays where it is said to be, and is told once when it is not there', async () => {
     const absolute = join('/', 'etc', 'ca.pem');
-    assert.deepEqual(await place(naming(absolute), absolute), [absolute, []]);
-    assert.deepEqual(await place(naming(absolute)), [absolute, [{ kind: 'missingFile', file: absolute }]]);
+    assert.deepEqual(await locate(clusterWithFiles(absolute), absolute), [absolute, []]);
+    assert.deepEqual(await locate(clusterWithFiles(absolute)), [
+      absolute,
+      [{ kind: 'missingFile', file: absolute }],
+    ]);
     const url = pathToFileURL(absolute).href;
-    assert.deepEqual(await place(naming(url), absolute), [absolute, []]);
-    const broken = await place(naming('file://elsewhere/%zz'));
+    assert.deepEqual(await locate(clusterWithFiles(url), absolute), [absolute, []]);
+    const broken = await locate(clusterWithFiles('file://elsewhere/%zz'));
     assert.deepEqual(broken[1], [{ kind: 'missingFile', file: 'file://elsewhere/%zz' }]);
-    const [, notes] = await place(naming(absolute, 'client.pem'), absolute);
+    const [, notes] = await locate(clusterWithFiles(absolute, 'client.pem'), absolute);
     assert.deepEqual(notes, [{ kind: 'missingFile', file: 'client.pem' }]);
   });
 
   it('may be a folder of authorities, which is told and left out', async () => {
     const folder = join('/', 'etc', 'ssl', 'certs');
-    const [caFile, notes] = await place(naming(folder), `${folder}/`);
+    const [caFile, notes] = await locate(clusterWithFiles(folder), `${folder}/`);
     assert.deepEqual([caFile, notes], [undefined, [{ kind: 'authorities', text: folder }]]);
   });
 });

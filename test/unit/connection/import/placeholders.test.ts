@@ -6,12 +6,12 @@ import type { ConfigDocument } from '../../../../src/connection/import/settings.
 
 const none = new Map<string, string>();
 
-function written(settings: Readonly<Record<string, string>>): ConfigDocument {
+function toDocument(settings: Readonly<Record<string, string>>): ConfigDocument {
   return new Map(Object.entries(settings).map(([key, text]) => [key, { text, where: '' }]));
 }
 
 function resolve(value: string, known: Readonly<Record<string, string>> = {}) {
-  const { settings, missing } = resolvePlaceholders(written({ key: value }), (name) => known[name]);
+  const { settings, missing } = resolvePlaceholders(toDocument({ key: value }), (name) => known[name]);
   return [settings.get('key'), ...missing.map(({ name }) => name)];
 }
 
@@ -25,7 +25,11 @@ describe('a placeholder', () => {
   });
 
   it('may be one of Maven, but not within a password', () => {
-    const settings = written({ 'bootstrap.servers': '@host@:9092', user: '@user@', password: 'p@ss@word' });
+    const settings = toDocument({
+      'bootstrap.servers': '@host@:9092',
+      user: '@user@',
+      password: 'p@ss@word',
+    });
     const { settings: resolved, missing } = resolvePlaceholders(settings, (name) => ({ host: 'a' })[name]);
     assert.deepEqual([...resolved.values()], ['a:9092', '', 'p@ss@word']);
     assert.deepEqual(missing, [{ name: 'user', key: 'user' }]);
@@ -47,22 +51,22 @@ describe('a placeholder', () => {
 
   it('is looked up where Spring does: typed, environment, file', () => {
     const environment = { KAFKA_USER: 'env', HOME_SERVER: 'relaxed' };
-    const file = written({ KAFKA_USER: 'file', 'app.kafka': 'own' });
-    const look = (name: string, typed = none) => lookUpPlaceholder(name, { typed, environment, file });
-    assert.equal(look('KAFKA_USER'), 'env');
-    assert.equal(look('home.server'), 'relaxed');
-    assert.equal(look('app.kafka'), 'own');
-    assert.equal(look('KAFKA_USER', new Map([['KAFKA_USER', 'typed']])), 'typed');
-    assert.equal(look('env:KAFKA_USER'), 'env');
-    assert.equal(look('nobody'), undefined);
+    const file = toDocument({ KAFKA_USER: 'file', 'app.kafka': 'own' });
+    const lookUp = (name: string, typed = none) => lookUpPlaceholder(name, { typed, environment, file });
+    assert.equal(lookUp('KAFKA_USER'), 'env');
+    assert.equal(lookUp('home.server'), 'relaxed');
+    assert.equal(lookUp('app.kafka'), 'own');
+    assert.equal(lookUp('KAFKA_USER', new Map([['KAFKA_USER', 'typed']])), 'typed');
+    assert.equal(lookUp('env:KAFKA_USER'), 'env');
+    assert.equal(lookUp('nobody'), undefined);
   });
 
   it('in lower case with dashes is also known by its relaxed names', () => {
     const environment = { DEMO_ITEMPRICE: '1', DEMO_OLD_WAY: '2' };
-    const file = written({ 'demo.netPrice': '3', 'demo.item-price': '4' });
-    const look = (name: string) => lookUpPlaceholder(name, { typed: none, environment, file });
-    assert.deepEqual(['demo.item-price', 'demo.old-way', 'demo.net-price'].map(look), ['1', '2', '3']);
-    assert.equal(look('demo.net_price'), undefined);
+    const file = toDocument({ 'demo.netPrice': '3', 'demo.item-price': '4' });
+    const lookUp = (name: string) => lookUpPlaceholder(name, { typed: none, environment, file });
+    assert.deepEqual(['demo.item-price', 'demo.old-way', 'demo.net-price'].map(lookUp), ['1', '2', '3']);
+    assert.equal(lookUp('demo.net_price'), undefined);
   });
 
   it('of a configuration provider is not taken for a default', () => {
@@ -71,7 +75,7 @@ describe('a placeholder', () => {
 
   it('of Spring has a default behind the first colon, whatever its name', () => {
     const spring = (value: string, known: Readonly<Record<string, string>> = {}) =>
-      resolvePlaceholders(written({ key: value }), (name) => known[name], 'spring').settings.get('key');
+      resolvePlaceholders(toDocument({ key: value }), (name) => known[name], 'spring').settings.get('key');
     assert.equal(spring('kafka.${env:dev}:9092'), 'kafka.dev:9092');
     assert.equal(spring('kafka.${env:dev}:9092', { env: 'prod', dev: 'x' }), 'kafka.prod:9092');
   });

@@ -12,18 +12,19 @@ describe('a condition on profiles', () => {
   });
 
   it('may need several profiles at once', () => {
-    const ways = (condition: string) => profileCombinations(condition).map((way) => way.join());
-    assert.deepEqual(ways('a & (b | c)'), ['a,b', 'a,c']);
-    assert.deepEqual(ways('prod | staging, qa'), ['prod', 'staging', 'qa']);
-    assert.deepEqual(ways('!local'), ['']);
-    assert.deepEqual(ways('prod & !local & prod'), ['prod']);
-    assert.deepEqual(ways('a & !a'), []);
+    const combinations = (condition: string) =>
+      profileCombinations(condition).map((combination) => combination.join());
+    assert.deepEqual(combinations('a & (b | c)'), ['a,b', 'a,c']);
+    assert.deepEqual(combinations('prod | staging, qa'), ['prod', 'staging', 'qa']);
+    assert.deepEqual(combinations('!local'), ['']);
+    assert.deepEqual(combinations('prod & !local & prod'), ['prod']);
+    assert.deepEqual(combinations('a & !a'), []);
     assert.ok(
       profileCombinations(Array.from({ length: 30 }, (_, i) => `(a${i} | b${i})`).join(' & ')).length <= 16,
     );
   });
 
-  for (const [condition, accepted, refused] of [
+  for (const [condition, accepted, rejected] of [
     ['', 'any', undefined],
     ['prod', 'prod', 'dev'],
     ['staging, qa', 'qa', 'prod'],
@@ -34,9 +35,10 @@ describe('a condition on profiles', () => {
     ['!(a | b)', 'c', 'b'],
     ['(a, b) & (c)', 'b c', 'b'],
   ] as const) {
-    it(`"${condition}" holds in ${accepted}${refused === undefined ? '' : `, not in ${refused}`}`, () => {
+    it(`"${condition}" holds in ${accepted}${rejected === undefined ? '' : `, not in ${rejected}`}`, () => {
       assert.equal(matchesProfiles(condition, new Set(accepted.split(' '))), true);
-      if (refused !== undefined) assert.equal(matchesProfiles(condition, new Set(refused.split(' '))), false);
+      if (rejected !== undefined)
+        assert.equal(matchesProfiles(condition, new Set(rejected.split(' '))), false);
     });
   }
 });

@@ -1,10 +1,12 @@
 /** .properties files as Java reads them. */
 import assert from 'node:assert/strict';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
-import { textsOf } from './texts.ts';
+import { toClientSettings } from './texts.ts';
 
 const read = (text: string): unknown =>
-  readProperties({ name: 'a.properties', text }).map((document) => Object.fromEntries(textsOf(document)));
+  readProperties({ name: 'a.properties', text }).map((document) =>
+    Object.fromEntries(toClientSettings(document)),
+  );
 
 describe('a .properties file', () => {
   it('has keys and values with any of the separators', () => {

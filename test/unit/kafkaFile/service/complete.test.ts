@@ -8,11 +8,11 @@ import { sampleArguments } from '../../../../src/kafkaFile/service/examples.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
 import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
-import { at, consumer, only, producer, shop } from './support.ts';
+import { consumer, cursorAt, pickData, producer, shopData } from './support.ts';
 
-const offered = (text: string, facts = shop) =>
-  getCompletions(at(text), only(dataNeededForCompletion(at(text)), facts));
-const labels = (text: string, facts = shop) => offered(text, facts).map(({ label }) => label);
+const completions = (text: string, data = shopData) =>
+  getCompletions(cursorAt(text), pickData(dataNeededForCompletion(cursorAt(text)), data));
+const labels = (text: string, data = shopData) => completions(text, data).map(({ label }) => label);
 
 describe('completion', () => {
   const earlier =
@@ -58,11 +58,11 @@ describe('completion', () => {
   ];
   for (const [above, typed, label, result] of accepted) {
     it(`${JSON.stringify(typed)} takes ${label}`, () => {
-      const found = offered(above + typed).find((one) => one.label === label);
-      assert.ok(found, labels(above + typed).join());
-      const { text } = at(above + typed).file;
+      const item = completions(above + typed).find((candidate) => candidate.label === label);
+      assert.ok(item, labels(above + typed).join());
+      const { text } = cursorAt(above + typed).file;
       assert.equal(
-        text.slice(0, found.span.start) + (found.insertText ?? label) + text.slice(found.span.end),
+        text.slice(0, item.span.start) + (item.insertText ?? label) + text.slice(item.span.end),
         above + result,
       );
     });
@@ -91,14 +91,15 @@ describe('completion', () => {
   });
 
   it('shows an example of a function, and no secret', () => {
-    const details = new Map(offered(`${producer}{{|}}`).map(({ label, detail }) => [label, detail]));
+    const details = new Map(completions(`${producer}{{|}}`).map(({ label, detail }) => [label, detail]));
     assert.match(details.get('string.uuid') ?? '', /^[\da-f-]{36}$/);
     assert.equal(details.get('token'), '••••');
     for (const name of Object.keys(sampleArguments)) assert.ok(details.get(name), name);
   });
 
   it('does not open where Enter follows', () => {
-    const opens = (typed: string) => shouldTriggerCompletion(at(`${producer}${typed}|`), typed.slice(-1));
+    const opens = (typed: string) =>
+      shouldTriggerCompletion(cursorAt(`${producer}${typed}|`), typed.slice(-1));
     assert.deepEqual(['{', '{ ', '{{', '{"', 'every: ', 'every: 3s ', '-- @'].filter(opens), [
       '{{',
       '{"',
@@ -123,10 +124,10 @@ describe('completion', () => {
   ] as const;
   for (const [kind, text] of schemas) {
     it(`offers the fields and symbols of ${kind}, in place of those seen`, () => {
-      const facts = { ...shop, schema: readSchema({ kind, text, references: [] }) };
-      assert.deepEqual(labels(`${producer}{"next":[{"|"}]}`, facts), ['"next"', '"state"']);
-      assert.deepEqual(labels(`${producer}{"next":[{"state":"|"}]}`, facts), ['"NEW"', '"OLD"']);
-      assert.deepEqual(labels(`${producer}{"other":{"|"}}`, facts), []);
+      const data = { ...shopData, schema: readSchema({ kind, text, references: [] }) };
+      assert.deepEqual(labels(`${producer}{"next":[{"|"}]}`, data), ['"next"', '"state"']);
+      assert.deepEqual(labels(`${producer}{"next":[{"state":"|"}]}`, data), ['"NEW"', '"OLD"']);
+      assert.deepEqual(labels(`${producer}{"other":{"|"}}`, data), []);
     });
   }
 
@@ -143,12 +144,12 @@ describe('completion', () => {
       '{{',
       ...'\n :={}[",.(\\',
     ];
-    const facts = { ...shop, functions: undefined };
-    const holds = (parts: readonly string[]): void => {
+    const data = { ...shopData, functions: undefined };
+    const checkSpans = (parts: readonly string[]): void => {
       const file = parseKafkaFile(parts.join(''));
       for (let offset = 0; offset <= file.text.length; offset += 1) {
         const context = getCursorContext(file, offset);
-        for (const { span } of [...getCompletions(context, facts), getHover(context, facts) ?? []].flat()) {
+        for (const { span } of [...getCompletions(context, data), getHover(context, data) ?? []].flat()) {
           assert.ok(
             context.line.start <= span.start &&
               span.start <= offset &&
@@ -159,7 +160,7 @@ describe('completion', () => {
         }
       }
     };
-    fc.assert(fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 15, size: 'max' }), holds), {
+    fc.assert(fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 15, size: 'max' }), checkSpans), {
       seed: 19,
       numRuns: 200,
     });

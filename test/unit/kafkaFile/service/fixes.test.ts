@@ -43,42 +43,44 @@ describe('quick fixes', () => {
     it(JSON.stringify(typed), () => {
       const text = above + typed;
       assert.equal(severities(text), severity);
-      const [fix] = problems(text).flatMap((found) => getQuickFixes(parseKafkaFile(text), found, functions));
+      const [fix] = problems(text).flatMap((problem) =>
+        getQuickFixes(parseKafkaFile(text), problem, functions),
+      );
       assert.equal(fix && text.slice(0, fix.start) + fix.newText + text.slice(fix.end), above + fixed);
     });
   }
 });
 
 describe('pragmas without effect', () => {
-  const runs = (text: string) => {
+  const canRun = (text: string) => {
     const file = parseKafkaFile(text);
-    return file.blocks.map((at) => {
-      const scope = createBlockScope(file, at, createRunVariables());
+    return file.blocks.map((located) => {
+      const scope = createBlockScope(file, located, createRunVariables());
       return (
         'plan' in
-        (at.block.kind === 'producer'
-          ? planProducer(at.block, functions, scope)
-          : planConsumer(at.block, scope))
+        (located.block.kind === 'producer'
+          ? planProducer(located.block, functions, scope)
+          : planConsumer(located.block, scope))
       );
     });
   };
 
   for (const guard of ['-- @clustr: prod', '-- @Cluster: prod', ' -- @cluster: prod', '-- @ cluster: prod']) {
     it(`"${guard}" stops the blocks that it was to guard`, () => {
-      assert.deepEqual(runs(`${guard}\n${consumer}${producer}v`), [false, false]);
-      assert.deepEqual(runs(`${consumer}###\n${guard}\n${producer}v`), [true, false]);
-      assert.deepEqual(runs(`${consumer}${guard}\n###\n${producer}v`), [false, true]);
+      assert.deepEqual(canRun(`${guard}\n${consumer}${producer}v`), [false, false]);
+      assert.deepEqual(canRun(`${consumer}###\n${guard}\n${producer}v`), [true, false]);
+      assert.deepEqual(canRun(`${consumer}${guard}\n###\n${producer}v`), [false, true]);
     });
   }
 
   it('a good guard, and a comment that only looks like a pragma, stop nothing', () => {
     const text = `\uFEFF-- @cluster: a\n${producer}-- @author Kim\nv`;
-    assert.deepEqual([runs(text), severities(text)], [[true], 'warning']);
+    assert.deepEqual([canRun(text), severities(text)], [[true], 'warning']);
   });
 
   it('one that is commented out is a comment', () => {
     const text = `-- PRODUCER\n-- -- @cluster: a\n${consumer}-- -- @expect: true`;
-    assert.deepEqual([runs(text), severities(text)], [[true], '']);
+    assert.deepEqual([canRun(text), severities(text)], [[true], '']);
   });
 
   it('one in the wrong place is told', () => {
@@ -115,13 +117,13 @@ describe('files of Tools for Apache Kafka', () => {
 
   it('may call former functions: each runs or is an error, and its fix runs', () => {
     for (const name of legacyFunctionNames) {
-      const [found] = problems(`${producer}{{${name}}}`);
+      const [problem] = problems(`${producer}{{${name}}}`);
       assert.equal(
         renderExample(`{{${name}}}`, { functions }) === undefined,
-        found?.severity === 'error',
+        problem?.severity === 'error',
         name,
       );
-      assert.equal(severities(`${producer}{{${found?.fix?.newText ?? 'no.fix'}}}`), '', name);
+      assert.equal(severities(`${producer}{{${problem?.fix?.newText ?? 'no.fix'}}}`), '', name);
     }
   });
 });

@@ -6,7 +6,7 @@ import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
 import { dataNeededForHover } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { getFoldingRanges, getOutline } from '../../../../src/kafkaFile/service/structure.ts';
-import { at, consumer, only, producer } from './support.ts';
+import { consumer, cursorAt, pickData, producer } from './support.ts';
 
 describe('hover', () => {
   const rows: readonly (readonly [string, RegExp])[] = [
@@ -28,7 +28,8 @@ describe('hover', () => {
   ];
   for (const [text, expected] of rows) {
     it(JSON.stringify(text), () => {
-      const { sentences = [], code = '' } = getHover(at(text), only(dataNeededForHover(at(text)))) ?? {};
+      const { sentences = [], code = '' } =
+        getHover(cursorAt(text), pickData(dataNeededForHover(cursorAt(text)))) ?? {};
       assert.match(
         [...sentences.map((sentence) => englishLocalizer.t(...sentence)), code].join(' ').trim(),
         expected,

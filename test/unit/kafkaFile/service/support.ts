@@ -11,7 +11,7 @@ export const functions = createTemplateFunctions(faker);
 
 const layout = { name: 'orders', partitions: 3, replicas: 2 };
 
-export const shop: ServiceData = {
+export const shopData: ServiceData = {
   now: 5000,
   functions,
   clusters: ['embedded', 'prod'],
@@ -37,11 +37,11 @@ export const shop: ServiceData = {
   ],
 };
 
-export function at(marked: string): CursorContext {
+export function cursorAt(marked: string): CursorContext {
   return getCursorContext(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
 }
 
 /** As the editor hands them in: only those that were asked for. */
-export function only(needed: readonly (keyof ServiceData)[], facts = shop): ServiceData {
-  return Object.fromEntries(needed.map((name) => [name, facts[name]]));
+export function pickData(needed: readonly (keyof ServiceData)[], data = shopData): ServiceData {
+  return Object.fromEntries(needed.map((name) => [name, data[name]]));
 }
