@@ -1,7 +1,4 @@
-/**
- * Publishing to the embedded cluster while two of its three brokers are dead, and giving up a send that
- * waits.
- */
+/** Tests publishing while two of three embedded brokers are down, and cancelling a pending send. */
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -80,7 +77,7 @@ describe('publishing without a majority', () => {
     });
   }
 
-  it('takes what one broker can acknowledge alone', async () => {
+  it('accepts acks=1 for a partition whose leader is still running', async () => {
     await client.produce([0, 1, 2].map((partition) => ({ topic: 't', partition, value })));
     const { topics } = await client.metadata();
     const partition = topics.find(({ name }) => name === 't')?.partitions.find(({ leader }) => leader === 1);
@@ -91,10 +88,10 @@ describe('publishing without a majority', () => {
   });
 });
 
-describe('the wait for a majority', () => {
+describe('SendCancellation', () => {
   const clock = useFakeClock();
 
-  it('ends after 1.5 s without a majority, and restarts when the majority returns', async () => {
+  it('cancels after 1.5 s without a majority, and resets the timer when the majority returns', async () => {
     let hasMajority = false;
     const send = new SendCancellation({
       signal: undefined,
@@ -112,7 +109,7 @@ describe('the wait for a majority', () => {
   });
 });
 
-describe('a send that is cancelled', () => {
+describe('cancelling a send', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
   let isSilent = true;
@@ -137,7 +134,7 @@ describe('a send that is cancelled', () => {
     broker.close();
   });
 
-  it('ends at once, and so does one that waits behind it; the next one is sent', async () => {
+  it('cancels in-flight and queued sends immediately, and allows the next send', async () => {
     const [first, second] = [new AbortController(), new AbortController()];
     const records = [{ topic: 't', value }];
     const firstError = expectSendError(client.produce(records, { signal: first.signal }));
@@ -151,7 +148,7 @@ describe('a send that is cancelled', () => {
     assert.equal((await client.produce(records))[0]?.offset, 5);
   });
 
-  it('is not begun when it was cancelled before', async () => {
+  it('does not start a send whose signal is already aborted', async () => {
     const error = await expectSendError(
       client.produce([{ topic: 't', value }], { signal: AbortSignal.abort() }),
     );

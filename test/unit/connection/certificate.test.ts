@@ -1,6 +1,4 @@
-/**
- * Certificates as Node's TLS reads and believes them; Java's and librdkafka's are asked in the interop tests.
- */
+/** Tests generated certificates with Node's TLS. The interop tests cover Java and librdkafka. */
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,11 +9,11 @@ import { createCertificate } from '../../../src/connection/certificate.ts';
 
 const [from, to] = [Date.parse('2020-01-02T03:04:05Z'), Date.parse('2060-01-02T03:04:05Z')];
 
-describe('a certificate that Eddy makes', () => {
+describe('createCertificate', () => {
   const server = createCertificate({ name: 'Eddy', hosts: ['localhost', '127.0.0.1'], from, to });
   const client = createCertificate({ name: 'anna, =ü', hosts: [], from, to });
 
-  it('says whose it is, where and how long', () => {
+  it('sets the subject, the host names and the validity period', () => {
     const parsed = new X509Certificate(server.cert);
     assert.deepEqual(
       [parsed.subject, parsed.issuer, parsed.subjectAltName, parsed.ca],
@@ -29,7 +27,7 @@ describe('a certificate that Eddy makes', () => {
     assert.match(new X509Certificate(client.cert).subject, /^CN=anna/);
   });
 
-  it('lets server and client believe each other, and nobody else', async () => {
+  it('supports mutual TLS and fails with an unrelated CA', async () => {
     const listener = createServer({ ...server, ca: client.cert, requestCert: true }, (socket) =>
       socket.on('error', () => undefined).end(socket.getPeerX509Certificate()?.subject ?? ''),
     );

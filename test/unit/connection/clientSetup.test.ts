@@ -1,4 +1,4 @@
-/** The lines to paste; that clients take them is proven by the interop tests. */
+/** Tests the generated client configuration. The interop tests verify that real clients accept it. */
 import assert from 'node:assert/strict';
 import { generateClientSetup } from '../../../src/connection/clientSetup.ts';
 import { importCluster } from '../../../src/connection/import/clientProperties.ts';
@@ -7,15 +7,15 @@ import { readProperties } from '../../../src/connection/import/propertiesFile.ts
 const bootstrapServers = ['127.0.0.1:9092', '127.0.0.1:9093'];
 const specialCredentials = { username: 'anna "ü"', password: `a\\b"c'd ;=€` };
 
-describe('client setup', () => {
-  it('is one line for a cluster without security', () => {
+describe('generateClientSetup', () => {
+  it('generates only the servers and the protocol for a plaintext cluster', () => {
     assert.equal(
       generateClientSetup('java', { bootstrapServers }),
       'bootstrap.servers=127.0.0.1:9092,127.0.0.1:9093\nsecurity.protocol=PLAINTEXT\n',
     );
   });
 
-  it('is what the import reads, whatever the password holds', () => {
+  it('round-trips through the import with special characters in the password', () => {
     const login = { mechanism: 'SCRAM-SHA-512', ...specialCredentials } as const;
     const tls = { caFile: 'C:\\Users\\me\\ca.pem', clientFile: '/home/me/app.pem' };
     const text = generateClientSetup('java', { bootstrapServers, tls, login });
@@ -30,7 +30,7 @@ describe('client setup', () => {
     );
   });
 
-  it('names the schema registry for Java and Spring', () => {
+  it('includes the schema registry for Java and Spring', () => {
     const access = { bootstrapServers, schemaRegistryUrl: 'http://127.0.0.1:8081' };
     assert.ok(generateClientSetup('java', access).endsWith('\nschema.registry.url=http://127.0.0.1:8081\n'));
     assert.ok(
@@ -38,7 +38,7 @@ describe('client setup', () => {
     );
   });
 
-  it('is JavaScript that runs, and Python that has the same texts', async () => {
+  it('generates runnable JavaScript, and Python with the same string literals', async () => {
     const login = { mechanism: 'PLAIN', ...specialCredentials } as const;
     const text = generateClientSetup('node', { bootstrapServers, login });
     const code = text.replace(

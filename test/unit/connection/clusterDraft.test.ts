@@ -1,4 +1,4 @@
-/** Whether an import has brought all that is needed to connect: else everything is asked. */
+/** Tests whether a draft has everything that is needed to connect. If it does not, the user is prompted. */
 import assert from 'node:assert/strict';
 import {
   type ClusterDraft,
@@ -17,15 +17,15 @@ const saved: SavedCluster = {
 };
 const noSecrets: Omit<ClusterDraft, 'saved'> = { secrets: {}, stored: new Set() };
 
-describe('a cluster that was asked about', () => {
-  it('has a secret that was typed, or is stored and not given up', () => {
+describe('ClusterDraft', () => {
+  it('has a secret that was entered, or is stored and not removed', () => {
     assert.equal(hasSecret({ saved, ...noSecrets }, 'key'), false);
     assert.equal(hasSecret({ saved, ...noSecrets, secrets: { key: 'k' } }, 'key'), true);
     assert.equal(hasSecret({ saved, secrets: {}, stored: new Set(['key']) }, 'key'), true);
     assert.equal(hasSecret({ saved, secrets: { key: null }, stored: new Set(['key']) }, 'key'), false);
   });
 
-  it('depends on URL-encoding when client id or secret have such signs, or nobody sees them', () => {
+  it('depends on URL encoding if the credentials have special characters or the secret is only stored', () => {
     const draft = { saved: { ...saved, clientId: 'me' }, ...noSecrets, secrets: { clientSecret: 'a-Z_0.~' } };
     assert.equal(dependsOnEncoding(draft), false);
     assert.equal(dependsOnEncoding({ ...draft, secrets: { clientSecret: 'a+b' } }), true);
@@ -35,12 +35,12 @@ describe('a cluster that was asked about', () => {
     assert.equal(dependsOnEncoding({ ...draft, secrets: {}, stored }), true);
   });
 
-  it('is complete without a login when it has servers', () => {
+  it('is complete with only servers if there is no login', () => {
     assert.equal(isComplete({ saved, ...noSecrets }), true);
     assert.equal(isComplete({ saved: { ...saved, bootstrapServers: [] }, ...noSecrets }), false);
   });
 
-  it('needs user and password, or a token, or what fetches one', () => {
+  it('requires a user name and password, a token, or client credentials for SASL', () => {
     const sasl: SavedCluster = { ...saved, protocol: 'SASL_SSL' };
     const secrets = { password: 'p', token: 't' };
     assert.equal(isComplete({ saved: sasl, ...noSecrets, secrets }), false);
@@ -54,7 +54,7 @@ describe('a cluster that was asked about', () => {
     assert.equal(isComplete({ saved: withEndpoint, ...noSecrets, secrets: { clientSecret: 's' } }), true);
   });
 
-  it('needs the region of Amazon MSK, and keys where neither the environment nor a profile has them', () => {
+  it('requires a region for Amazon MSK, and keys if the cluster uses its own', () => {
     const iam: SavedCluster = { ...saved, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
     assert.equal(isComplete({ saved: iam, ...noSecrets }), false);
     assert.equal(isComplete({ saved: { ...iam, awsRegion: 'eu-west-1' }, ...noSecrets }), true);

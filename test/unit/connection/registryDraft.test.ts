@@ -1,4 +1,4 @@
-/** What is answered about a registry stays apart from what was answered about the brokers. */
+/** Tests that the registry settings of a draft are independent of its broker settings. */
 import assert from 'node:assert/strict';
 import { type ClusterDraft, isComplete } from '../../../src/connection/clusterDraft.ts';
 import {
@@ -22,13 +22,13 @@ const cluster: ClusterDraft = {
 };
 const draft = withRegistryUrl(cluster, 'https://me:pasted@registry.example/');
 
-describe('draft of a registry', () => {
-  it('moves the password of a URL to the secrets', () => {
+describe('registry draft', () => {
+  it('moves the password from the URL to the secrets', () => {
     assert.doesNotMatch(JSON.stringify(draft.saved), /pasted/);
     assert.deepEqual(toRegistryDraft(draft).secrets, { password: 'pasted' });
   });
 
-  it('changes nothing of the brokers', () => {
+  it('leaves the broker settings unchanged', () => {
     const saved = { ...toRegistryDraft(draft).saved, username: 'other' };
     const next = withRegistryDraft(draft, { saved, secrets: { password: 'new' } });
     assert.deepEqual(next.saved, {
@@ -38,12 +38,12 @@ describe('draft of a registry', () => {
     assert.deepEqual(next.secrets, { password: 'of brokers', 'registry.password': 'new' });
   });
 
-  it('is complete without a registry, or with a password of its own', () => {
+  it('is complete without a registry or with its own password', () => {
     const drafts = [cluster, draft, withRegistryDraft(draft, { secrets: {} })];
     assert.deepEqual(drafts.map(toRegistryDraft).map(isComplete), [true, true, false]);
   });
 
-  it('forgets the secrets with the URL', () => {
+  it('removes the registry secrets when the URL is cleared', () => {
     const { saved, secrets } = withRegistryUrl(draft, '');
     assert.deepEqual(saved, cluster.saved);
     assert.deepEqual(mergeSecrets({ 'registry.token': 'old' }, secrets), cluster.secrets);

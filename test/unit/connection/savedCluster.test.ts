@@ -1,4 +1,4 @@
-/** What is kept of an added cluster, and the profile that it makes together with its secrets. */
+/** Tests building a cluster profile from a saved cluster and its secrets. */
 import assert from 'node:assert/strict';
 import {
   buildClusterProfile,
@@ -15,8 +15,8 @@ const base: SavedCluster = {
 };
 const readFakeFile = async (path: string): Promise<string> => `text of ${path}`;
 
-describe('bootstrap servers', () => {
-  it('are hosts with ports, separated by commas', () => {
+describe('parseServers', () => {
+  it('accepts only comma-separated host:port pairs', () => {
     assert.deepEqual(parseServers('a:1, b.example.com:65535,[::1]:9092, '), [
       'a:1',
       'b.example.com:65535',
@@ -28,14 +28,14 @@ describe('bootstrap servers', () => {
   });
 });
 
-describe('the profile of an added cluster', () => {
-  it('has no security without TLS and login, whatever secrets are left from before', async () => {
+describe('buildClusterProfile', () => {
+  it('ignores leftover files and secrets for a plaintext cluster', async () => {
     const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' }, readFakeFile);
     assert.deepEqual(profile.security, {});
     assert.equal(profile.readOnly, true);
   });
 
-  it('reads certificates anew, and takes passwords from the secrets', async () => {
+  it('reads certificates from their files and passwords from the secrets', async () => {
     const saved: SavedCluster = {
       ...base,
       protocol: 'SASL_SSL',
@@ -52,7 +52,7 @@ describe('the profile of an added cluster', () => {
     });
   });
 
-  it('takes texts where there are no files, and the name that the certificate has', async () => {
+  it('uses inline certificates and the host name verification options', async () => {
     const saved: SavedCluster = {
       ...base,
       protocol: 'SSL',
@@ -66,7 +66,7 @@ describe('the profile of an added cluster', () => {
     assert.deepEqual(any.security, { tls: { anyName: true } });
   });
 
-  it('logs in with a token, or fetches one', async () => {
+  it('uses a static token or a token endpoint', async () => {
     const oauth: SavedCluster = { ...base, protocol: 'SASL_PLAINTEXT', mechanism: 'OAUTHBEARER' };
     assert.deepEqual((await buildClusterProfile(oauth, { token: 't' }, readFakeFile)).security?.sasl, {
       mechanism: 'OAUTHBEARER',
@@ -84,7 +84,7 @@ describe('the profile of an added cluster', () => {
     );
   });
 
-  it('logs in to Amazon MSK with a profile, or with keys from the secrets', async () => {
+  it('uses an AWS profile or the stored keys for Amazon MSK', async () => {
     const iam: SavedCluster = { ...base, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
     const mechanism = 'AWS_MSK_IAM';
     assert.deepEqual((await buildClusterProfile(iam, {}, readFakeFile)).security?.sasl, { mechanism });
@@ -108,7 +108,7 @@ describe('the profile of an added cluster', () => {
     });
   });
 
-  it('has the extensions of a token, and how its endpoint is asked', async () => {
+  it('includes the token extensions and the URL encoding option', async () => {
     const extensions = { logicalCluster: 'lkc-1' };
     const oauth: SavedCluster = {
       ...base,

@@ -1,4 +1,4 @@
-/** When it matters that a cluster was saved in another window. */
+/** Tests the notice for a cluster that was saved in a window on another machine. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer as words } from '../../../src/base/localizer.ts';
@@ -13,12 +13,12 @@ const cluster: SavedCluster = {
   protocol: 'SSL',
 };
 
-describe('the place where a cluster was saved', () => {
+describe('formatSavedElsewhere', () => {
   const here = windowLocation('ssh-remote', 'dev-box');
   const noticeFor = (change: Partial<SavedCluster>): string | undefined =>
     formatSavedElsewhere({ ...cluster, savedIn: 'local', ...change }, here, words);
 
-  it('is told where it has files or addresses of its machine', () => {
+  it('returns a notice if the cluster uses local files or addresses', () => {
     const machine = /^Saved in a local window\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
     assert.match(noticeFor({ caFile: '/home/me/ca.pem' }) ?? '', machine);
     assert.match(noticeFor({ awsProfile: 'dev' }) ?? '', machine);
@@ -35,14 +35,14 @@ describe('the place where a cluster was saved', () => {
     );
   });
 
-  it('is not told where it makes no difference, or is not known', () => {
+  it('returns no notice if the location is irrelevant, the same or unknown', () => {
     assert.equal(noticeFor({}), undefined);
     assert.equal(noticeFor({ caFile: '/ca.pem', savedIn: here }), undefined);
     const { savedIn: _, ...old } = { ...cluster, savedIn: '', caFile: '/ca.pem' };
     assert.equal(formatSavedElsewhere(old, here, words), undefined);
     for (const name of [undefined, 'wsl', 'dev-container'])
       assert.equal(windowLocation(name, 'x'), windowLocation(name, 'y'));
-    // The same workbench at another address.
+    // The same web workbench can be reached at different addresses.
     assert.equal(windowLocation('localhost:8080', 'x'), windowLocation('code.example.com', 'x'));
   });
 });

@@ -1,11 +1,11 @@
-/** What is wrong with a saved registry stays the registry's matter. */
+/** Tests that a broken registry configuration does not affect the brokers. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 
-describe('a saved schema registry', () => {
-  it('leaves the brokers usable when its PEM file is gone, and names the file at each request', async () => {
+describe('saved schema registry', () => {
+  it('builds the profile despite a missing PEM file and names the file when a request fails', async () => {
     const saved: SavedCluster = {
       id: 'a',
       name: 'staging',

@@ -1,10 +1,10 @@
-/** What is asked about a secret, and what becomes of the answer. */
+/** Tests which prompt is shown for a secret and how the input is stored. */
 import assert from 'node:assert/strict';
 import { mergeSecrets } from '../../../src/connection/savedCluster.ts';
 import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../../src/connection/secretPrompt.ts';
 
-describe('the question for a secret', () => {
-  it('wants a password where none is stored, also of a cluster that had no login so far', () => {
+describe('chooseSecretPrompt', () => {
+  it('requires a password if none is stored', () => {
     assert.deepEqual(chooseSecretPrompt({}, 'password', false, true), {
       kind: 'text',
       value: '',
@@ -12,11 +12,11 @@ describe('the question for a secret', () => {
     });
   });
 
-  it('lets keep or change a stored password, but not give it up', () => {
+  it('offers to keep or change a stored password, but not to remove it', () => {
     assert.deepEqual(chooseSecretPrompt({}, 'password', true, true), { kind: 'choice', mayForget: false });
   });
 
-  it('lets give up a stored passphrase, and does not want one', () => {
+  it('offers to remove a stored passphrase and does not require one', () => {
     assert.deepEqual(chooseSecretPrompt({}, 'passphrase', true, false), { kind: 'choice', mayForget: true });
     assert.deepEqual(chooseSecretPrompt({}, 'passphrase', false, false), {
       kind: 'text',
@@ -25,25 +25,25 @@ describe('the question for a secret', () => {
     });
   });
 
-  it('shows again what was typed a moment ago', () => {
+  it('prefills a value that was just entered', () => {
     const prompt = chooseSecretPrompt({ password: 'typed' }, 'password', true, true);
     assert.deepEqual(prompt, { kind: 'text', value: 'typed', mayBeEmpty: false });
   });
 
-  it('asks again after a change of mind about giving it up', () => {
+  it('offers the choice again after a secret was marked for removal', () => {
     assert.deepEqual(chooseSecretPrompt({ passphrase: null }, 'passphrase', true, false).kind, 'choice');
   });
 });
 
-describe('secrets that are stored', () => {
-  it('stay unless they are typed anew', () => {
+describe('mergeSecrets', () => {
+  it('keeps stored secrets unless a new value is entered', () => {
     assert.deepEqual(mergeSecrets({ password: 'a', token: 't' }, { password: 'b' }), {
       password: 'b',
       token: 't',
     });
   });
 
-  it('go when they are given up', () => {
+  it('drops removed secrets', () => {
     assert.deepEqual(mergeSecrets({ password: 'a', passphrase: 'q' }, { passphrase: null }), {
       password: 'a',
     });

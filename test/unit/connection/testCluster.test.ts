@@ -1,4 +1,4 @@
-/** The test of a cluster says what is at fault: a file, this machine, or the cluster. */
+/** Tests that a connection test attributes a failure to a file, the editor or the cluster. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
@@ -16,7 +16,7 @@ const saved: SavedCluster = {
 };
 const connected = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
 
-describe('the test of a cluster', () => {
+describe('testCluster', () => {
   it('names the file that cannot be read', async () => {
     const results = await testCluster(() => buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8')));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
@@ -26,7 +26,7 @@ describe('the test of a cluster', () => {
     );
   });
 
-  it('blames no certificate for what the editor does not give', async () => {
+  it('reports an unrelated error as "notTested"', async () => {
     const results = await testCluster(() => Promise.reject(new Error('the keychain is locked')));
     assert.deepEqual(results, [{ kind: 'notTested', reason: 'the keychain is locked' }]);
     const broken = await testCluster(
@@ -36,7 +36,7 @@ describe('the test of a cluster', () => {
     assert.deepEqual(broken, [{ kind: 'notTested', reason: 'boom' }]);
   });
 
-  it('says what the doctor says otherwise', async () => {
+  it('returns the findings of the diagnosis', async () => {
     const profile = async () => ({ id: 'x', name: 'x', bootstrapServers: [] });
     assert.deepEqual(await testCluster(profile, async () => [connected]), [connected]);
   });

@@ -1,4 +1,4 @@
-/** The snippets and the colours of the language: what a snippet inserts is a file without problems. */
+/** Tests the snippets, the keyword reference and the grammar of the `.kafka` language. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ const media = join(import.meta.dirname, '..', '..', '..', 'media');
 const read = (name: string): unknown => JSON.parse(readFileSync(join(media, name), 'utf8'));
 const snippets = Object.values(read('kafka.snippets.json') as Readonly<Record<string, Snippet>>);
 
-/** What the editor inserts when every placeholder is accepted as it is. */
+/** Returns the text that the editor inserts if every placeholder keeps its default. */
 function expandSnippet({ body }: Snippet): string {
   return body
     .join('\n')
@@ -33,7 +33,7 @@ function expandSnippet({ body }: Snippet): string {
 }
 
 describe('snippets', () => {
-  it('are those people know', () => {
+  it('includes the standard prefixes', () => {
     const prefixes = snippets.map(({ prefix }) => prefix);
     for (const prefix of ['producer', 'json-producer', 'consumer', 'comment', 'separator']) {
       assert.ok(prefixes.includes(prefix), prefix);
@@ -49,7 +49,7 @@ describe('snippets', () => {
     });
   }
 
-  it('the JSON snippet inserts JSON once its templates are filled in', () => {
+  it('inserts valid JSON for json-producer once the templates are rendered', () => {
     const json = snippets.find(({ prefix }) => prefix === 'json-producer');
     assert.ok(json);
     const [block] = parseKafkaFile(expandSnippet(json)).blocks.map(({ block }) => block);
@@ -58,10 +58,10 @@ describe('snippets', () => {
   });
 });
 
-describe('the table of words', () => {
+describe('property and pragma reference', () => {
   const terms = [...propertyTerms, ...pragmaTerms];
 
-  it('is in the manual, row by row', () => {
+  it('has a row in the manual for each term', () => {
     const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
     const rows = terms.map(
       ({ example, locations, description }) =>
@@ -73,7 +73,7 @@ describe('the table of words', () => {
     );
   });
 
-  it('is in Korean', () => {
+  it('has a Korean translation for each description', () => {
     const korean = Object(read('../l10n/bundle.l10n.ko.json'));
     const all = [
       ...keywordTerms,
@@ -87,7 +87,7 @@ describe('the table of words', () => {
     );
   });
 
-  it('has a colour for each property', () => {
+  it('has a grammar pattern for each property', () => {
     const { repository } = Object(read('kafka.tmLanguage.json'));
     for (const { example, locations } of propertyTerms) {
       for (const location of locations) {
@@ -101,8 +101,8 @@ describe('the table of words', () => {
   });
 });
 
-describe('colours', () => {
-  it('every pattern is a regular expression, every reference is defined', () => {
+describe('TextMate grammar', () => {
+  it('contains only valid regular expressions and defined includes', () => {
     const grammar = read('kafka.tmLanguage.json') as {
       readonly repository: Readonly<Record<string, unknown>>;
     };

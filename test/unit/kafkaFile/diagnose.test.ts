@@ -1,4 +1,4 @@
-/** What the editor says about a `.kafka` file, and what it must not say. */
+/** Tests the diagnostics of `.kafka` files, including the absence of false positives. */
 
 import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
@@ -13,7 +13,7 @@ function diagnose(text: string): readonly KafkaFileProblem[] {
   return diagnoseFile(parseKafkaFile(text), countingFunctions());
 }
 
-/** `severity code "text at the place"` */
+/** Formats each problem as `severity code "marked text"`. */
 function summary(...lines: readonly string[]): readonly string[] {
   const text = lines.join('\n');
   return diagnose(text).map(
@@ -28,13 +28,13 @@ function messages(...lines: readonly string[]): readonly string[] {
 const producer = ['PRODUCER p', 'topic: a'];
 const consumer = ['CONSUMER c', 'topic: a'];
 
-describe('diagnostics of producers', () => {
-  it('says nothing of a good one', () => {
+describe('producer diagnostics', () => {
+  it('reports nothing for a valid block', () => {
     assert.deepEqual(summary(...producer, 'key: {{string.uuid}}', 'headers: a=b', '{"a":{"b":1}}'), []);
     assert.deepEqual(summary(...producer, "{{helpers.arrayElement(['a','b'])}}"), []);
   });
 
-  it('a topic is required', () => {
+  it('requires a topic', () => {
     assert.deepEqual(summary('PRODUCER', 'v'), ['error topic-missing "PRODUCER"']);
     assert.deepEqual(messages('PRODUCER', 'v'), [
       'The producer needs a topic: write "topic:" and its name below PRODUCER.',
@@ -42,7 +42,7 @@ describe('diagnostics of producers', () => {
     assert.deepEqual(summary('PRODUCER', 'topic:', 'v'), ['error topic-missing "topic:"']);
   });
 
-  it('a value is required, unless the block is a tombstone', () => {
+  it('requires a value unless the block is a tombstone', () => {
     assert.deepEqual(summary(...producer), ['error value-missing "PRODUCER"']);
     assert.deepEqual(messages(...producer), [
       'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.',
@@ -51,7 +51,7 @@ describe('diagnostics of producers', () => {
     assert.deepEqual(summary(...producer, '-- @tombstone', '{{x}}'), ['information tombstone-value "{{x}}"']);
   });
 
-  it('an indented property is the value: the topic is missing, and why', () => {
+  it('reports a misplaced property together with the missing topic', () => {
     const lines = ['PRODUCER', '  topic: a'];
     assert.deepEqual(summary(...lines), [
       'error topic-missing "PRODUCER"',
@@ -67,23 +67,23 @@ describe('diagnostics of producers', () => {
     assert.equal(text.slice(0, fix.start) + fix.newText + text.slice(fix.end), 'PRODUCER\ntopic: a');
   });
 
-  it('an unknown property starts the value, silently', () => {
+  it('treats an unknown property as the start of the value', () => {
     assert.deepEqual(summary(...producer, 'foo: bar'), []);
   });
 
-  it('a schema without its format stops a producer, and not a consumer', () => {
+  it('reports a schema without a format as an error for producers and a warning for consumers', () => {
     assert.deepEqual(summary(...producer, 'value-schema: x', 'v'), ['error schema "x"']);
     assert.deepEqual(summary(...consumer, 'key-schema: x'), ['warning schema "x"']);
   });
 
-  it('warns on both of two equal properties', () => {
+  it('warns about both occurrences of a duplicate property', () => {
     assert.deepEqual(summary('PRODUCER', 'topic: a', 'topic: b', 'v'), [
       'warning property-duplicate "topic"',
       'warning property-duplicate "topic"',
     ]);
   });
 
-  it('a block that lacks its separator', () => {
+  it('warns about a missing separator and offers a fix', () => {
     const text = [...producer, 'v', 'CONSUMER g', 'topic: b'].join('\n');
     assert.deepEqual(summary(text), ['warning block-not-separated "CONSUMER"']);
     const fix = diagnose(text)[0]?.fix;
@@ -93,11 +93,11 @@ describe('diagnostics of producers', () => {
     assert.deepEqual(summary(fixed), []);
   });
 
-  it('every: 10x shows only when the block is run', () => {
+  it('does not validate the interval before the block runs', () => {
     assert.deepEqual(summary(...producer, 'every: 10x', 'v'), []);
   });
 
-  it('formats and encodings', () => {
+  it('reports unknown formats and encodings', () => {
     assert.deepEqual(summary(...producer, 'key-format: text', 'value-format: string(utf7)', 'v'), [
       'error format "text"',
       'error encoding "utf7"',
@@ -106,7 +106,7 @@ describe('diagnostics of producers', () => {
     assert.deepEqual(summary(...producer, 'value-format: avro(x', 'v'), ['error format "avro(x"']);
   });
 
-  it('templates in key, headers and value, each at its place', () => {
+  it('reports template errors at their position in the key, headers and value', () => {
     assert.deepEqual(
       summary(...producer, 'key: {{a b}}', 'headers: x=1, y={{nope.x}}', 'v', '{{string.nope}}'),
       ['error template "{{a b}}"', 'error template "nope"', 'error template "nope"'],
@@ -115,7 +115,7 @@ describe('diagnostics of producers', () => {
     assert.equal(diagnose(text)[0]?.start, text.indexOf('nope'));
   });
 
-  it('knows unknown functions only once it has the functions', () => {
+  it('reports unknown functions only if the functions are provided', () => {
     const file = parseKafkaFile([...producer, '{{nope.x}}'].join('\n'));
     assert.deepEqual(diagnoseFile(file), []);
     assert.equal(diagnoseFile(file, countingFunctions()).length, 1);
@@ -123,11 +123,11 @@ describe('diagnostics of producers', () => {
     assert.ok(!callsFunctions(parseKafkaFile([...producer, '{{$timestamp}}'].join('\n'))));
   });
 
-  it('headers that are not sent', () => {
+  it('warns about headers that are not sent', () => {
     assert.deepEqual(summary(...producer, 'headers: a, b=1=2', 'v'), ['warning header "a"']);
   });
 
-  it('pragmas', () => {
+  it('reports invalid and unknown pragmas', () => {
     assert.deepEqual(summary(...producer, '-- @partition: x', '-- @timestamp: now', 'v'), [
       'error pragma "x"',
       'error pragma "now"',
@@ -139,24 +139,24 @@ describe('diagnostics of producers', () => {
   });
 });
 
-describe('diagnostics of consumers', () => {
-  it('says nothing of a good one', () => {
+describe('consumer diagnostics', () => {
+  it('reports nothing for a valid block', () => {
     assert.deepEqual(summary(...consumer, 'from: 1abc', 'partitions: 0,2-3', 'key-format: none'), []);
     assert.deepEqual(summary('CONSUMER', ' topic : a', '-- x', ''), []);
   });
 
-  it('warns of an unknown property', () => {
+  it('warns about an unknown property', () => {
     assert.deepEqual(summary(...consumer, 'foo: bar'), ['warning property-unknown "foo"']);
     assert.deepEqual(summary(...consumer, 'every: 3s'), ['warning property-unknown "every"']);
   });
 
-  it('needs a ":" and a name before it', () => {
+  it('requires a property name and a colon', () => {
     assert.deepEqual(summary(...consumer, 'from'), ['error property-colon "from"']);
     assert.deepEqual(messages(...consumer, 'from'), ['Missing ":" after "from".']);
     assert.deepEqual(summary(...consumer, ': x'), ['error property-name ": x"']);
   });
 
-  it('from and partitions', () => {
+  it('validates from and partitions', () => {
     assert.deepEqual(summary(...consumer, 'from: never', 'partitions: 0,x'), [
       'error from "never"',
       'error partitions "x"',
@@ -164,7 +164,7 @@ describe('diagnostics of consumers', () => {
     assert.deepEqual(summary(...consumer, 'partitions: 2-0'), ['warning partitions "2-0"']);
   });
 
-  it('a topic is required', () => {
+  it('requires a topic', () => {
     assert.deepEqual(messages('CONSUMER g'), [
       'The consumer needs a topic: write "topic:" and its name below CONSUMER.',
     ]);
@@ -172,7 +172,7 @@ describe('diagnostics of consumers', () => {
 });
 
 describe('topic names in .kafka files', () => {
-  it('are judged by the linter, at the place of the name', () => {
+  it('exposes the name and its range so that the linter can reject it', () => {
     for (const name of ['.', '..', 'x'.repeat(250), 'a/b', 'a b']) {
       const text = `PRODUCER\ntopic: ${name}\nv`;
       const topic = parseKafkaFile(text).blocks[0]?.block.properties[0]?.value;

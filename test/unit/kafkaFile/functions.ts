@@ -1,4 +1,7 @@
-/** Template functions for tests: few, and a counter that the seed sets instead of randomness. */
+/**
+ * A few deterministic template functions for tests. They use a counter, set by the seed, instead of random
+ * values.
+ */
 import type { TemplateFunctions } from '../../../src/kafkaFile/template.ts';
 
 export function countingFunctions(): TemplateFunctions {

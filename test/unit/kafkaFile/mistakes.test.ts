@@ -1,7 +1,4 @@
-/**
- * What people mistype in `.kafka` files is told, and mended by its fix; messages that are meant as they are
- * stay in peace.
- */
+/** Tests that typos in `.kafka` files are reported and fixed, and that intended values cause no warnings. */
 import assert from 'node:assert/strict';
 import { diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -20,7 +17,7 @@ function applyFix(text: string, fix: QuickFix | undefined): string {
   return text.slice(0, fix.start) + fix.newText + text.slice(fix.end);
 }
 
-describe('mistyped lines of a producer', () => {
+describe('typos in a producer block', () => {
   const json = '{ "id": 1 }';
   const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['Key: a', 'key: a'],
@@ -62,14 +59,14 @@ describe('mistyped lines of a producer', () => {
     });
   }
 
-  it('value: {} needs no name', () => {
+  it('removes a "value:" prefix', () => {
     for (const typed of ['value: {}', 'Value：{}', 'value = {}']) {
       const text = block(typed);
       assert.equal(applyFix(text, warnings(text)[0]?.fix), block('{}'));
     }
   });
 
-  it('each is told, with the properties between them', () => {
+  it('reports each typo, even with valid properties in between', () => {
     const text = block('Key: a', 'headers: x=1', 'partition: 2', '# why', json);
     assert.deepEqual(
       warnings(text).map(({ values }) => values[0]),
@@ -77,32 +74,32 @@ describe('mistyped lines of a producer', () => {
     );
   });
 
-  it('a mistyped topic is told even below an empty line, for the block lacks it', () => {
+  it('reports a mistyped topic after an empty line if the block has no topic', () => {
     const text = 'PRODUCER\n\ntopic = a\nv';
     assert.equal(applyFix(text, warnings(text)[0]?.fix), 'PRODUCER\n\ntopic: a\nv');
   });
 
-  it('properties below JSON move above it', () => {
+  it('moves properties from below a JSON value to above it', () => {
     const text = block('{', '  "id": 1', '}', 'key: a', 'headers: x=1');
     const [reported, ...rest] = warnings(text);
     assert.deepEqual(rest, []);
     assert.equal(applyFix(text, reported?.fix), block('key: a', 'headers: x=1', '{', '  "id": 1', '}'));
   });
 
-  it('a separator in full-width letters, or with blanks before it', () => {
+  it('fixes a full-width or indented separator', () => {
     for (const typed of ['＃＃＃', ' ###', '\t### ']) {
       const text = block('v', typed, 'w');
       assert.equal(applyFix(text, warnings(text)[0]?.fix), block('v', '###', 'w'));
     }
   });
 
-  it('quotes a word processor has turned', () => {
+  it('fixes typographic quotes in JSON', () => {
     const text = block('{ “id”: “x” }');
     assert.equal(applyFix(text, warnings(text)[0]?.fix), block('{ "id": "x" }'));
   });
 });
 
-describe('messages that are meant as they are', () => {
+describe('values that cause no warning', () => {
   const messages: Readonly<Record<string, readonly string[]>> = {
     JSON: ['{', '  "key": "a",', '  "value": { "topic": "x" }', '}'],
     'JSON lines': ['{"key":1}', '{"key":2}'],
@@ -134,7 +131,7 @@ describe('messages that are meant as they are', () => {
   }
 });
 
-describe('blocks that are none', () => {
+describe('typos in a block keyword', () => {
   const body = '\ntopic: a\nv';
   const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['producer x', 'PRODUCER x'],
@@ -156,18 +153,18 @@ describe('blocks that are none', () => {
     });
   }
 
-  it('a block without its first line', () => {
+  it('adds a missing keyword line', () => {
     const text = 'topic: a\nkey: b\nv';
     assert.equal(warnings(text).length, 1);
     assert.equal(applyFix(text, warnings(text)[0]?.fix), `PRODUCER\n${text}`);
   });
 
-  it('a consumer that lacks ### before a mistyped block', () => {
+  it('fixes a mistyped keyword directly after a consumer', () => {
     const text = 'CONSUMER g\ntopic: a\nproducer x';
     assert.equal(applyFix(text, warnings(text)[0]?.fix), 'CONSUMER g\ntopic: a\nPRODUCER x');
   });
 
-  it('notes outside of blocks are left in peace', () => {
+  it('ignores notes outside blocks', () => {
     for (const note of [
       'Producers of the order service',
       'See the topic list',
@@ -179,7 +176,7 @@ describe('blocks that are none', () => {
   });
 });
 
-describe('mistyped properties of a consumer', () => {
+describe('typos in a consumer block', () => {
   const typos: readonly (readonly [typed: string, meant: string])[] = [
     ['From: latest', 'from: latest'],
     ['from： latest', 'from: latest'],

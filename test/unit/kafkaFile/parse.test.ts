@@ -1,4 +1,4 @@
-/** The grammar of `.kafka` files, row by row as "Tools for Apache Kafka" behaves, and every part's place. */
+/** Tests the `.kafka` grammar, which matches "Tools for Apache Kafka", and the source range of every part. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -21,7 +21,7 @@ const example = [
   'value-format: string(base64)',
 ].join('\n');
 
-/** A block in one line: `producer label {name=value} [value]`. */
+/** Formats a block as `producer label {name=value} [value]`. */
 function summary(block: KafkaFileBlock): string {
   const properties = block.properties.map(({ name, value }) => `${name.text}=${value.text}`).join(' ');
   const value = block.kind === 'producer' ? ` [${block.value?.text ?? '-'}]` : '';
@@ -33,7 +33,7 @@ function blocks(...lines: readonly string[]): readonly string[] {
 }
 
 describe('.kafka files: blocks', () => {
-  it('reads the example', () => {
+  it('parses the example', () => {
     assert.deepEqual(blocks(example), [
       'producer keyed-message {topic=ecommerce.order.event.created.v1 key=order-{{string.uuid}} ' +
         'headers=source=web, traceId={{string.uuid}} key-format=string(utf8) every=3s} ' +
@@ -43,13 +43,13 @@ describe('.kafka files: blocks', () => {
     ]);
   });
 
-  it('ignores junk outside blocks', () => {
+  it('ignores text outside blocks', () => {
     assert.deepEqual(blocks('junk', '', 'topic: a', '###', 'PRODUCER', 'topic: b', 'v', '###', 'junk'), [
       'producer  {topic=b} [v]',
     ]);
   });
 
-  it('takes neither lower case nor an indented keyword for a block', () => {
+  it('does not start a block at a lowercase or indented keyword', () => {
     assert.deepEqual(blocks('producer x', 'topic: a', 'v'), []);
     assert.deepEqual(blocks('  PRODUCER', 'topic: a', 'v'), []);
   });
@@ -59,7 +59,7 @@ describe('.kafka files: blocks', () => {
     assert.deepEqual(blocks('CONSUMERgroup'), ['consumer group {}']);
   });
 
-  it('a second header without ### is part of a producer’s value', () => {
+  it('treats a keyword without a preceding ### as part of the producer value', () => {
     assert.deepEqual(blocks('PRODUCER', 'topic: a', 'v', 'PRODUCER', 'topic: b', 'w'), [
       'producer  {topic=a} [v\nPRODUCER\ntopic: b\nw]',
     ]);
@@ -68,7 +68,7 @@ describe('.kafka files: blocks', () => {
     ]);
   });
 
-  it('a second header without ### ends a consumer', () => {
+  it('ends a consumer at the next keyword, even without ###', () => {
     assert.deepEqual(blocks('CONSUMER a', 'topic: a', 'CONSUMER b', 'PRODUCER', 'topic: c', 'v'), [
       'consumer a {topic=a}',
       'consumer b {}',
@@ -84,39 +84,39 @@ describe('.kafka files: blocks', () => {
     assert.deepEqual(blocks('PRODUCER', 'v', ' ###', '## x'), ['producer  {} [v\n ###\n## x]']);
   });
 
-  it('takes the rest of the line, trimmed, for the group; it may be empty', () => {
+  it('uses the trimmed rest of the line as the group, which may be empty', () => {
     assert.deepEqual(blocks('CONSUMER   my group \t'), ['consumer my group {}']);
     assert.deepEqual(blocks('CONSUMER'), ['consumer  {}']);
   });
 });
 
 describe('.kafka files: properties and values', () => {
-  it('a byte-order mark hides no block', () => {
+  it('skips a leading byte order mark', () => {
     assert.deepEqual(blocks('\uFEFFPRODUCER', 'topic: a', 'v'), ['producer  {topic=a} [v]']);
     assert.deepEqual(blocks('', '\uFEFFPRODUCER', 'topic: a', 'v'), []);
   });
 
-  it('blanks about a producer’s property make it the value', () => {
+  it('treats a producer property with extra spaces as the value', () => {
     assert.deepEqual(blocks('PRODUCER', '  topic: a'), ['producer  {} [topic: a]']);
     assert.deepEqual(blocks('PRODUCER', 'topic : a'), ['producer  {} [topic : a]']);
   });
 
-  it('blanks about a consumer’s property are trimmed', () => {
+  it('trims the spaces around a consumer property', () => {
     assert.deepEqual(blocks('CONSUMER g', '\ttopic : a  '), ['consumer g {topic=a}']);
   });
 
-  it('an unknown name starts a producer’s value, and is a consumer’s property', () => {
+  it('treats an unknown name as the value in a producer and as a property in a consumer', () => {
     assert.deepEqual(blocks('PRODUCER', 'foo: bar', 'topic: a'), ['producer  {} [foo: bar\ntopic: a]']);
     assert.deepEqual(blocks('PRODUCER', 'from: earliest'), ['producer  {} [from: earliest]']);
     assert.deepEqual(blocks('CONSUMER g', 'foo: bar'), ['consumer g {foo=bar}']);
   });
 
-  it('only the first ":" counts', () => {
+  it('splits at the first colon', () => {
     assert.deepEqual(blocks('PRODUCER', 'key: a:b', 'v'), ['producer  {key=a:b} [v]']);
     assert.deepEqual(blocks('CONSUMER', 'from: a:b'), ['consumer  {from=a:b}']);
   });
 
-  it('-- before the value is a comment, after its first line a part of it', () => {
+  it('treats -- as a comment before the value and as text inside it', () => {
     assert.deepEqual(blocks('PRODUCER', '-- x', 'topic: a', '', '-- y', 'v', '-- z', '', 'w'), [
       'producer  {topic=a} [v\n-- z\n\nw]',
     ]);
@@ -127,7 +127,7 @@ describe('.kafka files: properties and values', () => {
     assert.deepEqual(blocks('PRODUCER', 'topic: a', 'topic: b', 'v'), ['producer  {topic=a topic=b} [v]']);
   });
 
-  it('CRLF: the value keeps it inside', () => {
+  it('preserves CRLF inside the value', () => {
     const [block] = parseKafkaFile('PRODUCER x\r\ntopic: a\r\nv\r\nw\r\n\r\n###\r\n').blocks.map(
       ({ block }) => block,
     );
@@ -136,13 +136,13 @@ describe('.kafka files: properties and values', () => {
     assert.equal(block?.properties[0]?.value.text, 'a');
   });
 
-  it('trims the value but not its inside', () => {
+  it('trims only the ends of the value', () => {
     assert.deepEqual(blocks('PRODUCER', '  {', '    "a": 1', '  }  ', '', ''), [
       'producer  {} [{\n    "a": 1\n  }]',
     ]);
   });
 
-  it('a consumer’s line without ":" is a property without a value', () => {
+  it('parses a consumer line without a colon as a property without a value', () => {
     const [block] = parseKafkaFile('CONSUMER g\ntopic').blocks.map(({ block }) => block);
     assert.deepEqual([block?.properties[0]?.name.text, block?.properties[0]?.colon], ['topic', undefined]);
   });
@@ -154,7 +154,7 @@ describe('.kafka files: pragmas', () => {
       ({ name, value }) => `${name.text}=${value.text}`,
     );
 
-  it('are comments with @, before the value', () => {
+  it('parses comments that start with @ before the value', () => {
     const lines = [
       'PRODUCER',
       '-- @partition: 2',
@@ -167,13 +167,13 @@ describe('.kafka files: pragmas', () => {
     assert.deepEqual(pragmas(...lines), ['partition=2', 'tombstone=', 'expect=offset 3']);
   });
 
-  it('are read in consumers, too', () => {
+  it('parses pragmas in consumers', () => {
     assert.deepEqual(pragmas('CONSUMER g', '-- @cluster: embedded'), ['cluster=embedded']);
   });
 });
 
-describe('.kafka files: places', () => {
-  /** Every part of a block that claims to stand somewhere in the text. */
+describe('.kafka files: source ranges', () => {
+  /** Returns every part of a block that has a source range. */
   function textSpans(block: KafkaFileBlock): readonly TextSpan[] {
     const value = block.kind === 'producer' && block.value !== undefined ? [block.value] : [];
     const pairs = [...block.properties, ...block.pragmas].flatMap(({ name, value: text }) => [name, text]);
@@ -202,7 +202,7 @@ describe('.kafka files: places', () => {
     .array(fastCheck.tuple(line, fastCheck.constantFrom('\n', '\r\n', '\r')), { maxLength: 20 })
     .map((lines) => lines.flat().join(''));
 
-  it('each part’s text is what stands at its place, whatever the file', () => {
+  it('gives each part the range of its text', () => {
     fastCheck.assert(
       fastCheck.property(file, (text) => {
         for (const { start, end, block } of parseKafkaFile(text).blocks) {
@@ -222,7 +222,7 @@ describe('.kafka files: places', () => {
     );
   });
 
-  it('blocks follow each other without overlap', () => {
+  it('produces ordered blocks that do not overlap', () => {
     fastCheck.assert(
       fastCheck.property(file, (text) => {
         const parsedBlocks = parseKafkaFile(text).blocks;
@@ -234,7 +234,7 @@ describe('.kafka files: places', () => {
   });
 });
 
-describe('.kafka files: edits', () => {
+describe('.kafka files: incremental parsing', () => {
   const piece = fastCheck.constantFrom(
     'PRODUCER a',
     'CONSUMER b',
@@ -253,7 +253,7 @@ describe('.kafka files: edits', () => {
   );
   const pieces = fastCheck.array(piece, { maxLength: 30 }).map((all) => all.join(''));
 
-  it('an edited file reads as if it were new, whatever was there before', () => {
+  it('returns the same result as a full parse', () => {
     const offset = fastCheck.nat(60);
     fastCheck.assert(
       fastCheck.property(pieces, offset, offset, pieces, (text, from, length, typed) => {
@@ -264,7 +264,7 @@ describe('.kafka files: edits', () => {
     );
   });
 
-  it('what an edit has not touched is not read again', () => {
+  it('reuses unchanged blocks', () => {
     const text = 'PRODUCER\ntopic: a\nv\n###\n'.repeat(5);
     const before = parseKafkaFile(text);
     const after = parseKafkaFile(`${text.slice(0, 60)}x${text.slice(60)}`, before);

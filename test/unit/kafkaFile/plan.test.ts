@@ -1,4 +1,4 @@
-/** What a block sends and how it reads: plans, and records with one seed each. */
+/** Tests producer and consumer plans, and the records that are rendered from them. */
 import assert from 'node:assert/strict';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import {
@@ -36,8 +36,8 @@ function record(seed: number, ...lines: readonly string[]): FileRecord {
 const text = (bytes: Uint8Array | null | undefined) =>
   bytes == null ? bytes : Buffer.from(bytes).toString();
 
-describe('records', () => {
-  it('hold topic, key, headers and value; the same template gives the same value in all', () => {
+describe('renderRecord', () => {
+  it('renders the topic, key, headers and value with the same seed', () => {
     const lines = [
       'PRODUCER',
       'topic: t',
@@ -57,12 +57,12 @@ describe('records', () => {
     assert.equal(text(record(100, ...lines).value), 'uuid101 5000');
   });
 
-  it('have no key when none is written', () => {
+  it('omits a missing or empty key', () => {
     assert.equal(record(0, 'PRODUCER', 'topic: t', 'v').key, undefined);
     assert.equal(record(0, 'PRODUCER', 'topic: t', 'key:', 'v').key, undefined);
   });
 
-  it('have the same value however the file was saved', () => {
+  it('renders the same value for all line endings', () => {
     for (const end of ['\n', '\r\n', '\r']) {
       const [located] = parseKafkaFile(
         ['PRODUCER', 'topic: t', '{', '  "a": 1', '}', '', '###'].join(end),
@@ -75,7 +75,7 @@ describe('records', () => {
     }
   });
 
-  it('have header values with "=" in them, and those that comments say', () => {
+  it('supports "=" in header values and @header pragmas', () => {
     const rendered = record(0, 'PRODUCER', 'topic: t', 'headers: x=a=b=c', '-- @header: ["x", null]', 'v');
     assert.deepEqual(
       rendered.headers.map(({ key, value }) => [key, value === null ? null : text(value)]),
@@ -86,17 +86,17 @@ describe('records', () => {
     );
   });
 
-  it('are tombstones by pragma, with or without a value', () => {
+  it('renders a tombstone for @tombstone, with or without a value', () => {
     assert.equal(record(0, 'PRODUCER', 'topic: t', '-- @tombstone', 'key: k').value, null);
     assert.equal(record(0, 'PRODUCER', 'topic: t', '-- @tombstone', 'key: k', 'v').value, null);
   });
 
-  it('take partition and timestamp from pragmas', () => {
+  it('takes the partition and timestamp from pragmas', () => {
     const rendered = record(0, 'PRODUCER', 'topic: t', '-- @partition: 2', '-- @timestamp: 1000', 'v');
     assert.deepEqual([rendered.partition, rendered.timestamp], [2, 1000]);
   });
 
-  it('are written in their formats', () => {
+  it('encodes the key and value in their formats', () => {
     const rendered = record(
       0,
       'PRODUCER',
@@ -110,11 +110,11 @@ describe('records', () => {
     assert.deepEqual([...(rendered.value ?? [])], [0, 0, 0, 0, 0, 0, 0, 2]);
   });
 
-  it('the last of two equal properties counts', () => {
+  it('uses the last of two duplicate properties', () => {
     assert.equal(record(0, 'PRODUCER', 'topic: a', 'topic: b', 'v').topic, 'b');
   });
 
-  it('say which text does not fit its format', () => {
+  it('reports text that does not match its format', () => {
     const result = renderRecord(producerPlan('PRODUCER', 'topic: t', 'value-format: integer', 'abc'), 0, 0);
     assert.ok('problem' in result);
     assert.deepEqual(result.problem.values, ['abc', 'integer']);
@@ -122,7 +122,7 @@ describe('records', () => {
 });
 
 describe('templates in records', () => {
-  it('that refuse their arguments are a problem with a name', () => {
+  it('reports a failing function by name', () => {
     const plan = producerPlan('PRODUCER', 'topic: t', '{{date.fail}}');
     const result = renderRecord(plan, 0, 0, countingFunctions());
     assert.ok('problem' in result);
@@ -130,14 +130,14 @@ describe('templates in records', () => {
   });
 });
 
-describe('plans', () => {
-  it('of a producer: interval, cluster, whether functions are needed', () => {
+describe('planProducer and planConsumer', () => {
+  it('plans the interval, the cluster and the use of functions', () => {
     const plan = producerPlan('PRODUCER', 'topic: t', 'every: 3s', '-- @cluster: embedded', '{{$timestamp}}');
     assert.deepEqual([plan.intervalMs, plan.cluster, plan.callsFunctions], [3000, 'embedded', false]);
     assert.ok(producerPlan('PRODUCER', 'topic: t', 'headers: a={{string.uuid}}', 'v').callsFunctions);
   });
 
-  it('of a producer that cannot run: every reason, the interval among them', () => {
+  it('reports every problem of a producer, including an invalid interval', () => {
     const [block] = parseKafkaFile('PRODUCER\nevery: 10x\nkey: {{a b}}').blocks.map(({ block }) => block);
     assert.ok(block?.kind === 'producer');
     const planned = planProducer(block);
@@ -150,7 +150,7 @@ describe('plans', () => {
     ]);
   });
 
-  it('of a consumer', () => {
+  it('plans a consumer with all its properties', () => {
     const plan = consumerPlan(
       'CONSUMER g',
       'topic: t',
@@ -166,7 +166,7 @@ describe('plans', () => {
     );
   });
 
-  it('of a consumer without a group, from the end, all partitions', () => {
+  it('defaults to no group, the latest offset and all partitions', () => {
     const plan = consumerPlan('CONSUMER', 'topic: t', 'partitions:');
     assert.deepEqual([plan.group, plan.from, plan.partitions], [undefined, 'latest', undefined]);
   });

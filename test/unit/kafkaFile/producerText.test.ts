@@ -1,4 +1,4 @@
-/** A form and a block say the same: what one writes the other reads. */
+/** Tests the conversion between the producer form and a PRODUCER block. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
@@ -34,8 +34,8 @@ function problemsWith(change: Partial<ProducerText>): readonly string[] {
   return 'plan' in planned ? [] : planned.problems.map(({ field, problem }) => `${field} ${problem.code}`);
 }
 
-describe('a producer as fields', () => {
-  it('is written as a person would, and read back', () => {
+describe('ProducerText', () => {
+  it('writes a readable block and reads it back', () => {
     assert.equal(
       writeProducerText(order),
       [
@@ -59,7 +59,7 @@ describe('a producer as fields', () => {
     assert.deepEqual(readProducerText(writeProducerText(tombstone)), tombstone);
   });
 
-  it('sends the same after it was written and read, whatever the texts are', () => {
+  it('renders the same record after a round trip, for any text', () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary', minLength: 1 }),
       fc.constantFrom('topic: x', '-- x', '###', 'a\n### b', ' a ', 'a\r\nb', '\n', 'a: b'),
@@ -82,7 +82,7 @@ describe('a producer as fields', () => {
     );
   });
 
-  it('says in comments, as JSON, what lines cannot', () => {
+  it('uses JSON pragmas for values that plain lines cannot express', () => {
     const text = {
       ...order,
       key: ' {{string.uuid}} ',
@@ -100,11 +100,11 @@ describe('a producer as fields', () => {
     assert.deepEqual(readProducerText(block), text);
   });
 
-  it('is not found in a text without a producer', () => {
+  it('returns undefined for text without a producer', () => {
     assert.equal(readProducerText('CONSUMER\ntopic: a\n###\n'), undefined);
   });
 
-  it('says which field is wrong, and sends nothing then', () => {
+  it('reports the invalid field and returns no plan', () => {
     assert.deepEqual(problemsWith({}), []);
     assert.deepEqual(problemsWith({ key: '{{no.such}}' }), ['key template']);
     assert.deepEqual(problemsWith({ value: '{{string.uuid' }), ['value template']);
@@ -119,7 +119,7 @@ describe('a producer as fields', () => {
     ]);
   });
 
-  it('knows a key that is the same each time, as the bytes that are sent', () => {
+  it('returns the encoded bytes of a constant key', () => {
     assert.deepEqual(literalKey({ key: 'k', keyFormat: '' }), Buffer.from('k'));
     assert.deepEqual(literalKey({ key: '258', keyFormat: 'short' }), Buffer.from([1, 2]));
     for (const key of ['', '{{string.uuid}}']) assert.equal(literalKey({ key, keyFormat: '' }), undefined);

@@ -42,7 +42,7 @@ describe('schema formats', () => {
       'Money',
     ],
   ] as const) {
-    it(`are read and written: ${format} ${schema}`, () => {
+    it(`round-trips ${format} ${schema}`, () => {
       const parsed = parseSchemaFormat(format, schema);
       assert.ok(parsed);
       assert.deepEqual([parsed.origin, parsed.message], [origin, message]);
@@ -50,7 +50,7 @@ describe('schema formats', () => {
     });
   }
 
-  it('take one schema, and are not for headers', () => {
+  it('allows only one schema and rejects schema formats in headers', () => {
     const codes = (...lines: string[]) =>
       diagnoseFile(parseKafkaFile(block(...lines, '{}'))).map(({ code }) => code);
     assert.deepEqual(codes('value-format: avro', 'value-schema: b'), []);
@@ -58,7 +58,7 @@ describe('schema formats', () => {
     assert.deepEqual(codes('-- @header: ["a", "1", "avro"]'), ['format']);
   });
 
-  it('go from a block to the form and back', () => {
+  it('round-trips between a block and the form', () => {
     const text = block(
       'key: 1',
       'key-format: avro',
@@ -73,7 +73,7 @@ describe('schema formats', () => {
     assert.equal(form && writeProducerText(form), text);
   });
 
-  it('send nothing without their encoder', () => {
+  it('renders no record without an encoder', () => {
     const form = readProducerText(block('value-format: avro', '{"id":"a","amount":1}'));
     const planned = form && planProducerText(form);
     assert.ok(planned && 'plan' in planned);
@@ -82,7 +82,7 @@ describe('schema formats', () => {
     assert.deepEqual('value' in rendered && [...(rendered.value.value ?? [])], [2, 97, 2]);
   });
 
-  it('are found before a block has its value, and not for that of a tombstone', () => {
+  it('finds schema uses in a block without a value, and skips the value of a tombstone', () => {
     const sides = (extraLine: string) =>
       parseKafkaFile(block('key-format: avro', 'value-format: avro', extraLine))
         .blocks.flatMap((located) => findSchemaUses(located.block))
@@ -92,13 +92,13 @@ describe('schema formats', () => {
   });
 });
 
-describe('a value that does not match its schema', () => {
+describe('tryEncoding', () => {
   const markedTexts = (text: string) =>
     tryEncoding(text, order, 0, countingFunctions())?.problems?.map(({ start, end }) =>
       text.slice(start, end),
     );
 
-  it('has each problem where it is written, also in and behind templates', () => {
+  it('reports each problem at its source position, including in and after templates', () => {
     assert.deepEqual(markedTexts('{"id": 1,\r\n"amount": true}'), ['1', 'true']);
     assert.deepEqual(markedTexts('{"id": {{number.int}}, "amount": true}'), ['{{number.int}}', 'true']);
     assert.deepEqual(markedTexts('{"id": "{{string.uuid}}", "amount": "a{{string.uuid}}"}'), [
@@ -106,18 +106,18 @@ describe('a value that does not match its schema', () => {
     ]);
   });
 
-  it('is not judged while a template is wrong', () => {
+  it('skips validation while a template is invalid', () => {
     for (const text of ['{{no.such}}', '{{date.fail}}', '{{a b}}', '{{region}}'])
       assert.equal(markedTexts(text), undefined);
   });
 });
 
-describe('an example', () => {
-  it('has one line as a key', () => {
+describe('schemaExampleText', () => {
+  it('puts a key on one line', () => {
     assert.doesNotMatch(schemaExampleText(order, 'key', true), /\n/);
   });
 
-  it('has templates where name and type suggest one, and stays valid', () => {
+  it('uses templates that suit the field names and types, and stays valid', () => {
     const texts = 'orderId email first_name lastName product customer phone city homeCountry url time'.split(
       ' ',
     );

@@ -1,8 +1,8 @@
-/** A secret is hidden also where a service has written it back with other escapes. */
+/** Tests that a secret is masked even if a service echoes it with different escapes. */
 import assert from 'node:assert/strict';
 import { maskSecrets } from '../../../src/kafkaFile/variables/scope.ts';
 
-describe('a secret is hidden', () => {
+describe('maskSecrets', () => {
   for (const [how, secret, written] of [
     ['without escapes', 'a.b(\\c', 'a.b(\\c'],
     ['with escaped padding', 'c2VzYW1l==', String.raw`c2VzYW1l\u003d\u003D`],

@@ -1,4 +1,4 @@
-/** Templates: which braces are calls, which are mistakes, which are nobody's business. */
+/** Tests which braces are template calls, which are errors and which are plain text. */
 
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
@@ -17,7 +17,7 @@ function render(text: string, seed = 0): string {
   return renderTemplate(parseTemplate(text), now, functions);
 }
 
-/** `severity "text at the place": sentence` */
+/** Formats each problem as `severity "marked text": message`. */
 function problems(text: string): readonly string[] {
   const template = parseTemplate(text);
   const reported: readonly KafkaFileProblem[] = [
@@ -56,16 +56,16 @@ describe('templates', () => {
     it(`${text} → ${expected}`, () => assert.equal(render(text), expected));
   }
 
-  it('values of a call are not templates themselves', () => {
+  it('does not expand templates in the result of a call', () => {
     assert.equal(render("{{helpers.arrayElement(['{{string.uuid}}'])}}"), '{{string.uuid}}');
   });
 
-  it('what a function throws passes through', () => {
+  it('propagates an error from a function', () => {
     assert.throws(() => render('{{date.fail}}'), /date\.fail refuses/);
   });
 });
 
-describe('mistakes in templates', () => {
+describe('template diagnostics', () => {
   const validTexts = [
     '{"a":{"b":1}}',
     '{"a":{"b":{"c":{"d":[]}}}}',
@@ -80,7 +80,7 @@ describe('mistakes in templates', () => {
     '}}',
   ];
   for (const text of validTexts) {
-    it(`says nothing of ${text}`, () => assert.deepEqual(problems(text), []));
+    it(`reports nothing for ${text}`, () => assert.deepEqual(problems(text), []));
   }
 
   const table: readonly (readonly [string, string])[] = [
@@ -111,7 +111,7 @@ describe('mistakes in templates', () => {
     it(JSON.stringify(text), () => assert.deepEqual(problems(text), [expected]));
   }
 
-  it('never fails, and points into the text, whatever it is', () => {
+  it('never throws and reports valid ranges for any text', () => {
     const token = fastCheck.constantFrom(
       '{{',
       '}}',
@@ -146,7 +146,7 @@ describe('mistakes in templates', () => {
     );
   });
 
-  it('nested JSON without templates has no problems and renders to itself', () => {
+  it('leaves nested JSON without templates unchanged', () => {
     fastCheck.assert(
       fastCheck.property(fastCheck.jsonValue({ stringUnit: 'grapheme-ascii' }), (value) => {
         const text = JSON.stringify(value);
@@ -157,20 +157,20 @@ describe('mistakes in templates', () => {
     );
   });
 
-  it('reads a megabyte of braces: if the time grew with the square of the length, this would never end', () => {
+  it('parses a megabyte of braces without quadratic slowdown', () => {
     parseTemplate(`${'{"a":'.repeat(100_000)}1${'}'.repeat(100_000)}`);
     parseTemplate('{{ '.repeat(300_000));
   });
 });
 
-describe('text that is no template', () => {
-  it('stands in quotes', () => {
+describe('escapeTemplate', () => {
+  it('quotes text that looks like a template', () => {
     assert.equal(escapeTemplate('Hello {{person.firstName}}'), "Hello {{'{{person.firstName}}'}}");
     assert.equal(escapeTemplate('{"a":{"b":1}}'), '{"a":{"b":1}}');
     assert.equal(renderTemplate(parseTemplate("{{'{{a}}'}} {{'a'}}"), 0), "{{a}} {{'a'}}");
   });
 
-  it('comes out as it is, without a word about it, whatever it is', () => {
+  it('renders any escaped text unchanged and without problems', () => {
     const pieces = [
       '{',
       '}',
@@ -200,7 +200,7 @@ describe('text that is no template', () => {
   });
 });
 
-describe('arguments', () => {
+describe('readArguments', () => {
   const read = (text: string) => readArguments(text, 0)?.values;
 
   it('reads JSON, single quotes, bare keys and escapes', () => {
@@ -216,7 +216,7 @@ describe('arguments', () => {
     assert.deepEqual(read(')'), []);
   });
 
-  it('refuses the rest', () => {
+  it('rejects malformed arguments', () => {
     for (const text of [
       '',
       'a)',
@@ -232,7 +232,7 @@ describe('arguments', () => {
     }
   });
 
-  it('reads back any JSON', () => {
+  it('round-trips any JSON value', () => {
     fastCheck.assert(
       fastCheck.property(fastCheck.jsonValue({ maxDepth: 5 }), (value) => {
         assert.deepEqual(read(`${JSON.stringify(value)})`), [JSON.parse(JSON.stringify(value))]);

@@ -1,4 +1,4 @@
-/** Values of properties and pragmas, and the formats of keys and values. */
+/** Tests parsing property and pragma values, and the formats of keys and values. */
 
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
@@ -24,12 +24,12 @@ function formatProblem(problem: KafkaFileProblem): string {
   return fillPlaceholders(problem.template, ...problem.values);
 }
 
-/** The value, or the sentence that says why there is none. */
+/** Returns the value, or the message of the problem. */
 function valueOrMessage<T>(result: ValueOrProblem<T>): T | string {
   return 'problem' in result ? formatProblem(result.problem) : result.value;
 }
 
-describe('from', () => {
+describe('readFrom', () => {
   const table: readonly (readonly [string, unknown])[] = [
     ['earliest', 'earliest'],
     ['latest', 'latest'],
@@ -41,12 +41,12 @@ describe('from', () => {
     it(text, () => assert.equal(valueOrMessage(readFrom(text)), expected));
   }
   for (const text of ['-1', 'abc', 'Earliest', '99999999999999999999']) {
-    it(`refuses ${JSON.stringify(text)}`, () =>
+    it(`rejects ${JSON.stringify(text)}`, () =>
       assert.match(String(valueOrMessage(readFrom(text))), /" is not a valid start position\./));
   }
 });
 
-describe('partitions', () => {
+describe('readPartitions', () => {
   const table: readonly (readonly [string, readonly number[]])[] = [
     ['0', [0]],
     ['0,1', [0, 1]],
@@ -64,13 +64,13 @@ describe('partitions', () => {
     it(JSON.stringify(text), () => assert.deepEqual(valueOrMessage(readPartitions(text)), expected));
   }
 
-  it('names an unexpected character and points at it', () => {
+  it('reports an unexpected character and its position', () => {
     const result = readPartitions('0,x');
     assert.equal(valueOrMessage(result), 'Unexpected character "x" in partitions.');
     assert.ok('problem' in result && result.problem.start === 2 && result.problem.end === 3);
   });
 
-  it('does not count to a thousand million', () => {
+  it('rejects a huge range without expanding it', () => {
     assert.match(
       String(valueOrMessage(readPartitions('0-999999999'))),
       /Partition 999999999 is out of range\./,
@@ -78,38 +78,39 @@ describe('partitions', () => {
   });
 });
 
-describe('every', () => {
-  it('reads fractions of a second, seconds, minutes and hours', () => {
+describe('readInterval', () => {
+  it('parses milliseconds, seconds, minutes and hours', () => {
     assert.deepEqual(
       ['100ms', '3s', '5m', '1h'].map((text) => valueOrMessage(readInterval(text))),
       [100, 3000, 300_000, 3_600_000],
     );
   });
   for (const text of ['10x', '', 's', '3', '3 s', '0s', '-1s', '99999h', '99ms', '3 ms']) {
-    it(`refuses ${JSON.stringify(text)}`, () =>
+    it(`rejects ${JSON.stringify(text)}`, () =>
       assert.match(String(valueOrMessage(readInterval(text))), /" is not a valid interval\./));
   }
 });
 
-describe('headers', () => {
+describe('readHeaders', () => {
   const pairs = (text: string) =>
     readHeaders(text).headers.map(({ key, value }) => `${key.text}:${value.text}`);
 
-  it('reads a comma list of k=v', () => assert.deepEqual(pairs('a=1, b = 2 ,c='), ['a:1', 'b:2', 'c:']));
+  it('parses comma-separated key=value pairs', () =>
+    assert.deepEqual(pairs('a=1, b = 2 ,c='), ['a:1', 'b:2', 'c:']));
   it('drops items without "="', () => assert.deepEqual(pairs('a=1, b, c=3'), ['a:1', 'c:3']));
   it('separates at the first "=" only', () =>
     assert.deepEqual(pairs('e=x=y, a=b=c=, f==, g= = 1'), ['e:x=y', 'a:b=c=', 'f:=', 'g:= 1']));
-  it('the last duplicate wins', () => assert.deepEqual(pairs('a=1,b=2,a=3'), ['a:3', 'b:2']));
-  it('is empty for nothing', () => assert.deepEqual(pairs(''), []));
+  it('uses the last duplicate', () => assert.deepEqual(pairs('a=1,b=2,a=3'), ['a:3', 'b:2']));
+  it('returns no headers for empty text', () => assert.deepEqual(pairs(''), []));
 
-  it('leaves templates whole', () => {
+  it('does not split inside templates', () => {
     assert.deepEqual(pairs("a={{helpers.arrayElement(['x','y=z'])}}, b=1"), [
       "a:{{helpers.arrayElement(['x','y=z'])}}",
       'b:1',
     ]);
   });
 
-  it('knows what is not sent, and where it stands', () => {
+  it('reports the ranges of dropped items', () => {
     const text = 'e=x=y, lost';
     const { dropped } = readHeaders(text);
     assert.deepEqual(
@@ -120,13 +121,13 @@ describe('headers', () => {
 });
 
 describe('pragma values', () => {
-  it('@partition is a number from 0', () => {
+  it('requires a non-negative integer for @partition', () => {
     assert.equal(valueOrMessage(readPartition('2')), 2);
     for (const text of ['', '-1', '1.5', 'x', '1e9'])
       assert.match(String(valueOrMessage(readPartition(text))), /is not a valid partition\./);
   });
 
-  it('@acks is what producers call it', () => {
+  it('accepts the producer acks values for @acks', () => {
     assert.deepEqual(
       ['all', '-1', '1', '0'].map((text) => valueOrMessage(readAcks(text))),
       ['all', 'all', '1', '0'],
@@ -135,7 +136,7 @@ describe('pragma values', () => {
       assert.match(String(valueOrMessage(readAcks(text))), /" is not a valid acks value\./);
   });
 
-  it('@timestamp is milliseconds or a date', () => {
+  it('accepts milliseconds or an ISO date with a time zone for @timestamp', () => {
     assert.equal(valueOrMessage(readTimestamp('1700000000000')), 1_700_000_000_000);
     assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00Z')), 1_793_613_600_000);
     assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00.5+09:00')), 1_793_581_200_500);
@@ -180,7 +181,7 @@ describe('formats', () => {
     ['12 apples', 'integer', '0000000c'],
   ];
   for (const [text, name, expected] of written) {
-    it(`${JSON.stringify(text)} as ${name}`, () => assert.equal(hex(text, name), expected));
+    it(`encodes ${JSON.stringify(text)} as ${name}`, () => assert.equal(hex(text, name), expected));
   }
 
   const invalidValues: readonly (readonly [string, string])[] = [
@@ -196,29 +197,29 @@ describe('formats', () => {
     ['한', 'string(latin1)'],
   ];
   for (const [text, name] of invalidValues) {
-    it(`refuses ${JSON.stringify(text)} as ${name}`, () =>
+    it(`rejects ${JSON.stringify(text)} as ${name}`, () =>
       assert.match(hex(text, name), /" cannot be encoded as/));
   }
 
-  it('knows its names; none is for consumers', () => {
+  it('rejects unknown formats and allows "none" only for consumers', () => {
     assert.deepEqual(format('none', true), { name: 'none' });
     assert.match(String(valueOrMessage(readFormat('none', false))), /Unknown format "none"/);
     assert.match(String(valueOrMessage(readFormat('text', true))), /Unknown format "text"\./);
   });
 
-  it('points at an unknown encoding', () => {
+  it('reports the range of an unknown encoding', () => {
     const result = readFormat('string( utf7 )', false);
     assert.ok('problem' in result && result.problem.code === 'encoding');
     assert.equal('string( utf7 )'.slice(result.problem.start, result.problem.end), 'utf7');
   });
 
-  it('says when the bytes are of another size', () => {
+  it('reports a value of the wrong length', () => {
     const result = decodeWithFormat(Buffer.from('abc'), { name: 'long' });
     assert.equal(valueOrMessage(result), 'A long value must be 8 bytes long, but this one has 3.');
     assert.equal(valueOrMessage(decodeWithFormat(Buffer.from('abc'), { name: 'none' })), '');
   });
 
-  it('reads what it has written', () => {
+  it('round-trips numbers and strings', () => {
     const roundTrip = (name: string, text: string): void => {
       const bytes = encodeWithFormat(text, format(name));
       assert.ok('value' in bytes, `${name} ${text}`);

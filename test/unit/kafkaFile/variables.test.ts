@@ -1,4 +1,4 @@
-/** What is said of variables before a file runs, and how consumers and expectations are filled in. */
+/** Tests variable diagnostics and the substitution of variables in consumers and expectations. */
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
@@ -56,7 +56,7 @@ describe('variables', () => {
   assert.ok(located);
   const scope = createBlockScope(file, located, createRunVariables());
 
-  it('are filled into a consumer', () => {
+  it('substitutes variables in a consumer', () => {
     assert.ok(located.block.kind === 'consumer');
     const planned = planConsumer(located.block, scope);
     assert.ok('plan' in planned);
@@ -66,18 +66,18 @@ describe('variables', () => {
     );
   });
 
-  it('stay inside the strings of an expression', () => {
+  it('escapes values inside the strings of an expression', () => {
     assert.deepEqual(substituteText(`"{{q}}" + '{{q}}' + {{n}}`, scope, 'expression'), {
       value: String.raw`"it's \"x\"" + 'it\'s \"x\"' + 2`,
     });
   });
 
-  it('are never left in an expression as text', () => {
+  it('rejects a malformed reference in an expression', () => {
     for (const text of ['"{{Nope}}"', '"{{ n }}"', '"{{n}"'])
       assert.ok('problem' in substituteText(text, scope, 'expression'), text);
   });
 
-  it('hide no template function', () => {
+  it('never treats a template function as a variable', () => {
     const calls = [...createTemplateFunctions(faker).modules].flatMap(([module, methods]) =>
       [...methods].map((method) => `{{${module}.${method}}}`),
     );

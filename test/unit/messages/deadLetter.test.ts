@@ -1,4 +1,4 @@
-/** Dead letters with the headers that each framework writes. */
+/** Tests dead letters with the headers that different frameworks add. */
 import assert from 'node:assert/strict';
 import { findOriginalTopic, hasErrorHeaders, toRedeliveryMessage } from '../../../src/messages/deadLetter.ts';
 import type { RecordHeader } from '../../../src/messages/message.ts';
@@ -18,7 +18,7 @@ const bigEndian = (bytes: number, value: number): Uint8Array => {
   return buffer;
 };
 
-/** As Spring's DeadLetterPublishingRecoverer has them. */
+/** The headers of Spring's DeadLetterPublishingRecoverer. */
 const springHeaders = (topic: string): readonly (readonly [string, Value])[] => [
   ['kafka_dlt-original-topic', topic],
   ['kafka_dlt-original-partition', bigEndian(4, 2)],
@@ -32,7 +32,7 @@ const springHeaders = (topic: string): readonly (readonly [string, Value])[] => 
   ['kafka_dlt-exception-stacktrace', 'at …'],
 ];
 
-/** As Spring's retry topics have them. */
+/** The headers of Spring's retry topics. */
 const retryHeaders: readonly (readonly [string, Value])[] = [
   ['kafka_original-topic', 'orders'],
   ['kafka_original-partition', bigEndian(4, 2)],
@@ -60,7 +60,7 @@ const headerNames = ({ headers = [] }: { readonly headers?: readonly RecordHeade
   headers.map(({ key }) => key);
 
 describe('dead letters', () => {
-  it('say which topic they are from', () => {
+  it('finds the original topic', () => {
     assert.equal(findOriginalTopic(deadLetter(...springHeaders('orders'))), 'orders');
     assert.equal(findOriginalTopic(deadLetter(...retryHeaders)), 'orders');
     assert.equal(findOriginalTopic(deadLetter(...connectHeaders)), 'payments');
@@ -69,7 +69,7 @@ describe('dead letters', () => {
     assert.equal(findOriginalTopic(deadLetter(['dead-letter-topic', 'orders'])), 'orders');
   });
 
-  it('go to the first topic when they failed more than once', () => {
+  it('uses the first topic after repeated failures', () => {
     assert.equal(
       findOriginalTopic(deadLetter(...springHeaders('orders'), ...springHeaders('orders-retry'))),
       'orders',
@@ -80,13 +80,13 @@ describe('dead letters', () => {
     );
   });
 
-  it('are none without such a header, or in the original topic itself', () => {
+  it('finds no original topic if the header is missing or names the same topic', () => {
     assert.equal(findOriginalTopic(deadLetter(['source', 'app'])), undefined);
     assert.equal(findOriginalTopic(deadLetter(['kafka_dlt-original-topic', null])), undefined);
     assert.equal(findOriginalTopic(deadLetter(...springHeaders('orders.DLT'))), undefined);
   });
 
-  it('are sent again without what was added, and else as they were', () => {
+  it('redelivers the original message without the added headers', () => {
     const originalHeaders = [
       ['trace', 'a'],
       ['trace', 'b'],
@@ -106,7 +106,7 @@ describe('dead letters', () => {
     assert.ok(!hasErrorHeaders(deadLetter(...originalHeaders)));
   });
 
-  it('keep the headers about the error when asked, but not the count of attempts', () => {
+  it('keeps the error headers on request but drops the retry headers', () => {
     const message = deadLetter(...springHeaders('orders'), ...retryHeaders);
     assert.deepEqual(
       headerNames(toRedeliveryMessage(message, true)),
@@ -114,7 +114,7 @@ describe('dead letters', () => {
     );
   });
 
-  it('may have no key and no value', () => {
+  it('supports a null key and value', () => {
     const { key, value } = toRedeliveryMessage({ ...deadLetter(), key: null, value: null }, false);
     assert.deepEqual([key, value], [undefined, null]);
   });

@@ -1,4 +1,4 @@
-/** Filters see what was decoded, and exports show it without losing the bytes. */
+/** Tests that filters use decoded values, and that exports show them without losing the original bytes. */
 import assert from 'node:assert/strict';
 import { writeRecords } from '../../../src/dashboard/messages/exportRecords.ts';
 import { compileFilter, type MessageFilter } from '../../../src/messages/filter.ts';
@@ -24,7 +24,7 @@ function evaluate(text: string, message = decoded, mode: MessageFilter['mode'] =
   return 'test' in compiled ? compiled.test?.(message) : compiled.error;
 }
 
-describe('a decoded message', () => {
+describe('decoded messages', () => {
   for (const expression of [
     'value.name == "Kim" && key == "k-1"',
     'schema.id == 7 && schema.version > 2 && schema.name == "shop.Order" && schema.subject == "orders-value"',
@@ -33,18 +33,18 @@ describe('a decoded message', () => {
     'value.low < value.high && value.low > "10"',
     '7 in value.ids && value.low in [8, 9] && value.ids.exists(id, id > 6)',
   ]) {
-    it(`passes ${expression}`, () => assert.equal(evaluate(expression), true));
+    it(`matches ${expression}`, () => assert.equal(evaluate(expression), true));
   }
 
-  it('is searched as JSON', () => assert.equal(evaluate('"name":"kim"', decoded, 'text'), true));
+  it('searches the decoded JSON', () => assert.equal(evaluate('"name":"kim"', decoded, 'text'), true));
 
-  it('changes nothing for plain JSON', () => {
+  it('does not affect plain JSON messages', () => {
     assert.equal(evaluate('value.low != 9 && schema.id == null', record(0, { value: json })), true);
     assert.equal(isMessageLine('{"schema":"v1","value":3}'), false);
   });
 
   for (const format of ['json', 'jsonl', 'csv'] as const) {
-    it(`is readable in an export as ${format}, and comes back byte for byte`, async () => {
+    it(`exports readable ${format} and imports the same bytes`, async () => {
       const records = [decoded, record(1)];
       const pieces: string[] = [];
       await writeRecords(records, format, { write: async (piece) => void pieces.push(piece) }, () => {});

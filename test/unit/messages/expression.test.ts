@@ -18,7 +18,7 @@ const repeated: StoredRecord = {
   ],
 };
 
-/** True, false, or why it cannot be told. */
+/** Returns true, false, or the reason why the expression could not be evaluated. */
 function evaluate(message: StoredRecord, text: string): boolean | string {
   const compiled = compileFilter({ text, mode: 'expression', matchCase: false });
   assert.ok('test' in compiled && compiled.test !== undefined, `${text}: ${JSON.stringify(compiled)}`);
@@ -32,8 +32,8 @@ function assertResults(message: StoredRecord, expected: Readonly<Record<string, 
   }
 }
 
-describe('an expression over a message', () => {
-  it('takes what is missing as null', () => {
+describe('filter expressions', () => {
+  it('treats missing fields as null', () => {
     assertResults(order, {
       'headers.source != "batch"': true,
       'headers.missing != "app"': true,
@@ -48,7 +48,7 @@ describe('an expression over a message', () => {
     assertResults({ ...order, timestamp: -1 }, { 'timestamp == null': true });
   });
 
-  it('keeps the digits of whole numbers, and works with them as with others', () => {
+  it('compares and computes large integers exactly', () => {
     const before = record(6, { value: '{"long": 9007199254740992}' });
     assertResults(before, {
       'value.long == 9007199254740993': false,
@@ -77,7 +77,7 @@ describe('an expression over a message', () => {
     assertResults(record(7, { value: '99999999999999999999' }), { 'value == 99999999999999999999': true });
   });
 
-  it('knows a key as JSON, and as the text that it is', () => {
+  it('exposes the key both as JSON and as text', () => {
     assertResults(order, {
       'key.id == 7': true,
       'key["id"] == 7 && has(key.id) && "id" in key': true,
@@ -91,7 +91,7 @@ describe('an expression over a message', () => {
     assertResults(record(9, { key: 'seven' }), { 'key == 7': false, 'key.id == 7': 'key is a string' });
   });
 
-  it('has the last of repeated headers, and all of them', () => {
+  it('exposes the last value of a repeated header, and all values through all()', () => {
     assertResults(repeated, {
       'headers.a == "2" && headers.b == null': true,
       'headers.all("a") == ["1", "2"]': true,
@@ -101,7 +101,7 @@ describe('an expression over a message', () => {
     });
   });
 
-  it('says of what it cannot judge what is in the way', () => {
+  it('reports why an expression cannot be evaluated', () => {
     assertResults(order, {
       'value.name > 5': 'value.name is a string',
       'value.name.exists(one, one == 5)': 'value.name is a string',
@@ -121,7 +121,7 @@ describe('an expression over a message', () => {
     });
   });
 
-  it('gives each message its own reason', () => {
+  it('reports a separate reason for each message', () => {
     const compiled = compileFilter({ text: 'value.a.b == 5', mode: 'expression', matchCase: false });
     assert.ok('test' in compiled && compiled.test !== undefined);
     const results = ['text', { a: [] }, { a: 5 }, 'text'].map((value) =>
@@ -133,7 +133,7 @@ describe('an expression over a message', () => {
     );
   });
 
-  it('reads a field that is called constructor', () => {
+  it('reads a field named constructor', () => {
     assertResults(order, { 'value.team.constructor == "B" && value.team.other == null': true });
   });
 });

@@ -1,6 +1,6 @@
 /**
- * The client of a schema registry against a server with set answers: logins, TLS, older registries, and
- * servers that are none.
+ * Tests the registry client against canned responses: authentication, TLS, older registries and invalid
+ * responses.
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -13,11 +13,13 @@ import { createCertificate } from '../../../../src/connection/certificate.ts';
 const schema = { kind: 'AVRO', text: '"int"', references: [] } as const;
 const stored = { subject: 's', version: 2, id: 7, schema: schema.text };
 
-describe('registry client', () => {
+describe('RegistryClient', () => {
   let server: Server;
   let requests: IncomingMessage[];
 
-  /** An answer with an `error_code` has the status that the code begins with. */
+  /**
+   * Starts a server with canned responses. The first three digits of an `error_code` become the HTTP status.
+   */
   async function serve(responses: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<string> {
     requests = [];
     server = tls === undefined ? createServer() : createSecureServer(tls);
@@ -37,7 +39,7 @@ describe('registry client', () => {
 
   afterEach(() => void server.close());
 
-  it('keeps a subject in one segment, behind the path of the URL', async () => {
+  it('encodes a subject as one path segment after the base path', async () => {
     const url = await serve({
       'GET /sr/subjects/a%2Fb.proto/versions': [1],
       'GET /sr/subjects/../versions': [2],
@@ -46,7 +48,7 @@ describe('registry client', () => {
     assert.deepEqual([await client.versions('a/b.proto'), await client.versions('..')], [[1], [2]]);
   });
 
-  it('logs in with a password', async () => {
+  it('uses basic authentication', async () => {
     const url = await serve({ 'GET /subjects': [] });
     await new RegistryClient({ url, login: { username: 'me', password: 'p:w' } }).subjects();
     assert.equal(requests[0]?.headers.authorization, `Basic ${btoa('me:p:w')}`);
@@ -68,7 +70,7 @@ describe('registry client', () => {
     assert.deepEqual(sent, ['Bearer abc lsrc-1', 'Bearer abc lsrc-1']);
   });
 
-  it('checks the certificate, and shows its own', async () => {
+  it('verifies the server certificate and presents the client certificate', async () => {
     const certificate = createCertificate({
       name: 'registry',
       hosts: ['127.0.0.1'],
@@ -93,14 +95,14 @@ describe('registry client', () => {
     ['<html>', 'rejected', /Check the URL/],
     [{ ...stored, references: [1] }, 'rejected', /Check the URL/],
   ] as const) {
-    it(`explains the answer ${JSON.stringify(body)}`, async () => {
+    it(`reports a specific error for the response ${JSON.stringify(answer)}`, async () => {
       const client = await createClient({ 'GET /subjects/s/versions/2': body });
       await assert.rejects(client.version('s', 2), { failure, message });
       assert.equal(requests.length, 1);
     });
   }
 
-  it('does with the routes and answers of an older registry', async () => {
+  it('supports the routes and responses of an older registry', async () => {
     const client = await createClient({
       'POST /subjects/s/versions': { id: 7 },
       'POST /subjects/s': stored,
@@ -115,7 +117,7 @@ describe('registry client', () => {
     assert.equal(await client.findSchema({ type: 'guid', guid: 'a' }), undefined);
   });
 
-  it('names the wanted subject of a schema that is in several', async () => {
+  it('returns the preferred subject of a schema that belongs to several', async () => {
     const client = await createClient({
       'GET /schemas/ids/7': stored,
       'GET /schemas/ids/7/versions': [stored, { subject: 't', version: 5 }],
@@ -128,7 +130,7 @@ describe('registry client', () => {
     });
   });
 
-  it('reads each reference once, also in a circle', async () => {
+  it('loads each reference once, even in a cycle', async () => {
     const referenceTo = (name: string) => ({ references: [{ name, subject: name, version: 1 }] });
     const client = await createClient({
       'GET /subjects/a/versions/1?deleted=true': { ...stored, ...referenceTo('b') },
@@ -141,7 +143,7 @@ describe('registry client', () => {
     );
   });
 
-  it("asks Apicurio's own API for an id of 8 bytes", async () => {
+  it('uses the native Apicurio API for 8-byte IDs', async () => {
     const url = await serve({ 'GET /apis/registry/v2/ids/globalIds/3': 'message A {}' });
     const client = new RegistryClient({ url: `${url}/apis/ccompat/v7`, idBytes: 8 });
     assert.deepEqual(await client.findSchema({ type: 'id', id: 3 }), {
@@ -151,7 +153,7 @@ describe('registry client', () => {
     });
   });
 
-  it('sends no change to a read-only registry', async () => {
+  it('sends no changes to a read-only registry', async () => {
     const client = new RegistryClient({ url: await serve({ 'POST /subjects/s': stored }) }, 'locked');
     const changes = [
       client.register('s', schema),

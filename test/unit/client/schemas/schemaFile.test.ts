@@ -1,18 +1,18 @@
-/** Local schema files and where their references are found. */
+/** Tests reading local schema files and resolving their references. */
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
 
-describe('a schema file', () => {
+describe('readSchemaFile', () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-schemas-'));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  /** The kind and the references of the first file. */
+  /** Writes the files and returns the kind and the reference names of the first one. */
   async function read(files: Readonly<Record<string, string>>, options?: SchemaFileOptions): Promise<string> {
     for (const [name, text] of Object.entries(files)) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -25,7 +25,7 @@ describe('a schema file', () => {
     return [kind, ...references.map(({ name }) => name)].join(' ');
   }
 
-  it('finds imports above it and in protoPaths', async () => {
+  it('resolves imports from parent folders and protoPaths', async () => {
     const files = {
       'shop/a.proto': 'import "shop/b.proto"; import "lost.proto";',
       'shop/b.proto': 'import "c.proto";',
@@ -34,7 +34,7 @@ describe('a schema file', () => {
     assert.equal(await read(files, { protoPaths: [join(folder, 'lib')] }), 'PROTOBUF shop/b.proto c.proto');
   });
 
-  it('finds Avro types by name, also behind a byte order mark', async () => {
+  it('resolves Avro types by name, including in files with a byte order mark', async () => {
     const files = {
       'a.json': '{"type": "record", "name": "shop.A", "fields": [{"name": "b", "type": "B"}]}',
       'types/other.avsc': '\uFEFF{"type": "fixed", "namespace": "shop", "name": "B", "size": 1}',
@@ -42,7 +42,7 @@ describe('a schema file', () => {
     assert.equal(await read(files), 'AVRO shop.B');
   });
 
-  it('follows a cycle once, and refuses one name for two files', async () => {
+  it('follows a cycle once and rejects a name that refers to two files', async () => {
     assert.equal(
       await read({ 'a.json': '{"$ref": "b.json"}', 'b.json': '{"$ref": "a.json"}' }),
       'JSON b.json a.json',
@@ -65,7 +65,7 @@ describe('a schema file', () => {
     await assert.rejects(readSchemaFile(join(root, 'link/b.json'), { root }), /is outside/);
   });
 
-  it('says that it does not exist', async () => {
+  it('reports a missing file', async () => {
     await assert.rejects(read({}), /none\.avsc: it does not exist/);
   });
 });

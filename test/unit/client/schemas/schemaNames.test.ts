@@ -1,4 +1,4 @@
-/** Names of files and `.kafka` blocks that are made of subjects. */
+/** Tests the file names and `.kafka` blocks that are generated for a subject. */
 import assert from 'node:assert/strict';
 import { createKafkaBlocks, schemaFileName } from '../../../../src/client/schemas/schemaNames.ts';
 
@@ -11,21 +11,21 @@ const schema = {
   version: 3,
 } as const;
 
-describe('names of schemas', () => {
-  it('makes a file name without folders', () => {
+describe('schemaFileName and createKafkaBlocks', () => {
+  it('replaces path separators in a file name', () => {
     assert.equal(
       schemaFileName({ ...schema, subject: 'shared/money.proto' }, '.v3'),
       'shared_money.v3.proto',
     );
   });
 
-  it('names the subject in a block only where the topic does not lead to it', () => {
+  it('names the subject only if the version is pinned or the topic does not imply the subject', () => {
     assert.match(createKafkaBlocks(schema, false, 'orders', '{}'), /value-format: protobuf\n\{\}/);
     assert.match(createKafkaBlocks(schema, true, 'orders', '{}'), /value-schema: orders-value 3\n/);
     assert.match(createKafkaBlocks(schema, false, 'other', '{}'), /value-schema: orders-value latest\n/);
   });
 
-  it('does not let a subject pass for a file', () => {
+  it('adds a version to a subject that looks like a file name', () => {
     assert.match(
       createKafkaBlocks({ ...schema, subject: 'money.proto' }, false, 'a', '{}'),
       /money.proto latest\n/,

@@ -1,4 +1,4 @@
-/** What `.eddy/schemas.json` says of a topic, what is wrong in it, and how a choice is written into it. */
+/** Tests reading, validating and updating `.eddy/schemas.json`. */
 import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
 import {
@@ -9,8 +9,8 @@ import {
 
 const root = resolve('shop');
 
-describe('the schema choices of a team', () => {
-  it('takes the exact name before the first pattern, for each side', () => {
+describe('topic schema choices', () => {
+  it('prefers an exact topic name to a pattern, separately for key and value', () => {
     const topics = [
       { topic: 'orders.*.v*', key: 'key.avsc', value: 'any.avsc' },
       { topic: 'orders.eu.v1', value: { subject: 'eu', version: 2 } },
@@ -22,7 +22,7 @@ describe('the schema choices of a team', () => {
     assert.deepEqual([team.protoPaths, team.problems], [[join(root, 'proto')], []]);
   });
 
-  it('names the line of each mistake, and keeps the rest', () => {
+  it('reports the line of each error and keeps the valid entries', () => {
     const text =
       '{"topics": [\n{"topic": "a", "value": {"version": 0}},\n{"topic": "b", "vaule": "x", "key": "k.avsc"}]}';
     const { choices, problems } = parseTopicChoices(text, root);
@@ -34,7 +34,7 @@ describe('the schema choices of a team', () => {
     assert.match(parseTopicChoices('{', root).problems.join(), /:1: Invalid JSON/);
   });
 
-  it('writes a choice beside what is there', () => {
+  it('adds a choice and keeps the existing ones', () => {
     const first = withChoice('', root, {
       topic: 'a',
       side: 'value',

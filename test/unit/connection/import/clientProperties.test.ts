@@ -1,7 +1,4 @@
-/**
- * Clusters from settings of Kafka clients as people have them: hosted ones, own ones, Java's and
- * librdkafka's.
- */
+/** Tests importing clusters from typical Java and librdkafka client settings. */
 import assert from 'node:assert/strict';
 import { type ImportNote, importCluster } from '../../../../src/connection/import/clientProperties.ts';
 import { formatImportNote } from '../../../../src/connection/import/formatImportNote.ts';
@@ -22,8 +19,8 @@ function read(text: string) {
 
 const jaas = 'org.apache.kafka.common.security';
 
-describe('the import of client.properties', () => {
-  it('takes a hosted cluster with its API key', () => {
+describe('importCluster', () => {
+  it('imports a hosted cluster with an API key', () => {
     const cluster = read(`
 # Required connection configs for Kafka producer, consumer, and admin
 bootstrap.servers=pkc-4r000.europe-west1.gcp.example.cloud:9092
@@ -47,7 +44,7 @@ basic.auth.user.info=SR:SRSECRET`);
     assert.deepEqual(cluster.notes, ['Not needed to connect: session.timeout.ms, acks']);
   });
 
-  it('takes certificates and a key that stand in the file, also on one line', () => {
+  it('imports inline certificates and keys, including single-line ones', () => {
     const body = 'QUFB'.repeat(20);
     const { connection, secrets, notes } = read(`
 bootstrap.servers=SSL://kafka-1:9093, SSL://kafka-2:9093
@@ -75,7 +72,7 @@ ssl.endpoint.identification.algorithm=`);
     assert.deepEqual(notes, []);
   });
 
-  it('takes files of PEM, one of which may hold certificate and key', () => {
+  it('imports PEM files, including one with both certificate and key', () => {
     const { connection, secrets, notes } = read(`
 bootstrap.servers=kafka:9093
 security.protocol=SSL
@@ -93,7 +90,7 @@ ssl.keystore.type=PEM`);
     assert.deepEqual([secrets, notes], [{}, []]);
   });
 
-  it('says that Java key stores cannot be read, and how to make PEM files of them', () => {
+  it('explains how to convert Java key stores to PEM', () => {
     const { connection, secrets, notes } = read(`
 bootstrap.servers=kafka:9093
 security.protocol=SSL
@@ -120,7 +117,7 @@ ssl.key.password=changeit`);
     );
   });
 
-  it('takes SCRAM, and tells what a login module has beside', () => {
+  it('imports SCRAM and reports unused JAAS options', () => {
     const { connection, secrets, notes } = read(`
 bootstrap.servers=kafka:9096
 security.protocol=SASL_PLAINTEXT
@@ -131,7 +128,7 @@ sasl.jaas.config=${jaas}.scram.ScramLoginModule required username="me" password=
     assert.deepEqual(notes, ['Not imported: sasl.jaas.config: tokenauth']);
   });
 
-  it('takes client credentials of OAUTHBEARER, by any of their names', () => {
+  it('imports OAUTHBEARER client credentials under their Kafka and Strimzi names', () => {
     const common = 'bootstrap.servers=k:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n';
     const java = read(`${common}
 sasl.login.callback.handler.class=${jaas}.oauthbearer.OAuthBearerLoginCallbackHandler
@@ -164,7 +161,7 @@ sasl.jaas.config=${jaas}.oauthbearer.OAuthBearerLoginModule required clientId="c
     );
   });
 
-  it('takes the rest of OAUTHBEARER as Kafka does: settings before options, and extensions by their rules', () => {
+  it('prefers OAUTHBEARER settings to JAAS options and validates extensions, as Kafka does', () => {
     const common = `bootstrap.servers=k:1
 security.protocol=SASL_SSL
 sasl.mechanism=OAUTHBEARER
@@ -189,7 +186,7 @@ sasl.oauthbearer.extensions=logicalCluster=lkc-1, identityPoolId=pool-1,auth=x,`
     assert.deepEqual(librdkafka.notes, ['Not imported: sasl.oauthbearer.extensions: auth']);
   });
 
-  it('takes what librdkafka calls otherwise', () => {
+  it('imports the setting names of librdkafka', () => {
     const { connection, secrets, notes } = read(`
 bootstrap.servers=kafka:9093
 security.protocol=sasl_ssl
@@ -211,7 +208,7 @@ enable.ssl.certificate.verification=false`);
     assert.deepEqual(notes, ['Not imported: enable.ssl.certificate.verification']);
   });
 
-  it("says that librdkafka's search for authorities is not taken over", () => {
+  it('reports that ssl.ca.location=probe is not imported', () => {
     const { connection, notes } = read('bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.ca.location=probe');
     assert.deepEqual(connection, { bootstrapServers: ['a:1'], protocol: 'SSL' });
     assert.deepEqual(notes, [
@@ -219,7 +216,7 @@ enable.ssl.certificate.verification=false`);
     ]);
   });
 
-  it('is the same with what people type and copy', () => {
+  it('tolerates quotes, non-breaking spaces and other copy-and-paste artifacts', () => {
     const expected = {
       connection: {
         bootstrapServers: ['a:1', 'b:2'],
@@ -251,7 +248,7 @@ ssl.truststore.location = "ca.pem"`,
     }
   });
 
-  it('names what is odd about a login with its line, and takes it as it is', () => {
+  it('warns about suspicious credentials with their line and imports them unchanged', () => {
     const { connection, secrets, notes } = read(`bootstrap.servers=a:1
 security.protocol=SASL_PLAINTEXT
 sasl.mechanism=PLAIN
@@ -264,7 +261,7 @@ sasl.password="hidden"`);
     ]);
   });
 
-  it('says how to write a path of Windows', () => {
+  it('explains how to escape a Windows path', () => {
     const { caFile = '' } = read(
       'bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.ca.location=C:\\certs\\ca.pem',
     ).connection;
@@ -274,7 +271,7 @@ sasl.password="hidden"`);
     );
   });
 
-  it('takes the login of Amazon MSK with its profile, under both of its names', () => {
+  it('imports Amazon MSK IAM as AWS_MSK_IAM and as OAUTHBEARER', () => {
     const common = `
 bootstrap.servers=b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com:9098
 security.protocol=SASL_SSL`;
@@ -299,7 +296,7 @@ sasl.login.callback.handler.class=software.amazon.msk.auth.iam.IAMOAuthBearerLog
     assert.deepEqual(token, { connection, secrets: {}, notes: [] });
   });
 
-  it('says what cannot be done here, and never repeats a secret', () => {
+  it('reports unsupported settings without revealing secrets', () => {
     const { connection, notes } = read(`
 bootstrap.servers=b-1.example.com
 security.protocol=SASL_TLS

@@ -1,4 +1,4 @@
-/** Which clusters a file names: Spring's profiles and clients, in YAML and in .properties. */
+/** Tests finding clusters in YAML and .properties files, including Spring profiles and client roles. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders of Spring look like those of JavaScript.
 import assert from 'node:assert/strict';
 import { importCluster } from '../../../../src/connection/import/clientProperties.ts';
@@ -24,8 +24,8 @@ async function importSingle(text: string, name?: string) {
   return importCluster(toClientSettings(candidate.settings));
 }
 
-describe("Spring's configuration", () => {
-  it('names one cluster, with its login in any of the ways in which YAML nests names', async () => {
+describe('readCandidates with Spring configuration', () => {
+  it('reads a cluster and its login from nested and dotted YAML keys', async () => {
     const { connection, secrets, notes } = await importSingle(`
 spring:
   application:
@@ -65,7 +65,7 @@ server:
     assert.deepEqual(notes, [{ kind: 'notConnection', keys: ['spring.kafka.listener.ack-mode'] }]);
   });
 
-  it('has the same in .properties, lists and all', async () => {
+  it('reads .properties files, including indexed lists', async () => {
     const { connection, secrets, notes } = await importSingle(
       `spring.kafka.bootstrapServers[0]=a:1
 spring.kafka.bootstrapServers[1]=b:2
@@ -104,7 +104,7 @@ spring:
     properties: { security.protocol: SSL }
 `;
 
-  it('has a cluster for each profile, those that are the same once', async () => {
+  it('returns one cluster per profile and merges identical ones', async () => {
     const candidates = await readCandidates(yml(profiles));
     assert.deepEqual(candidates.map(summarize), [
       [undefined, undefined, 'localhost:9092'],
@@ -114,7 +114,7 @@ spring:
     assert.equal(candidates[2]?.settings.get('security.protocol')?.text, 'SSL');
   });
 
-  it('has clients with servers of their own', async () => {
+  it('returns separate clusters for clients with their own servers', async () => {
     const candidates = await readCandidates(
       yml(`
 spring.kafka:
@@ -134,7 +134,7 @@ spring.kafka:
     assert.equal(candidates[1]?.settings.get('security.protocol')?.text, 'PLAINTEXT');
   });
 
-  it('of a profile in a file of its own builds on the common one', async () => {
+  it('merges a profile-specific file with the base file', async () => {
     assert.deepEqual(baseFileNames('application.yml'), []);
     assert.equal(baseFileNames('application-prod.yml')[0], 'application.yml');
     const base = yml(
@@ -148,7 +148,7 @@ spring.kafka:
     assert.equal(candidates[0]?.settings.get('sasl.mechanism')?.text, 'PLAIN');
   });
 
-  it('may use anchors; numbers and words stay as they are written', async () => {
+  it('supports YAML anchors and keeps scalars as written', async () => {
     const { connection, secrets } = await importSingle(`
 common: &common
   security.protocol: SASL_PLAINTEXT
@@ -164,7 +164,7 @@ spring:
     assert.deepEqual(secrets, { password: '007' });
   });
 
-  it('begins with the profile that it makes active, and knows conditions', async () => {
+  it('lists the active profile first and evaluates profile expressions', async () => {
     const candidates = await readCandidates(
       yml(`
 spring.profiles.active: dev
@@ -183,7 +183,7 @@ spring.kafka.bootstrap-servers: others:1
     ]);
   });
 
-  it('has clusters that need several profiles at once', async () => {
+  it('finds clusters that require several profiles', async () => {
     const text = `
 spring.kafka.bootstrap-servers: local:1
 ---
@@ -208,7 +208,7 @@ region: us
     ]);
   });
 
-  it('leaves out what holds on a cloud platform only, and tells it where that names a cluster', async () => {
+  it('skips documents for a cloud platform and reports those that define a cluster', async () => {
     const skipped: string[] = [];
     const candidates = await readCandidates(
       yml(`
@@ -233,7 +233,7 @@ spring.kafka.client-id: x
     assert.deepEqual(skipped, ['application.yml:4 kubernetes']);
   });
 
-  it('has names with dashes anywhere, the later one counts', async () => {
+  it('applies relaxed binding and uses the last value', async () => {
     const { connection } = await importSingle(
       `spring.kafka.bootstrapservers=old:1
 spring.kafka.bootstrap-servers=a:1
@@ -252,7 +252,7 @@ spring.kafka.ssl.keyStoreLocation=client.pem`,
     });
   });
 
-  it('reads what it imports after itself, in the same profile', async () => {
+  it('applies spring.config.import after the importing document, in the same profile', async () => {
     const requested: string[] = [];
     const files: Readonly<Record<string, string>> = {
       'optional:file:.env[.properties]': 'spring.kafka.bootstrap-servers=env:1',
@@ -281,7 +281,7 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
     ]);
   });
 
-  it('has what Maven is yet to fill in, and the blanks of web pages', async () => {
+  it('tolerates Maven placeholders, CRLF and non-breaking spaces', async () => {
     const text = `spring:
   application:
     name: @project.name@
@@ -301,7 +301,7 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
     }
   });
 
-  it('knows the line of each value', async () => {
+  it('records the line of each value', async () => {
     const [candidate] = await readCandidates(
       yml('spring:\n  kafka:\n    bootstrap-servers:\n      - a:1\n      - b:2\n    client-id: x\n'),
     );
@@ -309,7 +309,7 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
     assert.equal(candidate?.settings.get('client.id')?.where, 'application.yml:6');
   });
 
-  it('that is no YAML is refused without a word of what may be a password', async () => {
+  it('rejects invalid YAML without quoting a possible password', async () => {
     for (const value of ['*hidden', '|hidden', '|5 hidden', '"hidden', '"a" hidden', '`hidden']) {
       await assert.rejects(readCandidates(yml(`a: 1\npassword: ${value}\nb: 2\n`)), (error: Error) => {
         assert.match(error.message, /^\w.* at line \d, column \d+$/);
@@ -319,19 +319,19 @@ spring.config: { activate.on-profile: prod, import: prod.properties }
     }
   });
 
-  it('that is no YAML is refused with the place', async () => {
+  it('reports the position of a YAML syntax error', async () => {
     await assert.rejects(readCandidates(yml('spring:\n  kafka: [')), /line 2/);
   });
 });
 
-describe('other configuration', () => {
-  it('is that of a plain client, in .properties or in YAML', async () => {
+describe('readCandidates with other configuration', () => {
+  it('reads plain client settings from .properties and YAML', async () => {
     const name = 'client.properties';
     assert.equal((await readCandidates({ name, text: 'bootstrap.servers=a:1' })).length, 1);
     assert.equal((await readCandidates(yml('bootstrap:\n  servers: a:1', 'kafka.yaml'))).length, 1);
   });
 
-  it('names no cluster when it has no servers', async () => {
+  it('returns no cluster without bootstrap servers', async () => {
     assert.deepEqual(await readCandidates(yml('server.port: 8080')), []);
     assert.deepEqual(await readCandidates(yml('')), []);
     assert.deepEqual(await readCandidates({ name: 'x.properties', text: '' }), []);

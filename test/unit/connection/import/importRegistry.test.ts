@@ -1,4 +1,4 @@
-/** A schema registry from the settings of a client, as far as the profile that connects to it. */
+/** Tests importing a schema registry from client settings into a cluster profile. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,7 @@ async function read(...lines: readonly string[]) {
   return { registry: profile.schemaRegistry, warnings: warnings.join('\n') };
 }
 
-describe('import of a schema registry', () => {
+describe('schema registry import', () => {
   const sasl = [
     'security.protocol=SASL_SSL',
     'sasl.mechanism=PLAIN',
@@ -34,7 +34,7 @@ describe('import of a schema registry', () => {
     ['schema.registry.basic.auth.user.info=me:p:w', url],
     ['basic.auth.credentials.source=SASL_INHERIT', url, ...sasl],
   ]) {
-    it(`finds the login of ${lines[0]}`, async () => {
+    it(`reads the login from ${lines[0]}`, async () => {
       const registry = {
         url: 'https://registry.example',
         login: { username: 'me', password: 'p:w' },
@@ -44,11 +44,11 @@ describe('import of a schema registry', () => {
     });
   }
 
-  it("does not give it the brokers' login unless the file says so", async () => {
+  it('does not reuse the broker login without SASL_INHERIT', async () => {
     assert.deepEqual((await read(url, ...sasl)).registry, { url: 'https://registry.example', tls: {} });
   });
 
-  it('takes a token, and a CA beside the file', async () => {
+  it('imports a token and a CA file relative to the config file', async () => {
     const { registry } = await read(
       url,
       'bearer.auth.token=t',
@@ -58,7 +58,7 @@ describe('import of a schema registry', () => {
     assert.deepEqual(registry?.tls, { ca: 'the authority' });
   });
 
-  it('takes a token endpoint', async () => {
+  it('imports a token endpoint', async () => {
     const settings = [
       'issuer.endpoint.url=https://id.example',
       'client.id=a',
@@ -78,7 +78,7 @@ describe('import of a schema registry', () => {
     [`basic.auth.user.info=\${EDDY_NOT_SET}`, /set the variable/],
     ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
   ] as const) {
-    it(`leaves the brokers usable with ${line}`, async () => {
+    it(`imports the brokers but not the registry with ${line}`, async () => {
       const { registry, warnings } = await read(url, line);
       assert.equal(registry, undefined);
       assert.match(warnings, reason);
@@ -86,7 +86,7 @@ describe('import of a schema registry', () => {
     });
   }
 
-  it("gives the registry of Spring's consumers to the clients of the same servers", () => {
+  it('shares the registry of Spring consumers with clients of the same servers', () => {
     const lines = ['bootstrap-servers=a:1', `consumer.properties.${url}`, 'admin.bootstrap-servers=b:1'];
     const text = lines.map((line) => `spring.kafka.${line}`).join('\n');
     const clients = findSpringClients(readProperties({ name: 'application.properties', text }));

@@ -1,4 +1,4 @@
-/** Login modules in sasl.jaas.config. */
+/** Tests parsing and writing login modules in sasl.jaas.config. */
 import assert from 'node:assert/strict';
 import { readJaas, writeJaas } from '../../../../src/connection/import/jaas.ts';
 
@@ -7,8 +7,8 @@ const read = (text: string): unknown => {
   return module && [module.name, Object.fromEntries(module.options)];
 };
 
-describe('sasl.jaas.config', () => {
-  it('names a module and its options, in quotes of either kind or without', () => {
+describe('readJaas', () => {
+  it('parses the module name and quoted or unquoted options', () => {
     assert.deepEqual(
       read(
         `org.apache.kafka.common.security.scram.ScramLoginModule required username="me" password='s;e"c=r' serviceName=kafka;`,
@@ -17,14 +17,14 @@ describe('sasl.jaas.config', () => {
     );
   });
 
-  it('may go over lines, and have escapes', () => {
+  it('supports multiple lines and escapes', () => {
     assert.deepEqual(
       read('org.x.PlainLoginModule   required\n  username = "a\\"b"\n  password="c\\\\d" ;\n'),
       ['PlainLoginModule', { username: 'a"b', password: 'c\\d' }],
     );
   });
 
-  it('may have the escapes of Java, and quotes that mean the same', () => {
+  it('supports Java escapes, surrounding quotes and typographic quotes', () => {
     assert.deepEqual(read('x.PlainLoginModule required username="a\\tb" password="\\101\\08";'), [
       'PlainLoginModule',
       { username: 'a\tb', password: 'A\x008' },
@@ -35,7 +35,7 @@ describe('sasl.jaas.config', () => {
     assert.deepEqual(read('x.PlainLoginModule required username=“me” password=‘a b’;'), expected);
   });
 
-  it('is read back as it was written', () => {
+  it('round-trips with writeJaas', () => {
     const options = new Map([
       ['username', 'a"b'],
       ['password', 'c\\d;'],
@@ -46,7 +46,7 @@ describe('sasl.jaas.config', () => {
     });
   });
 
-  it('is nothing else', () => {
+  it('returns undefined for other text', () => {
     for (const text of ['', 'ENC(abc)', 'PlainLoginModule', 'x y z']) assert.equal(readJaas(text), undefined);
   });
 });

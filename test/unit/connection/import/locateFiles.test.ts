@@ -1,4 +1,4 @@
-/** Where the files are that a configuration names. */
+/** Tests resolving the file paths in an imported configuration. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,21 +20,21 @@ async function locate(cluster: ImportedCluster, ...existingPaths: readonly strin
   return [connection.caFile, notes];
 }
 
-describe('a file that a configuration names', () => {
-  it('is beside it, or in the workspace', async () => {
+describe('locateFiles', () => {
+  it('resolves a path relative to the config file or the workspace', async () => {
     const sibling = join(directory, 'ca.pem');
     assert.deepEqual(await locate(clusterWithFiles('ca.pem'), sibling), [sibling, []]);
     const inWorkspace = join(root, 'certs', 'ca.pem');
     assert.deepEqual(await locate(clusterWithFiles('file:certs/ca.pem'), inWorkspace), [inWorkspace, []]);
   });
 
-  it('may be on the class path', async () => {
+  it('resolves a classpath: path', async () => {
     const resource = join(root, 'src', 'main', 'resources', 'certs', 'ca.pem');
     assert.deepEqual(await locate(clusterWithFiles('classpath:certs/ca.pem'), resource), [resource, []]);
     assert.deepEqual(await locate(clusterWithFiles('classpath:/certs/ca.pem'), resource), [resource, []]);
   });
 
-  it('stays where it is said to be, and is told once when it is not there', async () => {
+  it('keeps an absolute path and reports a missing file once', async () => {
     const absolute = join('/', 'etc', 'ca.pem');
     assert.deepEqual(await locate(clusterWithFiles(absolute), absolute), [absolute, []]);
     assert.deepEqual(await locate(clusterWithFiles(absolute)), [
@@ -49,7 +49,7 @@ describe('a file that a configuration names', () => {
     assert.deepEqual(notes, [{ kind: 'missingFile', file: 'client.pem' }]);
   });
 
-  it('may be a folder of authorities, which is told and left out', async () => {
+  it('reports and omits a CA directory', async () => {
     const folder = join('/', 'etc', 'ssl', 'certs');
     const [caFile, notes] = await locate(clusterWithFiles(folder), `${folder}/`);
     assert.deepEqual([caFile, notes], [undefined, [{ kind: 'authorities', text: folder }]]);

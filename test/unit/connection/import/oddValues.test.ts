@@ -1,4 +1,4 @@
-/** What people type and never see. */
+/** Tests the handling of invisible and look-alike characters in settings. */
 import assert from 'node:assert/strict';
 import {
   findEncodingOddity,
@@ -6,8 +6,8 @@ import {
   normalizeKeyword,
 } from '../../../../src/connection/import/oddValues.ts';
 
-describe('a word of a setting', () => {
-  it('is what was meant, however it was typed', () => {
+describe('normalizeKeyword', () => {
+  it('normalizes case, spaces, quotes and full-width letters', () => {
     for (const typed of ['PLAIN', ' plain\u00a0', '"PLAIN"', '“Plain”', 'ＰＬＡＩＮ', 'PLAIN.']) {
       assert.equal(normalizeKeyword(typed), 'PLAIN', typed);
     }
@@ -15,8 +15,8 @@ describe('a word of a setting', () => {
   });
 });
 
-describe('a user name or password', () => {
-  it('is odd when it has what nobody sees in it', () => {
+describe('suspicious credentials', () => {
+  it('detects surrounding spaces, invisible characters and quotes', () => {
     const values = ['pass word', 'me ', '\tme', 'a\u00a0b', 'a\u200b', '"me"', '“me”', "it's", 'a"b"', ''];
     assert.deepEqual(values.map(findOddity), [
       undefined,
@@ -32,7 +32,7 @@ describe('a user name or password', () => {
     ]);
   });
 
-  it('is doubtful when its letters stand as they are in a file whose encoding is', () => {
+  it('detects unescaped non-ASCII characters in a file with an ambiguous encoding', () => {
     const name = 'client.properties';
     assert.equal(findEncodingOddity({ name, text: 'password=비밀' }, '비밀'), 'letters');
     assert.equal(findEncodingOddity({ name, text: 'password=비밀', isGuessed: true }, '비밀'), 'encoding');

@@ -1,4 +1,4 @@
-/** Placeholders: where their values come from, and which are asked for. */
+/** Tests how placeholders are resolved and which ones are reported as missing. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders of Spring look like those of JavaScript.
 import assert from 'node:assert/strict';
 import { lookUpPlaceholder, resolvePlaceholders } from '../../../../src/connection/import/placeholders.ts';
@@ -15,8 +15,8 @@ function resolve(value: string, known: Readonly<Record<string, string>> = {}) {
   return [settings.get('key'), ...missing.map(({ name }) => name)];
 }
 
-describe('a placeholder', () => {
-  it('becomes what is known, else its default', () => {
+describe('placeholders', () => {
+  it('resolves to the known value, or else to the default', () => {
     assert.deepEqual(resolve('a ${X} b ${Y:z}', { X: '1' }), ['a 1 b z']);
     assert.deepEqual(resolve('${KAFKA:localhost:9092}'), ['localhost:9092']);
     assert.deepEqual(resolve('${A:${B:deep}}'), ['deep']);
@@ -24,7 +24,7 @@ describe('a placeholder', () => {
     assert.deepEqual(resolve('${EMPTY:}'), ['']);
   });
 
-  it('may be one of Maven, but not within a password', () => {
+  it('resolves Maven placeholders except inside a password', () => {
     const settings = toDocument({
       'bootstrap.servers': '@host@:9092',
       user: '@user@',
@@ -35,21 +35,21 @@ describe('a placeholder', () => {
     assert.deepEqual(missing, [{ name: 'user', key: 'user' }]);
   });
 
-  it('is missed only when it is needed', () => {
+  it('reports a missing placeholder only if its value is needed', () => {
     assert.deepEqual(resolve('${A:${B}}', { A: '1' }), ['1']);
     assert.deepEqual(resolve('${A:${B}} ${C} ${C}'), ['  ', 'B', 'C']);
   });
 
-  it('may lead to another one, but not in circles', () => {
+  it('resolves chained placeholders and stops at a cycle', () => {
     assert.deepEqual(resolve('${a}', { a: '${b}', b: 'x' }), ['x']);
     assert.match(String(resolve('${a}', { a: '${a}' })[0]), /\$\{a\}/);
   });
 
-  it('is left as it is when it has no end', () => {
+  it('leaves an unterminated placeholder unchanged', () => {
     assert.deepEqual(resolve('100 ${ and $5'), ['100 ${ and $5']);
   });
 
-  it('is looked up where Spring does: typed, environment, file', () => {
+  it('looks in the entered values, the environment and the file, in that order', () => {
     const environment = { KAFKA_USER: 'env', HOME_SERVER: 'relaxed' };
     const file = toDocument({ KAFKA_USER: 'file', 'app.kafka': 'own' });
     const lookUp = (name: string, typed = none) => lookUpPlaceholder(name, { typed, environment, file });
@@ -61,7 +61,7 @@ describe('a placeholder', () => {
     assert.equal(lookUp('nobody'), undefined);
   });
 
-  it('in lower case with dashes is also known by its relaxed names', () => {
+  it('applies relaxed binding to kebab-case names', () => {
     const environment = { DEMO_ITEMPRICE: '1', DEMO_OLD_WAY: '2' };
     const file = toDocument({ 'demo.netPrice': '3', 'demo.item-price': '4' });
     const lookUp = (name: string) => lookUpPlaceholder(name, { typed: none, environment, file });
@@ -69,11 +69,11 @@ describe('a placeholder', () => {
     assert.equal(lookUp('demo.net_price'), undefined);
   });
 
-  it('of a configuration provider is not taken for a default', () => {
+  it('does not mistake a config provider reference for a default', () => {
     assert.deepEqual(resolve('${file:/etc/secrets:password}'), ['', 'file:/etc/secrets:password']);
   });
 
-  it('of Spring has a default behind the first colon, whatever its name', () => {
+  it('treats the text after the first colon as the default in Spring files', () => {
     const spring = (value: string, known: Readonly<Record<string, string>> = {}) =>
       resolvePlaceholders(toDocument({ key: value }), (name) => known[name], 'spring').settings.get('key');
     assert.equal(spring('kafka.${env:dev}:9092'), 'kafka.dev:9092');

@@ -1,4 +1,4 @@
-/** Conditions of Spring's documents. */
+/** Tests the profile expressions of Spring configuration documents. */
 import assert from 'node:assert/strict';
 import {
   listProfiles,
@@ -6,12 +6,12 @@ import {
   profileCombinations,
 } from '../../../../src/connection/import/profiles.ts';
 
-describe('a condition on profiles', () => {
-  it('names profiles', () => {
+describe('profile expressions', () => {
+  it('lists the profiles in an expression', () => {
     assert.deepEqual(listProfiles('staging, prod & !(eu|us)'), ['staging', 'prod', 'eu', 'us']);
   });
 
-  it('may need several profiles at once', () => {
+  it('lists the profile combinations that satisfy an expression', () => {
     const combinations = (condition: string) =>
       profileCombinations(condition).map((combination) => combination.join());
     assert.deepEqual(combinations('a & (b | c)'), ['a,b', 'a,c']);
@@ -35,7 +35,7 @@ describe('a condition on profiles', () => {
     ['!(a | b)', 'c', 'b'],
     ['(a, b) & (c)', 'b c', 'b'],
   ] as const) {
-    it(`"${condition}" holds in ${accepted}${rejected === undefined ? '' : `, not in ${rejected}`}`, () => {
+    it(`"${condition}" matches ${accepted}${refused === undefined ? '' : ` but not ${refused}`}`, () => {
       assert.equal(matchesProfiles(condition, new Set(accepted.split(' '))), true);
       if (rejected !== undefined)
         assert.equal(matchesProfiles(condition, new Set(rejected.split(' '))), false);

@@ -1,4 +1,4 @@
-/** .properties files as Java reads them. */
+/** Tests that .properties files are parsed as in Java. */
 import assert from 'node:assert/strict';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { toClientSettings } from './texts.ts';
@@ -8,31 +8,31 @@ const read = (text: string): unknown =>
     Object.fromEntries(toClientSettings(document)),
   );
 
-describe('a .properties file', () => {
-  it('has keys and values with any of the separators', () => {
+describe('readProperties', () => {
+  it('accepts "=", ":" and whitespace as separators', () => {
     assert.deepEqual(read('a=1\nb: 2\n  c 3\n d = 4 \ne\n=5\nf = \n'), [
       { a: '1', b: '2', c: '3', d: '4 ', e: '', '': '5', f: '' },
     ]);
   });
 
-  it('has comments, and values that hold their signs', () => {
+  it('skips comments but keeps "#" and "!" inside values', () => {
     assert.deepEqual(read('# a=1\n! b=2\n\nurl=https://x/?a=b#c!\n# goes on \\\nc=3'), [
       { url: 'https://x/?a=b#c!', c: '3' },
     ]);
   });
 
-  it('goes on after a backslash, but not after two', () => {
+  it('continues a line after one backslash but not after two', () => {
     assert.deepEqual(read('a=one, \\\n    two\nb=C:\\\\\nc=x'), [{ a: 'one, two', b: 'C:\\', c: 'x' }]);
     assert.deepEqual(read('pem=-----BEGIN X-----\\n\\\r\n  AAA\\n\\\r\n  -----END X-----'), [
       { pem: '-----BEGIN X-----\nAAA\n-----END X-----' },
     ]);
   });
 
-  it('has escapes in keys and values', () => {
+  it('unescapes keys and values', () => {
     assert.deepEqual(read('a\\ b\\=c=\\u00e9\\t\\q'), [{ 'a b=c': '\u00e9\tq' }]);
   });
 
-  it('may hold several documents of Spring', () => {
+  it('splits a multi-document Spring file', () => {
     assert.deepEqual(read('a=1\n#---\nb=2\n!---\nc=3'), [{ a: '1' }, { b: '2' }, { c: '3' }]);
   });
 });

@@ -1,4 +1,4 @@
-/** Settings without the places where they stand. */
+/** Returns the settings of a document without their source locations. */
 import type { ClientSettings, ConfigDocument } from '../../../../src/connection/import/settings.ts';
 
 export function toClientSettings(document: ConfigDocument): ClientSettings {

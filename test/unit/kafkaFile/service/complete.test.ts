@@ -1,4 +1,4 @@
-/** What completion offers at each place, and what the text is after an entry is accepted. */
+/** Tests the completions at each position and the text that results from accepting one. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
@@ -57,7 +57,7 @@ describe('completion', () => {
     [earlier + producer, '{{created.|}}', 'created.value.a.id', '{{created.value.a.id}}'],
   ];
   for (const [above, typed, label, result] of accepted) {
-    it(`${JSON.stringify(typed)} takes ${label}`, () => {
+    it(`completes ${JSON.stringify(typed)} with ${label}`, () => {
       const item = completions(above + typed).find((candidate) => candidate.label === label);
       assert.ok(item, labels(above + typed).join());
       const { text } = cursorAt(above + typed).file;
@@ -83,21 +83,21 @@ describe('completion', () => {
       assert.deepEqual(labels(producer + typed), expected));
   }
 
-  it('leaves out what the block has, or cannot have', () => {
+  it('omits properties that the block already has or does not allow', () => {
     for (const name of ['topic', 'from', '-- @expect'])
       assert.ok(!labels(`${producer}|`).includes(name), name);
     assert.ok(!labels(`${producer}key-format: |`).includes('none'));
     assert.ok(labels(`${consumer}key-format: |`).includes('none'));
   });
 
-  it('shows an example of a function, and no secret', () => {
+  it('shows an example for a function and masks secrets', () => {
     const details = new Map(completions(`${producer}{{|}}`).map(({ label, detail }) => [label, detail]));
     assert.match(details.get('string.uuid') ?? '', /^[\da-f-]{36}$/);
     assert.equal(details.get('token'), '••••');
     for (const name of Object.keys(sampleArguments)) assert.ok(details.get(name), name);
   });
 
-  it('does not open where Enter follows', () => {
+  it('does not trigger where the user is likely to press Enter next', () => {
     const opens = (typed: string) =>
       shouldTriggerCompletion(cursorAt(`${producer}${typed}|`), typed.slice(-1));
     assert.deepEqual(['{', '{ ', '{{', '{"', 'every: ', 'every: 3s ', '-- @'].filter(opens), [
@@ -123,7 +123,7 @@ describe('completion', () => {
     ],
   ] as const;
   for (const [kind, text] of schemas) {
-    it(`offers the fields and symbols of ${kind}, in place of those seen`, () => {
+    it(`prefers the fields and symbols of the ${kind} schema to sampled ones`, () => {
       const data = { ...shopData, schema: readSchema({ kind, text, references: [] }) };
       assert.deepEqual(labels(`${producer}{"next":[{"|"}]}`, data), ['"next"', '"state"']);
       assert.deepEqual(labels(`${producer}{"next":[{"state":"|"}]}`, data), ['"NEW"', '"OLD"']);
@@ -131,7 +131,7 @@ describe('completion', () => {
     });
   }
 
-  it('replaces only text around the cursor and in its line, whatever the file', () => {
+  it('replaces only text around the cursor on the same line', () => {
     const pieces = [
       producer,
       consumer,

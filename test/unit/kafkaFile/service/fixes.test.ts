@@ -1,7 +1,4 @@
-/**
- * Mistakes with their quick fixes, guards that are misspelt, and what files of "Tools for Apache Kafka" may
- * hold.
- */
+/** Tests quick fixes, misspelled pragmas, and compatibility with files of "Tools for Apache Kafka". */
 import assert from 'node:assert/strict';
 import { diagnoseFile } from '../../../../src/kafkaFile/diagnose.ts';
 import { encodeWithFormat, readFormat } from '../../../../src/kafkaFile/formats.ts';
@@ -51,7 +48,7 @@ describe('quick fixes', () => {
   }
 });
 
-describe('pragmas without effect', () => {
+describe('ineffective pragmas', () => {
   const canRun = (text: string) => {
     const file = parseKafkaFile(text);
     return file.blocks.map((located) => {
@@ -66,36 +63,36 @@ describe('pragmas without effect', () => {
   };
 
   for (const guard of ['-- @clustr: prod', '-- @Cluster: prod', ' -- @cluster: prod', '-- @ cluster: prod']) {
-    it(`"${guard}" stops the blocks that it was to guard`, () => {
+    it(`does not run the blocks that "${guard}" was meant to guard`, () => {
       assert.deepEqual(canRun(`${guard}\n${consumer}${producer}v`), [false, false]);
       assert.deepEqual(canRun(`${consumer}###\n${guard}\n${producer}v`), [true, false]);
       assert.deepEqual(canRun(`${consumer}${guard}\n###\n${producer}v`), [false, true]);
     });
   }
 
-  it('a good guard, and a comment that only looks like a pragma, stop nothing', () => {
+  it('runs a block with a valid guard or a comment that resembles a pragma', () => {
     const text = `\uFEFF-- @cluster: a\n${producer}-- @author Kim\nv`;
     assert.deepEqual([canRun(text), severities(text)], [[true], 'warning']);
   });
 
-  it('one that is commented out is a comment', () => {
+  it('ignores a pragma that is commented out', () => {
     const text = `-- PRODUCER\n-- -- @cluster: a\n${consumer}-- -- @expect: true`;
     assert.deepEqual([canRun(text), severities(text)], [[true], '']);
   });
 
-  it('one in the wrong place is told', () => {
+  it('reports a misplaced pragma', () => {
     assert.equal(severities(`${producer}-- @expect-none\nv`), 'error');
     assert.equal(severities(`${consumer}-- @acks: 1`), 'warning');
     assert.equal(severities(`${producer}v\n-- @do: kill 2`), 'warning');
   });
 });
 
-describe('files of Tools for Apache Kafka', () => {
-  it('may leave from and formats empty', () => {
+describe('compatibility with Tools for Apache Kafka', () => {
+  it('allows empty from and format properties', () => {
     assert.equal(severities(`${consumer}from:\nkey-format:\n${producer}value-format:\nv`), '');
   });
 
-  it('may name encodings as Node does', () => {
+  it('accepts the encoding names of Node.js', () => {
     for (const name of ['ascii', 'utf-8', 'ucs2', 'binary'] as const) {
       const format = readFormat(`string(${name})`, false);
       assert.deepEqual('value' in format && encodeWithFormat('aé', format.value), {
@@ -104,18 +101,18 @@ describe('files of Tools for Apache Kafka', () => {
     }
   });
 
-  it('get a next step for a function without a successor', () => {
+  it('suggests an alternative for a removed function', () => {
     for (const name of ['datatype.json', 'datatype.array', 'helpers.unique']) {
       assert.match(problems(`${producer}{{${name}}}`)[0]?.template ?? '', /no longer exists\. \w+/, name);
     }
   });
 
-  it('get at most 100 warnings for a value, and still its errors', () => {
+  it('limits a value to 100 warnings and still reports its errors', () => {
     const value = `${'{{a.b",'.repeat(500)} {{not valid}}`;
     assert.equal(severities(producer + value), `${'warning,'.repeat(100)}error`);
   });
 
-  it('may call former functions: each runs or is an error, and its fix runs', () => {
+  it('runs or rejects each legacy function and offers a working fix', () => {
     for (const name of legacyFunctionNames) {
       const [problem] = problems(`${producer}{{${name}}}`);
       assert.equal(

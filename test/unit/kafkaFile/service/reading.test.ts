@@ -1,4 +1,4 @@
-/** What helps to read a file: hover, folds and outline. */
+/** Tests hovers, folding ranges and the outline of `.kafka` files. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -38,10 +38,10 @@ describe('hover', () => {
   }
 });
 
-describe('the structure of a file', () => {
+describe('folding and outline', () => {
   const text = `-- @var a = 1\n${producer}{\n"a": "[",\n"b": []\n}\n\n###\n${consumer}\n-- @do: kill 2\n-- @var b = 2\nCONSUMER`;
 
-  it('folds blocks of several lines, and JSON down to its last field', () => {
+  it('folds multi-line blocks, and JSON up to its last field', () => {
     for (const ending of ['\n', '\r\n']) {
       const file = parseKafkaFile(text.replaceAll('\n', ending));
       const line = (offset: number) => file.text.slice(0, offset).split('\n').length;
@@ -52,14 +52,14 @@ describe('the structure of a file', () => {
     }
   });
 
-  it('lists blocks, variables and steps, also those below a consumer', () => {
+  it('lists blocks, variables and steps, including those after a consumer', () => {
     assert.deepEqual(
       getOutline(parseKafkaFile(text)).map(({ name }) => name),
       ['a', 'PRODUCER p', 'CONSUMER g', 'kill 2', 'b', 'CONSUMER'],
     );
   });
 
-  it('leaves a consumer its own variables', () => {
+  it('keeps a variable inside a consumer with that consumer', () => {
     for (const rest of ['', '\n\nCONSUMER', '\n-- @expect-none\nCONSUMER']) {
       assert.equal(
         parseKafkaFile(`${consumer}-- @var b = 2${rest}`).blocks[0]?.block.pragmas[0]?.name.text,

@@ -1,4 +1,7 @@
-/** Texts with `|` for the cursor, and facts of a small shop. */
+/**
+ * Helpers for the language service tests: sample data for a small shop, and texts in which `|` marks the
+ * cursor.
+ */
 import { faker } from '@faker-js/faker/locale/en';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { type CursorContext, getCursorContext } from '../../../../src/kafkaFile/service/cursorContext.ts';
@@ -41,7 +44,7 @@ export function cursorAt(marked: string): CursorContext {
   return getCursorContext(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
 }
 
-/** As the editor hands them in: only those that were asked for. */
+/** Returns only the requested data, as the editor does. */
 export function pickData(needed: readonly (keyof ServiceData)[], data = shopData): ServiceData {
   return Object.fromEntries(needed.map((name) => [name, data[name]]));
 }
