@@ -13,7 +13,7 @@ import type {
 import { DashboardSession } from '../../../src/dashboard/dashboardSession.ts';
 import { DashboardViewState } from '../../../src/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
-import { countingFunctions } from '../kafkaFile/functions.ts';
+import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { strings } from '../webview/fixtures/sampleData.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { noSchemas } from './messages/noSchemas.ts';

@@ -7,7 +7,7 @@ import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 function diagnose(text: string): readonly KafkaFileProblem[] {
   return diagnoseFile(parseKafkaFile(text), countingFunctions());

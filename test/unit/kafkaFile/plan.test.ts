@@ -9,7 +9,7 @@ import {
   planProducer,
 } from '../../../src/kafkaFile/plan.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 function producerPlan(...lines: readonly string[]): ProducerPlan {
   const [block] = parseKafkaFile(lines.join('\n')).blocks.map(({ block }) => block);

@@ -10,7 +10,7 @@ import {
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 const order: ProducerText = {
   topic: 'ecommerce.order.event.created.v1',

@@ -13,7 +13,7 @@ import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
 import { findSchemaUses, parseSchemaFormat, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
 import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 import { readSchema } from '../../../src/schema/kinds.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 function record(types: Readonly<Record<string, unknown>>) {
   const fields = Object.entries(types).map(([name, type]) => ({ name, type }));

@@ -7,7 +7,7 @@ import { readArguments } from '../../../src/kafkaFile/arguments.ts';
 import { escapeTemplate } from '../../../src/kafkaFile/literal.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 const now = Date.UTC(2026, 10, 2, 10, 0, 0, 250);
 

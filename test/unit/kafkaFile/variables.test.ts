@@ -13,7 +13,7 @@ import { createBlockScope } from '../../../src/kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../src/kafkaFile/variables/substitute.ts';
 import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
-import { countingFunctions } from './functions.ts';
+import { countingFunctions } from './countingFunctions.ts';
 
 const head = 'PRODUCER created\ntopic: t\n';
 

@@ -10,7 +10,7 @@ import {
 } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
-import { countingFunctions } from '../kafkaFile/functions.ts';
+import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 
 type Bytes = string | Uint8Array | null;
 

@@ -20,7 +20,7 @@ import type { StoredRecord } from '../../../src/messages/message.ts';
 import { parseMessageFile } from '../../../src/messages/messageFile.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
-import { countingFunctions } from '../kafkaFile/functions.ts';
+import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { anyMessage, bytesOfMessage, type RandomMessage } from './randomMessages.ts';
 
 const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<typeof bytesOfMessage>[0]>> = {

@@ -19,7 +19,7 @@ import {
 } from '../../../src/run/publishBlock.ts';
 import { createRunVariables, type VariableSources } from '../../../src/run/variables.ts';
 import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
-import { countingFunctions } from '../kafkaFile/functions.ts';
+import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 
 const head = 'PRODUCER\ntopic: t\n';
 const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };

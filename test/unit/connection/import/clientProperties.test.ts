@@ -4,7 +4,7 @@ import { type ImportNote, importCluster } from '../../../../src/connection/impor
 import { formatImportNote } from '../../../../src/connection/import/formatImportNote.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { l10n } from '../../sidebar/support.ts';
-import { toClientSettings } from './texts.ts';
+import { toClientSettings } from './toClientSettings.ts';
 
 function read(text: string) {
   const [document = new Map()] = readProperties({ name: 'client.properties', text });

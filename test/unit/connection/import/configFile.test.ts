@@ -7,7 +7,7 @@ import {
   type ImportCandidate,
   readCandidates,
 } from '../../../../src/connection/import/configFile.ts';
-import { toClientSettings } from './texts.ts';
+import { toClientSettings } from './toClientSettings.ts';
 
 const yml = (text: string, name = 'application.yml') => ({ name, text });
 const summarize = ({ profile, role, settings }: ImportCandidate) => [

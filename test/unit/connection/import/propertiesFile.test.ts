@@ -1,7 +1,7 @@
 /** Tests that .properties files are parsed as in Java. */
 import assert from 'node:assert/strict';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
-import { toClientSettings } from './texts.ts';
+import { toClientSettings } from './toClientSettings.ts';
 
 const read = (text: string): unknown =>
   readProperties({ name: 'a.properties', text }).map((document) =>

@@ -6,7 +6,7 @@ import type {
 } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DraftSchemas } from '../../../../src/dashboard/publish/draftSchemas.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
-import { countingFunctions } from '../../kafkaFile/functions.ts';
+import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 import { formSchemas } from './formSchemas.ts';
 
 const field: SchemaField = { side: 'value', topic: 'orders', format: 'avro', schema: '', text: '{"id":1}' };

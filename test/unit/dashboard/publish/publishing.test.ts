@@ -12,7 +12,7 @@ import {
 } from '../../../../src/dashboard/publish/publishing.ts';
 import { planProducerText } from '../../../../src/kafkaFile/producerText.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
-import { countingFunctions } from '../../kafkaFile/functions.ts';
+import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 
 const draft: Draft = {
   topic: 'a.b',
