@@ -79,7 +79,7 @@ describe('the mark of a clean stop', () => {
     ] as const) {
       const test = started([2]);
       end(test, 2);
-      becomes(test, 'nobody leads', ({ leader, elr }) => leader === -1 && elr.includes(2));
+      becomes(test, 'there is no leader', ({ leader, elr }) => leader === -1 && elr.includes(2));
       test.cluster.startNode(2);
       becomes(test, '2 leads', ({ leader }) => leader === 2);
       assert.equal(registration(test)?.leaderRecoveryState, recoveryState);
@@ -93,7 +93,7 @@ describe('a partition that moves', () => {
     const test = started([1]);
     const id = test.topicId('orders');
     move(test, [2, 3]);
-    becomes(test, 'it is there', ({ replicas }) => replicas.join() === '2,3');
+    becomes(test, 'the reassignment is complete', ({ replicas }) => replicas.join() === '2,3');
     test.until('the log is gone', () => test.cluster.disk(1).log(id, 0) === undefined);
     for (const nodeId of [2, 3]) assert.equal(test.cluster.disk(nodeId).log(id, 0)?.logEndOffset, 2);
     assert.equal(test.produce(2, 'orders', ['c'])?.baseOffset, 2);
@@ -157,7 +157,7 @@ describe('another min.insync.replicas', () => {
       () => ({ records: [{ type: 'Config', value }], response: undefined }),
       () => {},
     );
-    becomes(test, 'nobody is', ({ elr }) => elr.length === 0);
+    becomes(test, 'the ELR is empty', ({ elr }) => elr.length === 0);
     test.cluster.startNode(2);
     becomes(test, '2 is in sync', ({ isr }) => isr.length === 2);
   });

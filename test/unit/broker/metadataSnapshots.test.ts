@@ -99,12 +99,15 @@ describe('metadata snapshots', () => {
     deleteTopic(test, 'goes');
     churn(test, 10);
     create(test, 'comes', [[3, 1]]);
-    assert.ok(test.cluster.disk(1).metadataLog.logStartOffset > before, 'the log that node 3 needs is gone');
+    assert.ok(
+      test.cluster.disk(1).metadataLog.logStartOffset > before,
+      'the records that node 3 needs are deleted',
+    );
     assert.ok(test.cluster.disk(3).log(gone, 0) !== undefined);
     test.cluster.startNode(3);
     test.until('node 3 is back', () => test.cluster.isReady && sameImage(test));
-    assert.ok(test.cluster.disk(3).metadataLog.logStartOffset > before, 'node 3 began anew at a snapshot');
-    assert.equal(test.cluster.disk(3).log(gone, 0), undefined, 'no log is left of a topic that nobody knows');
+    assert.ok(test.cluster.disk(3).metadataLog.logStartOffset > before, 'node 3 loaded a snapshot');
+    assert.equal(test.cluster.disk(3).log(gone, 0), undefined, 'the log of the deleted topic is removed');
     for (const topic of ['stays', 'comes']) {
       test.until(`${topic} is in sync`, () =>
         test.running.every(
@@ -134,7 +137,7 @@ describe('metadata snapshots', () => {
     }
     assert.ok(
       test.cluster.disk(others[0]?.nodeId ?? -1).metadataLog.logStartOffset > seen,
-      'the log that it needs is gone',
+      'the records that it needs are deleted',
     );
     test.network.isCut = () => false;
     test.until('it is back', () => test.cluster.isReady && sameImage(test));
@@ -152,11 +155,11 @@ describe('metadata snapshots', () => {
     assert.ok(test.cluster.nodeIds.every((id) => test.cluster.disk(id).metadataLog.logStartOffset > 0));
     for (const id of test.cluster.nodeIds) test.cluster.startNode(id);
     for (const { image } of test.running)
-      assert.ok(image.topicsByName.has('stays'), 'before anyone is asked');
+      assert.ok(image.topicsByName.has('stays'), 'loaded from the local snapshot');
     assert.equal(
       test.cluster.isReady,
       false,
-      'what the snapshot says of the brokers was true of their last lives',
+      'the registrations in the snapshot belong to previous incarnations',
     );
     test.until('the cluster is ready', () => test.cluster.isReady);
     assert.equal(
@@ -177,7 +180,7 @@ describe('metadata snapshots', () => {
     const [first] = written();
     assert.ok(first !== undefined);
     create(test, 'payments', [[1, 2, 3]]);
-    assert.deepEqual(written(), [first], 'the next one has time');
-    assert.equal(test.cluster.disk(1).metadataLog.logStartOffset, 0, 'within the retention all is kept');
+    assert.deepEqual(written(), [first], 'the next snapshot is not due yet');
+    assert.equal(test.cluster.disk(1).metadataLog.logStartOffset, 0, 'the log is retained');
   });
 });

@@ -69,11 +69,11 @@ describe('Purgatory', () => {
     purgatory.batch(() => {
       for (const key of ['x', 'y']) purgatory.touch(key);
       purgatory.batch(() => purgatory.touch('z'));
-      assert.equal(tries, 1, 'the first try, when it began to wait');
+      assert.equal(tries, 1, 'only the initial attempt has run');
     });
     assert.deepEqual([tries, answers], [2, []]);
     purgatory.touch('x');
-    assert.equal(tries, 3, 'afterwards as ever');
+    assert.equal(tries, 3, 'touches after the batch retry immediately');
   });
 
   it('ends at the deadline, and not when there is none', () => {

@@ -18,7 +18,7 @@ describe('a fault', () => {
       ['Fetch'],
     );
     faults.inject({ api: 'Fetch', effect: { kind: 'cut' } });
-    assert.equal(faults.take('Fetch')?.kind, 'cut', 'the last one counts');
+    assert.equal(faults.take('Fetch')?.kind, 'cut', 'the latest fault replaces the previous one');
     faults.clear();
     assert.equal(faults.take('Fetch'), undefined);
   });

@@ -233,7 +233,7 @@ export class TestClient {
     version = api.maxVersion,
   ): Decoded<A['response']> {
     const pending = this.begin(api, body, version);
-    this.#test.until(`an answer to ${api.name} v${version}`, () => pending.response !== undefined);
+    this.#test.until(`a response to ${api.name} v${version}`, () => pending.response !== undefined);
     return pending.response as Decoded<A['response']>;
   }
 
@@ -292,5 +292,5 @@ export function fetchBody(name: string, fetchOffset: number, topicId = zeroUuid)
 
 /** Compares by name, so that a failure can be read. */
 export function assertError(code: number | undefined, name: ReturnType<typeof errorByCode>['name']): void {
-  assert.equal(code === undefined ? 'no answer' : errorByCode(code).name, name);
+  assert.equal(code === undefined ? 'no response' : errorByCode(code).name, name);
 }

@@ -22,7 +22,7 @@ describe('crc32c', () => {
     ['0 to 31', ascending, 0x46dd794e],
     ['31 to 0', ascending.toReversed(), 0x113fdb5c],
     ['123456789', Buffer.from('123456789'), 0xe3069283],
-    ['nothing', new Uint8Array(0), 0],
+    ['empty input', new Uint8Array(0), 0],
   ];
   for (const [name, bytes, expected] of vectors) {
     it(`gives the published value for ${name}`, () => {

@@ -209,10 +209,10 @@ describe('malformed records', () => {
     ['an old magic', 87, (batch) => batch.writeInt8(1, 16)],
     ['two billion records', 87, (batch) => batch.writeInt32BE(0x7fffffff, 57)],
     ['a negative count', 87, (batch) => batch.writeInt32BE(-1, 57)],
-    ['fewer records than there are', 87, (batch) => batch.writeInt32BE(2, 57)],
+    ['a record count that is too low', 87, (batch) => batch.writeInt32BE(2, 57)],
     ['a base offset beyond 2^53', 87, (batch) => batch.writeInt32BE(0x7fffffff, 0)],
-    ['a codec nobody knows', 87, (batch) => batch.writeInt16BE(7, 21)],
-    ['compression without a codec at hand', 87, (batch) => batch.writeInt16BE(1, 21)],
+    ['an unknown codec', 87, (batch) => batch.writeInt16BE(7, 21)],
+    ['compression without an available codec', 87, (batch) => batch.writeInt16BE(1, 21)],
     // The header count of the first record is the byte behind "hello".
     ['a field longer than its record', 87, (batch) => batch.writeInt8(8, batch.indexOf('ünï') + 5)],
     ['two billion headers', 87, (batch) => batch.writeInt32LE(0x0fffffff, batch.indexOf('hello') + 5)],

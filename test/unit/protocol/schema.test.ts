@@ -190,7 +190,7 @@ describe('types', () => {
   it('refuse what the message does not say', () => {
     // @ts-expect-error: port has no default
     const missing: Encodable<typeof example> = { flag: true };
-    // @ts-expect-error: a flag is no number
+    // @ts-expect-error: flag must be a boolean
     const wrong: Encodable<typeof example> = { flag: 1, port: 1 };
     assert.ok(missing && wrong);
   });

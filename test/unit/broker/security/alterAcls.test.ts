@@ -41,12 +41,12 @@ describe('ACLs', () => {
   });
 
   for (const [what, change] of [
-    ['a cluster of another name', { resourceType: 4 }],
+    ['a wrong cluster name', { resourceType: 4 }],
     ['a resource without a name', { resourceName: '' }],
-    ['any type', { resourceType: 1 }],
-    ['a pattern that only filters have', { resourcePatternType: 1 }],
-    ['any operation', { operation: 1 }],
-    ['any permission', { permissionType: 1 }],
+    ['resource type ANY', { resourceType: 1 }],
+    ['pattern type ANY', { resourcePatternType: 1 }],
+    ['operation ANY', { operation: 1 }],
+    ['permission type ANY', { permissionType: 1 }],
     ['a principal without a type', { principal: 'anna' }],
   ] as const) {
     it(`are refused for ${what}, and the others are created`, () => {
@@ -64,7 +64,11 @@ describe('ACLs', () => {
   for (const [what, filter, gone] of [
     ['everything', {}, ['orders', 'ord', '*']],
     ['a name', { resourceNameFilter: 'orders' }, ['orders']],
-    ['what speaks of a name', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, ['orders', 'ord', '*']],
+    [
+      'all patterns that match a name',
+      { resourceNameFilter: 'orders', patternTypeFilter: 2 },
+      ['orders', 'ord', '*'],
+    ],
     ['prefixes', { patternTypeFilter: 4 }, ['ord']],
     ['another user', { principalFilter: 'User:bert' }, []],
     ['another operation', { operation: 4 }, []],

@@ -73,7 +73,7 @@ describe('rights', () => {
   it('without any ACL are what the setting says', () => {
     const rights = rightsOf(['allow User:bert read topic orders'], 'User:anna', { allowsWithoutAcl: true });
     assert.ok(rights.allows('read', 'topic', 'bills'));
-    assert.ok(!rights.allows('read', 'topic', 'orders'), 'somebody else has been given it');
+    assert.ok(!rights.allows('read', 'topic', 'orders'), 'the topic has an ACL for another user');
   });
 
   it('go with the ACL that gave them', () => {

@@ -48,7 +48,7 @@ describe('a client without rights', () => {
         const answers: unknown[] = [];
         const context = { apiVersion, permissions: { allows: () => false, allowsAny: () => false } };
         handleAuthorized(
-          { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} was carried out`) },
+          { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} reached the handler`) },
           { image: { topicsById: new Map() } } as unknown as Broker,
           requestFor(api.name) as never,
           context as unknown as RequestContext,

@@ -59,10 +59,10 @@ describe('quotas', () => {
     const use = new ClientQuotaManager(quotas({ 'user=anna': 1_000 }), configs);
     const record = (bytes: number, now: number, clientId = 'a') =>
       use.recordProduce({ user: 'anna', clientId }, bytes, now);
-    assert.equal(record(10_000, 0), 0, 'ten seconds of it at once');
+    assert.equal(record(10_000, 0), 0, 'a burst of ten seconds is allowed');
     assert.equal(record(2_000, 500), 1_500);
     assert.equal(record(0, 2_500, 'b'), 1_500, 'clients of a user share it');
-    assert.equal(record(1_000, 20_000), 0, 'long ago is forgotten');
+    assert.equal(record(1_000, 20_000), 0, 'old samples expire');
     assert.equal(use.recordProduce({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
   });
 
@@ -98,8 +98,8 @@ describe('quotas', () => {
     ['an unknown entity', 'group=a', { key, value: 5 }, 42],
     ['a user without a name', 'user=', { key, value: 5 }, 42],
     ['an unknown key', 'user=anna', { key: 'x', value: 5 }, 42],
-    ['half a byte', 'user=anna', { key, value: 0.5 }, 42],
-    ['nothing at all', 'user=anna', { key, value: 0 }, 42],
+    ['a fractional byte rate', 'user=anna', { key, value: 0.5 }, 42],
+    ['a rate of zero', 'user=anna', { key, value: 0 }, 42],
   ] as const) {
     it(`of ${what} are ${errorCode === 0 ? 'set' : 'refused'}`, () => {
       const entries = [{ entity: entity(text), ops: [{ ...op, remove: false }] }];
@@ -176,7 +176,7 @@ describe('quotas', () => {
 
   it('of requests are in percent of a thread, and let nobody wait for more than a sample', () => {
     const use = new ClientQuotaManager(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
-    assert.equal(use.recordRequestTime(anna, 100, 0), 0, 'ten seconds of it at once');
+    assert.equal(use.recordRequestTime(anna, 100, 0), 0, 'a burst of ten seconds is allowed');
     assert.equal(use.recordRequestTime(anna, 5, 0), 500);
     assert.equal(use.recordRequestTime(anna, 500, 2), 1_000);
   });
@@ -214,7 +214,7 @@ describe('quotas', () => {
     assert.equal(refused.throttleTimeMs, 5_000);
     const older = quota.forRequest(anna, false, 5_000);
     older.take(1);
-    assert.equal(older.throttleTimeMs, 6_000, 'a client that does not know the error');
+    assert.equal(older.throttleTimeMs, 6_000, 'an older client is throttled without an error');
     quota.forRequest(anna, true, 11_000).take(1);
     assert.equal(quota.forRequest({ user: 'bert', clientId: 'app' }, true, 0), noMutationQuota);
   });

@@ -205,19 +205,19 @@ describe('a share partition', () => {
   });
 
   const refused: readonly (readonly [string, number, (desk: Desk) => unknown])[] = [
-    ['records that nobody has', errorCodes.INVALID_RECORD_STATE, (desk) => desk.say('a', 0, 0, accept)],
+    ['records that are not acquired', errorCodes.INVALID_RECORD_STATE, (desk) => desk.say('a', 0, 0, accept)],
     [
       'records beyond the last',
       errorCodes.INVALID_REQUEST,
       (desk) => desk.take('a') && desk.say('a', 0, 10, accept),
     ],
     [
-      'records of others',
+      'another member’s records',
       errorCodes.INVALID_RECORD_STATE,
       (desk) => desk.take('a') && desk.say('b', 0, 9, accept),
     ],
     [
-      'records twice, before the first word is written',
+      'records with a pending acknowledgement',
       errorCodes.INVALID_RECORD_STATE,
       (desk) => desk.take('a') && desk.say('a', 0, 1, accept) && desk.say('a', 1, 2, accept),
     ],

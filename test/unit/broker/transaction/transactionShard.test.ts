@@ -31,7 +31,7 @@ describe('TransactionShard', () => {
     shard.addPartitions('a', producer, new Map([['orders', new Set([0])]]), 0, () => undefined);
     answer(errorCodes.NONE);
     timers.advanceTo(100);
-    assert.equal(underWay.length, 1, 'the transaction is to be aborted');
+    assert.equal(underWay.length, 1, 'the abort is being written');
   });
 
   function answer(error: number): void {
