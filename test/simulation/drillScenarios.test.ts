@@ -7,7 +7,7 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { zeroUuid } from '../../src/protocol/schema.ts';
 import { allBatches, contents } from '../unit/broker/log/batches.ts';
-import { assertError, batchOf, produceBody, TestCluster } from '../unit/broker/testCluster.ts';
+import { assertError, createBatch, produceBody, TestCluster } from '../unit/broker/testCluster.ts';
 
 /** Those of `hosting.ts`. */
 const configs = {
@@ -73,7 +73,9 @@ describe('drills on a node', () => {
       test.network.injectFault(slow, { kind: 'slow', delayMs: usualDelayMs });
       test.advance(60_000);
       const before = test.now;
-      const pending = test.client(leader).begin(produceApi, produceBody('t', batchOf(['x'], test.now)), 12);
+      const pending = test
+        .client(leader)
+        .sendRequest(produceApi, produceBody('t', createBatch(['x'], test.now)), 12);
       test.until('an acknowledgement', () => pending.response !== undefined);
       assert.ok(test.now - before >= usualDelayMs, `${test.now - before} ms`);
       assert.equal(test.controllerId, controller);
@@ -92,7 +94,7 @@ describe('drills on a node', () => {
 /** As a node tells its clients. */
 function leaderAndIsr(test: TestCluster, nodeId: number): readonly [number, readonly number[]] {
   const request = { topics: [{ name: 't', topicId: zeroUuid }], allowAutoTopicCreation: false };
-  const partition = test.ask(nodeId, metadataApi, request, 12).topics[0]?.partitions[0];
+  const partition = test.request(nodeId, metadataApi, request, 12).topics[0]?.partitions[0];
   return [partition?.leaderId ?? -1, (partition?.isrNodes ?? []).toSorted()];
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { batchOf, produceBody, TestCluster } from './testCluster.ts';
+import { createBatch, produceBody, TestCluster } from './testCluster.ts';
 
 const dayMs = 24 * 3600 * 1000;
 
@@ -77,10 +77,10 @@ describe('time jump', () => {
     test.createTopic('prices', [[1]], configs);
     const { log } = test.replica(1, 'prices');
     const producePrice = (value: string): void => {
-      const response = test.ask(
+      const response = test.request(
         1,
         produceApi,
-        produceBody('prices', batchOf([value], test.now, {}, 'apple')),
+        produceBody('prices', createBatch([value], test.now, {}, 'apple')),
         12,
       );
       assert.equal(response.responses[0]?.partitionResponses[0]?.errorCode, 0);

@@ -17,7 +17,7 @@ import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
 import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
-import { batchOf, produceBody, TestCluster } from './testCluster.ts';
+import { createBatch, produceBody, TestCluster } from './testCluster.ts';
 
 /** A connection with one handler whose responses the test releases. */
 class ConnectionHarness {
@@ -317,10 +317,10 @@ describe('requests queued behind a delayed request', () => {
   it('run only when the group state is consistent again, for a member that leaves during a rebalance', () => {
     const test = TestCluster.started({ configs: { 'group.initial.rebalance.delay.ms': '100' } });
     test.until('a coordinator', () => {
-      const { coordinators } = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] });
+      const { coordinators } = test.request(1, findCoordinatorApi, { coordinatorKeys: ['g'] });
       return coordinators[0]?.errorCode === 0;
     });
-    const [coordinator] = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] }).coordinators;
+    const [coordinator] = test.request(1, findCoordinatorApi, { coordinatorKeys: ['g'] }).coordinators;
     const node = coordinator?.nodeId ?? 1;
     const join = (memberId: string) => ({
       groupId: 'g',
@@ -331,8 +331,8 @@ describe('requests queued behind a delayed request', () => {
       protocols: [{ name: 'range', metadata: Buffer.alloc(6) }],
     });
     const [first, second, third] = [test.client(node), test.client(node), test.client(node)];
-    const firstJoin = first.begin(joinGroupApi, join(''), 3);
-    const secondJoin = second.begin(joinGroupApi, join(''), 3);
+    const firstJoin = first.sendRequest(joinGroupApi, join(''), 3);
+    const secondJoin = second.sendRequest(joinGroupApi, join(''), 3);
     test.until(
       'both have joined',
       () => firstJoin.response !== undefined && secondJoin.response !== undefined,
@@ -343,9 +343,9 @@ describe('requests queued behind a delayed request', () => {
     const client = member === firstJoin.response ? first : second;
     const { memberId = '', generationId = -1 } = member ?? {};
     // The member sends SyncGroup before the leader has assigned partitions, and queues LeaveGroup behind it.
-    client.begin(syncGroupApi, { groupId: 'g', generationId, memberId, assignments: [] }, 3);
-    const left = client.begin(leaveGroupApi, { groupId: 'g', memberId }, 0);
-    third.begin(joinGroupApi, join(''), 3);
+    client.sendRequest(syncGroupApi, { groupId: 'g', generationId, memberId, assignments: [] }, 3);
+    const left = client.sendRequest(leaveGroupApi, { groupId: 'g', memberId }, 0);
+    third.sendRequest(joinGroupApi, join(''), 3);
     test.until('the LeaveGroup response arrives', () => left.response !== undefined);
     assert.equal(left.response?.errorCode, 0);
   });
@@ -353,7 +353,7 @@ describe('requests queued behind a delayed request', () => {
 
 describe('pipelined Produce requests', () => {
   const encodeProduce = (test: TestCluster, correlationId: number, acks: number): Buffer => {
-    const body = produceBody('orders', batchOf([`${correlationId}`], test.now), acks);
+    const body = produceBody('orders', createBatch([`${correlationId}`], test.now), acks);
     return Buffer.concat(encodeRequestFrame(produceApi, 9, { correlationId, clientId: null }, body));
   };
   const startCluster = (): TestCluster => {

@@ -18,7 +18,7 @@ const configs = {
 function deleteTopic(test: TestCluster, name: string): void {
   const topics = [{ name, topicId: zeroUuid }];
   const nodeId = test.running[0]?.nodeId ?? -1;
-  const { responses } = test.ask(nodeId, deleteTopicsApi, { topicNames: [], topics, timeoutMs: 1_000 });
+  const { responses } = test.request(nodeId, deleteTopicsApi, { topicNames: [], topics, timeoutMs: 1_000 });
   assert.equal(responses[0]?.errorCode, 0);
 }
 
@@ -47,7 +47,7 @@ function heldBytes({ metadataLog }: Disk): number {
   return [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
-function sameImage(test: TestCluster): boolean {
+function haveSameImage(test: TestCluster): boolean {
   const images = test.running.map(({ image }) => image);
   return images.every(
     (image) => image.offset === images[0]?.offset && image.topicsById.size === images[0]?.topicsById.size,
@@ -92,7 +92,7 @@ describe('metadata snapshots', () => {
     create(test, 'stays', [[1, 2, 3]]);
     create(test, 'goes', [[1, 2, 3]]);
     test.produce(test.replica(1, 'stays').leader, 'stays', ['a']);
-    const gone = test.topicId('goes');
+    const deletedTopicId = test.topicId('goes');
     test.cluster.killNode(3);
     test.until('node 3 is missed', () => test.running.every(({ image }) => !image.isActive(3)));
     const before = test.cluster.disk(3).metadataLog.logEndOffset;
@@ -103,11 +103,15 @@ describe('metadata snapshots', () => {
       test.cluster.disk(1).metadataLog.logStartOffset > before,
       'the records that node 3 needs are deleted',
     );
-    assert.ok(test.cluster.disk(3).log(gone, 0) !== undefined);
+    assert.ok(test.cluster.disk(3).log(deletedTopicId, 0) !== undefined);
     test.cluster.startNode(3);
-    test.until('node 3 is back', () => test.cluster.isReady && sameImage(test));
+    test.until('node 3 is back', () => test.cluster.isReady && haveSameImage(test));
     assert.ok(test.cluster.disk(3).metadataLog.logStartOffset > before, 'node 3 loaded a snapshot');
-    assert.equal(test.cluster.disk(3).log(gone, 0), undefined, 'the log of the deleted topic is removed');
+    assert.equal(
+      test.cluster.disk(3).log(deletedTopicId, 0),
+      undefined,
+      'the log of the deleted topic is removed',
+    );
     for (const topic of ['stays', 'comes']) {
       test.until(`${topic} is in sync`, () =>
         test.running.every(
@@ -122,27 +126,27 @@ describe('metadata snapshots', () => {
     const test = TestCluster.started({ configs });
     create(test, 'stays', [[1, 2, 3]]);
     create(test, 'goes', [[1, 2, 3]]);
-    const gone = test.topicId('goes');
-    const cutOff = [1, 2, 3].find((id) => id !== test.controllerId) ?? -1;
-    const node = test.cluster.broker(cutOff);
+    const deletedTopicId = test.topicId('goes');
+    const isolatedId = [1, 2, 3].find((id) => id !== test.controllerId) ?? -1;
+    const node = test.cluster.broker(isolatedId);
     assert.ok(node !== undefined);
-    test.network.isCut = (from, to) => from !== to && (from === cutOff || to === cutOff);
-    const others = test.running.filter(({ nodeId }) => nodeId !== cutOff);
-    test.until('it is missed', () => others.every(({ image }) => !image.isActive(cutOff)));
-    const seen = node.image.offset;
+    test.network.isCut = (from, to) => from !== to && (from === isolatedId || to === isolatedId);
+    const others = test.running.filter(({ nodeId }) => nodeId !== isolatedId);
+    test.until('it is missed', () => others.every(({ image }) => !image.isActive(isolatedId)));
+    const lastOffset = node.image.offset;
     for (let round = 0; round < 12; round++) {
       const body = { topicNames: [], topics: [{ name: 'goes', topicId: zeroUuid }], timeoutMs: 1_000 };
-      test.ask(others[0]?.nodeId ?? -1, deleteTopicsApi, body);
+      test.request(others[0]?.nodeId ?? -1, deleteTopicsApi, body);
       test.createTopicOn(others[0]?.nodeId ?? -1, 'goes', [[1, 2, 3]], others);
     }
     assert.ok(
-      test.cluster.disk(others[0]?.nodeId ?? -1).metadataLog.logStartOffset > seen,
+      test.cluster.disk(others[0]?.nodeId ?? -1).metadataLog.logStartOffset > lastOffset,
       'the records that it needs are deleted',
     );
     test.network.isCut = () => false;
-    test.until('it is back', () => test.cluster.isReady && sameImage(test));
-    assert.equal(test.cluster.broker(cutOff), node, 'without a restart');
-    assert.equal(node.replicas.find(gone, 0), undefined);
+    test.until('it is back', () => test.cluster.isReady && haveSameImage(test));
+    assert.equal(test.cluster.broker(isolatedId), node, 'without a restart');
+    assert.equal(node.replicas.find(deletedTopicId, 0), undefined);
     assert.ok(node.replicas.find(test.topicId('goes'), 0) !== undefined);
     assert.ok(node.replicas.find(test.topicId('stays'), 0) !== undefined);
   });
@@ -174,13 +178,13 @@ describe('metadata snapshots', () => {
   it('are written after a time, too, once something has changed', () => {
     const test = TestCluster.started({ configs: { 'metadata.log.max.snapshot.interval.ms': '60000' } });
     test.advance(120_000);
-    const written = () => test.cluster.disk(1).metadataSnapshots.all.map(({ offset }) => offset);
-    assert.deepEqual(written(), [], 'nothing has changed');
+    const snapshotOffsets = () => test.cluster.disk(1).metadataSnapshots.all.map(({ offset }) => offset);
+    assert.deepEqual(snapshotOffsets(), [], 'nothing has changed');
     create(test, 'orders', [[1, 2, 3]]);
-    const [first] = written();
+    const [first] = snapshotOffsets();
     assert.ok(first !== undefined);
     create(test, 'payments', [[1, 2, 3]]);
-    assert.deepEqual(written(), [first], 'the next snapshot is not due yet');
+    assert.deepEqual(snapshotOffsets(), [first], 'the next snapshot is not due yet');
     assert.equal(test.cluster.disk(1).metadataLog.logStartOffset, 0, 'the log is retained');
   });
 });

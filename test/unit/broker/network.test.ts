@@ -7,24 +7,24 @@ import { FifoNetwork } from '../../../src/broker/network.ts';
 describe('FifoNetwork', () => {
   it('delivers in order, later than it was handed over', () => {
     const network = new FifoNetwork();
-    const seen: number[] = [];
-    for (const each of [1, 2, 3]) network.deliver(1, 2, () => seen.push(each));
-    assert.deepEqual(seen, []);
+    const received: number[] = [];
+    for (const value of [1, 2, 3]) network.deliver(1, 2, () => received.push(value));
+    assert.deepEqual(received, []);
     assert.notEqual(network.nextArrival(), undefined);
     network.advanceTo();
-    assert.deepEqual(seen, [1, 2, 3]);
+    assert.deepEqual(received, [1, 2, 3]);
     assert.equal(network.nextArrival(), undefined);
   });
 
   it('delivers what messages send, behind what is under way', () => {
     const network = new FifoNetwork();
-    const seen: string[] = [];
+    const received: string[] = [];
     network.deliver(1, 2, () => {
-      seen.push('request');
-      network.deliver(2, 1, () => seen.push('reply'));
+      received.push('request');
+      network.deliver(2, 1, () => received.push('reply'));
     });
-    network.deliver(1, 3, () => seen.push('other'));
+    network.deliver(1, 3, () => received.push('other'));
     network.advanceTo();
-    assert.deepEqual(seen, ['request', 'other', 'reply']);
+    assert.deepEqual(received, ['request', 'other', 'reply']);
   });
 });

@@ -6,56 +6,56 @@ import assert from 'node:assert/strict';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 
-function made() {
+function createPurgatory() {
   const timers = new Timers(0);
   const purgatory = new Purgatory(timers);
-  const answers: string[] = [];
+  const completed: string[] = [];
   const ready = new Set<string>();
-  const operation = (name: string, answered: () => void = () => {}) => ({
+  const operation = (name: string, onComplete: () => void = () => {}) => ({
     tryComplete: () => {
       if (!ready.has(name)) return false;
-      answers.push(name);
-      answered();
+      completed.push(name);
+      onComplete();
       return true;
     },
-    expire: () => answers.push(`${name} expired`),
+    expire: () => completed.push(`${name} expired`),
   });
-  return { timers, purgatory, answers, ready, operation };
+  return { timers, purgatory, answers: completed, ready, operation };
 }
 
 describe('Purgatory', () => {
   it('does not keep what completes at once', () => {
-    const { purgatory, answers, ready, operation } = made();
+    const { purgatory, answers: completed, ready, operation } = createPurgatory();
     ready.add('a');
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
-    assert.deepEqual([answers, purgatory.watchedKeys], [['a'], 0]);
+    assert.deepEqual([completed, purgatory.watchedKeys], [['a'], 0]);
   });
 
   it('tries again when something watched is touched, and then forgets every key and the deadline', () => {
-    const { timers, purgatory, answers, ready, operation } = made();
+    const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x', 'y'], 10);
     purgatory.touch('x');
     ready.add('a');
     purgatory.touch('z');
-    assert.deepEqual(answers, []);
+    assert.deepEqual(completed, []);
     purgatory.touch('y');
     purgatory.touch('x');
     timers.advanceTo(20);
-    assert.deepEqual([answers, purgatory.watchedKeys, timers.nextDeadline()], [['a'], 0, undefined]);
+    assert.deepEqual([completed, purgatory.watchedKeys, timers.nextDeadline()], [['a'], 0, undefined]);
   });
 
   it('answers in the order of arrival', () => {
-    const { purgatory, answers, ready, operation } = made();
+    const { purgatory, answers: completed, ready, operation } = createPurgatory();
     for (const name of ['a', 'b', 'c']) {
       purgatory.tryCompleteElseWatch(operation(name), ['x'], 10);
       ready.add(name);
     }
     purgatory.touch('x');
-    assert.deepEqual(answers, ['a', 'b', 'c']);
+    assert.deepEqual(completed, ['a', 'b', 'c']);
   });
 
   it('tries once, at the end, whatever is touched together', () => {
-    const { purgatory, answers, operation } = made();
+    const { purgatory, answers: completed, operation } = createPurgatory();
     let tries = 0;
     const counted = {
       tryComplete: () => {
@@ -71,45 +71,45 @@ describe('Purgatory', () => {
       purgatory.batch(() => purgatory.touch('z'));
       assert.equal(tries, 1, 'only the initial attempt has run');
     });
-    assert.deepEqual([tries, answers], [2, []]);
+    assert.deepEqual([tries, completed], [2, []]);
     purgatory.touch('x');
     assert.equal(tries, 3, 'touches after the batch retry immediately');
   });
 
   it('ends at the deadline, and not when there is none', () => {
-    const { timers, purgatory, answers, operation } = made();
+    const { timers, purgatory, answers: completed, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     purgatory.tryCompleteElseWatch(operation('b'), ['x'], Number.POSITIVE_INFINITY);
     timers.advanceTo(9);
-    assert.deepEqual(answers, []);
+    assert.deepEqual(completed, []);
     timers.advanceTo(1_000_000);
-    assert.deepEqual([answers, timers.nextDeadline()], [['a expired'], undefined]);
+    assert.deepEqual([completed, timers.nextDeadline()], [['a expired'], undefined]);
   });
 
   it('forgets without an answer whose client is gone', () => {
-    const { timers, purgatory, answers, ready, operation } = made();
-    const forget = purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
-    forget();
-    forget();
+    const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
+    const cancel = purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
+    cancel();
+    cancel();
     ready.add('a');
     purgatory.touch('x');
     timers.advanceTo(20);
-    assert.deepEqual([answers, purgatory.watchedKeys], [[], 0]);
+    assert.deepEqual([completed, purgatory.watchedKeys], [[], 0]);
   });
 
   it('answers once when its own answer touches what it watches', () => {
-    const { purgatory, answers, ready, operation } = made();
+    const { purgatory, answers: completed, ready, operation } = createPurgatory();
     const touch = (): void => purgatory.touch('x');
     purgatory.tryCompleteElseWatch(operation('a', touch), ['x'], 10);
     purgatory.tryCompleteElseWatch(operation('b', touch), ['x'], 10);
     ready.add('a').add('b');
     purgatory.touch('x');
-    assert.deepEqual(answers, ['a', 'b']);
+    assert.deepEqual(completed, ['a', 'b']);
     assert.equal(purgatory.watchedKeys, 0);
   });
 
   it('keeps what an answer adds to the same key', () => {
-    const { purgatory, answers, ready, operation } = made();
+    const { purgatory, answers: completed, ready, operation } = createPurgatory();
     const add = (): void => {
       purgatory.tryCompleteElseWatch(operation('later'), ['x'], 10);
     };
@@ -118,6 +118,6 @@ describe('Purgatory', () => {
     purgatory.touch('x');
     ready.add('later');
     purgatory.touch('x');
-    assert.deepEqual(answers, ['a', 'later']);
+    assert.deepEqual(completed, ['a', 'later']);
   });
 });

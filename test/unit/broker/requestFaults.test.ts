@@ -24,9 +24,9 @@ describe('a fault', () => {
   });
 
   it('is put on requests of clients, and tells an error of all but Metadata', () => {
-    const ofClients = new Set([...clientHandlers.values()].map(({ api }) => api.name));
+    const clientApis = new Set([...clientHandlers.values()].map(({ api }) => api.name));
     assert.deepEqual(
-      faultableApis.filter((api) => !ofClients.has(api)),
+      faultableApis.filter((api) => !clientApis.has(api)),
       [],
     );
     assert.deepEqual(

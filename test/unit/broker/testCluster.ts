@@ -47,7 +47,7 @@ export interface TestClusterOptions {
 }
 
 /** An answer that may not be there yet. */
-export interface Pending<Response> {
+export interface PendingResponse<Response> {
   readonly response: Response | undefined;
 }
 
@@ -100,9 +100,9 @@ export class TestCluster {
   }
 
   /** Lets time pass until something holds, at most `limitMs`. */
-  until(what: string, holds: () => boolean, limitMs = 30_000, must = true): void {
-    const end = this.now + limitMs;
-    while (!holds()) {
+  until(description: string, condition: () => boolean, timeoutMs = 30_000, isRequired = true): void {
+    const end = this.now + timeoutMs;
+    while (!condition()) {
       const next = this.cluster.nextDeadline() ?? end;
       if (next > end || this.now >= end) {
         this.now = end;
@@ -112,7 +112,7 @@ export class TestCluster {
       this.now = Math.max(this.now, Math.ceil(next));
       this.cluster.advanceTo(this.now);
     }
-    if (must) assert.ok(holds(), `${what}: not within ${limitMs} ms`);
+    if (isRequired) assert.ok(condition(), `${description}: not within ${timeoutMs} ms`);
   }
 
   /** @param certificateName whom it shows a certificate of */
@@ -121,13 +121,13 @@ export class TestCluster {
   }
 
   /** Asks on a connection of its own and waits for the answer. */
-  ask<A extends Api>(
+  request<A extends Api>(
     nodeId: number,
     api: A,
     body: Encodable<A['request']>,
     version = api.maxVersion,
   ): Decoded<A['response']> {
-    return this.client(nodeId).ask(api, body, version);
+    return this.client(nodeId).request(api, body, version);
   }
 
   createTopic(
@@ -146,7 +146,7 @@ export class TestCluster {
     seenBy = this.running,
     configs: Readonly<Record<string, string>> = {},
   ): void {
-    const { topics } = this.ask(nodeId, createTopicsApi, {
+    const { topics } = this.request(nodeId, createTopicsApi, {
       topics: [
         {
           name,
@@ -185,8 +185,8 @@ export class TestCluster {
 
   /** Sends values with a Produce and returns the answer for the partition once it is there. */
   produce(nodeId: number, topic: string, values: readonly string[], acks = -1) {
-    const body = produceBody(topic, batchOf(values, this.now), acks);
-    return this.ask(nodeId, produceApi, body, 12).responses[0]?.partitionResponses[0];
+    const body = produceBody(topic, createBatch(values, this.now), acks);
+    return this.request(nodeId, produceApi, body, 12).responses[0]?.partitionResponses[0];
   }
 }
 
@@ -227,24 +227,24 @@ export class TestClient {
     this.#test.cluster.disconnect(this.#nodeId, this.#connection);
   }
 
-  ask<A extends Api>(
+  request<A extends Api>(
     api: A,
     body: Encodable<A['request']>,
     version = api.maxVersion,
   ): Decoded<A['response']> {
-    const pending = this.begin(api, body, version);
+    const pending = this.sendRequest(api, body, version);
     this.#test.until(`a response to ${api.name} v${version}`, () => pending.response !== undefined);
     return pending.response as Decoded<A['response']>;
   }
 
   /** Sends a request and does not wait: the answer appears when the test lets time pass. */
-  begin<A extends Api>(
+  sendRequest<A extends Api>(
     api: A,
     body: Encodable<A['request']>,
     version = api.maxVersion,
-  ): Pending<Decoded<A['response']>> {
+  ): PendingResponse<Decoded<A['response']>> {
     const correlationId = this.#correlationId++;
-    let found: Decoded<A['response']> | undefined;
+    let decoded: Decoded<A['response']> | undefined;
     const { received } = this;
     this.send(Buffer.concat(encodeRequestFrame(api, version, { correlationId, clientId: 'test' }, body)));
     return {
@@ -254,15 +254,15 @@ export class TestClient {
         if (frame !== undefined) {
           const reader = new Reader(frame);
           decodeResponseHeader(reader, api, version);
-          found = api.response.read(version, reader) as Decoded<A['response']>;
+          decoded = api.response.read(version, reader) as Decoded<A['response']>;
         }
-        return found;
+        return decoded;
       },
     };
   }
 }
 
-export function batchOf(
+export function createBatch(
   values: readonly string[],
   timestamp: number,
   idempotent = {},

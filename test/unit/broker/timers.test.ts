@@ -96,9 +96,9 @@ describe('Timers', () => {
       fc.property(entries, (list) => {
         const timers = new Timers(0);
         const ran: number[] = [];
-        const made = list.map(({ at }, index) => timers.schedule(at, () => ran.push(index)));
+        const scheduled = list.map(({ at }, index) => timers.schedule(at, () => ran.push(index)));
         list.forEach(({ cancelled }, index) => {
-          if (cancelled) made[index]?.cancel();
+          if (cancelled) scheduled[index]?.cancel();
         });
         const expected = list
           .map((entry, index) => ({ ...entry, index }))

@@ -2,37 +2,37 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ProtocolError, Reader, Writer } from '../../../src/protocol/bytes.ts';
 
-const read = (hex: string): Reader => new Reader(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
-const written = (write: (writer: Writer) => void): string => {
+const readerFromHex = (hex: string): Reader => new Reader(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
+const writeToHex = (write: (writer: Writer) => void): string => {
   const writer = new Writer();
   write(writer);
   return Buffer.concat(writer.finish()).toString('hex');
 };
-const refuses = (act: () => unknown): void => assert.throws(act, ProtocolError);
+const assertProtocolError = (act: () => unknown): void => assert.throws(act, ProtocolError);
 
 describe('Reader', () => {
   it('reads 64-bit integers exactly, or not at all', () => {
-    assert.equal(read('001fffffffffffff').int64(), Number.MAX_SAFE_INTEGER);
-    assert.equal(read('ffe0000000000001').int64(), Number.MIN_SAFE_INTEGER);
-    assert.equal(read('ffffffffffffffff').int64(), -1);
-    refuses(() => read('0020000000000000').int64());
-    refuses(() => read('ffe0000000000000').int64());
-    refuses(() => read('7fffffffffffffff').int64());
+    assert.equal(readerFromHex('001fffffffffffff').int64(), Number.MAX_SAFE_INTEGER);
+    assert.equal(readerFromHex('ffe0000000000001').int64(), Number.MIN_SAFE_INTEGER);
+    assert.equal(readerFromHex('ffffffffffffffff').int64(), -1);
+    assertProtocolError(() => readerFromHex('0020000000000000').int64());
+    assertProtocolError(() => readerFromHex('ffe0000000000000').int64());
+    assertProtocolError(() => readerFromHex('7fffffffffffffff').int64());
   });
 
   it('reads Long.MAX_VALUE as Infinity only where that means "no limit"', () => {
-    assert.equal(read('7fffffffffffffff').limit(), Number.POSITIVE_INFINITY);
-    assert.equal(read('0000000000000007').limit(), 7);
-    refuses(() => read('7ffffffffffffffe').limit());
-    refuses(() => read('7fffffffffffff').limit());
+    assert.equal(readerFromHex('7fffffffffffffff').limit(), Number.POSITIVE_INFINITY);
+    assert.equal(readerFromHex('0000000000000007').limit(), 7);
+    assertProtocolError(() => readerFromHex('7ffffffffffffffe').limit());
+    assertProtocolError(() => readerFromHex('7fffffffffffff').limit());
   });
 
   it('refuses varints longer than 32 bits', () => {
-    assert.equal(read('ffffffff0f').unsignedVarint(), 0xffffffff);
-    assert.equal(read('8000').unsignedVarint(), 0);
-    refuses(() => read('ffffffff1f').unsignedVarint());
-    refuses(() => read('808080808001').unsignedVarint());
-    refuses(() => read('ffff').unsignedVarint());
+    assert.equal(readerFromHex('ffffffff0f').unsignedVarint(), 0xffffffff);
+    assert.equal(readerFromHex('8000').unsignedVarint(), 0);
+    assertProtocolError(() => readerFromHex('ffffffff1f').unsignedVarint());
+    assertProtocolError(() => readerFromHex('808080808001').unsignedVarint());
+    assertProtocolError(() => readerFromHex('ffff').unsignedVarint());
   });
 
   it('gives views and not copies', () => {
@@ -45,57 +45,60 @@ describe('Reader', () => {
   });
 
   it('never reads past the end, nor backwards', () => {
-    refuses(() => read('00').int16());
-    refuses(() => read('0000').view(3));
-    refuses(() => read('0000').view(-1));
-    refuses(() => read('0000').skip(3));
-    refuses(() => read('00').string(2));
+    assertProtocolError(() => readerFromHex('00').int16());
+    assertProtocolError(() => readerFromHex('0000').view(3));
+    assertProtocolError(() => readerFromHex('0000').view(-1));
+    assertProtocolError(() => readerFromHex('0000').skip(3));
+    assertProtocolError(() => readerFromHex('00').string(2));
   });
 
   it('believes no count that the bytes cannot hold', () => {
-    assert.equal(read('0000').count(2), 2);
-    refuses(() => read('0000').count(3));
-    refuses(() => read('').count(0x7fffffff));
+    assert.equal(readerFromHex('0000').count(2), 2);
+    assertProtocolError(() => readerFromHex('0000').count(3));
+    assertProtocolError(() => readerFromHex('').count(0x7fffffff));
   });
 
   it('refuses strings longer than Kafka allows', () => {
     const long = new Reader(Buffer.alloc(40_000, 'a'));
     assert.equal(long.string(0x7fff).length, 0x7fff);
-    refuses(() => new Reader(Buffer.alloc(40_000, 'a')).string(0x8000));
+    assertProtocolError(() => new Reader(Buffer.alloc(40_000, 'a')).string(0x8000));
   });
 });
 
 describe('Writer', () => {
   it('refuses what does not fit', () => {
-    for (const value of [128, -129, 0.5, Number.NaN]) refuses(() => new Writer().int8(value));
-    for (const value of [0x8000, -0x8001, 1.5]) refuses(() => new Writer().int16(value));
-    for (const value of [-1, 0x10000]) refuses(() => new Writer().uint16(value));
-    for (const value of [2 ** 31, -(2 ** 31) - 1, Number.NaN]) refuses(() => new Writer().int32(value));
-    for (const value of [2 ** 53, 0.5, Number.POSITIVE_INFINITY]) refuses(() => new Writer().int64(value));
-    for (const value of [-1, 2 ** 32]) refuses(() => new Writer().unsignedVarint(value));
-    for (const value of ['', 'AAAA', 'A'.repeat(23), '!'.repeat(22)]) refuses(() => new Writer().uuid(value));
-    refuses(() => new Writer().string('a'.repeat(0x8000), 0x8000));
+    for (const value of [128, -129, 0.5, Number.NaN]) assertProtocolError(() => new Writer().int8(value));
+    for (const value of [0x8000, -0x8001, 1.5]) assertProtocolError(() => new Writer().int16(value));
+    for (const value of [-1, 0x10000]) assertProtocolError(() => new Writer().uint16(value));
+    for (const value of [2 ** 31, -(2 ** 31) - 1, Number.NaN])
+      assertProtocolError(() => new Writer().int32(value));
+    for (const value of [2 ** 53, 0.5, Number.POSITIVE_INFINITY])
+      assertProtocolError(() => new Writer().int64(value));
+    for (const value of [-1, 2 ** 32]) assertProtocolError(() => new Writer().unsignedVarint(value));
+    for (const value of ['', 'AAAA', 'A'.repeat(23), '!'.repeat(22)])
+      assertProtocolError(() => new Writer().uuid(value));
+    assertProtocolError(() => new Writer().string('a'.repeat(0x8000), 0x8000));
   });
 
   it('writes integers as Kafka does', () => {
     assert.equal(
-      written((writer) => writer.int64(-2)),
+      writeToHex((writer) => writer.int64(-2)),
       'fffffffffffffffe',
     );
     assert.equal(
-      written((writer) => writer.int64(2 ** 40 + 1)),
+      writeToHex((writer) => writer.int64(2 ** 40 + 1)),
       '0000010000000001',
     );
     assert.equal(
-      written((writer) => writer.limit(Number.POSITIVE_INFINITY)),
+      writeToHex((writer) => writer.limit(Number.POSITIVE_INFINITY)),
       '7fffffffffffffff',
     );
     assert.equal(
-      written((writer) => writer.unsignedVarint(300)),
+      writeToHex((writer) => writer.unsignedVarint(300)),
       'ac02',
     );
     assert.equal(
-      written((writer) => writer.unsignedVarint(0xffffffff)),
+      writeToHex((writer) => writer.unsignedVarint(0xffffffff)),
       'ffffffff0f',
     );
   });

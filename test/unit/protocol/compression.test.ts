@@ -13,7 +13,7 @@ const allCodecs: readonly CompressionCodec[] = [1, 2, 3, 4];
 const megabyte = 1024 * 1024;
 
 /** The same three records by the Java client 4.4, once with each codec. */
-const batchesByJava: Readonly<Record<CompressionCodec, string>> = {
+const javaBatches: Readonly<Record<CompressionCodec, string>> = {
   1:
     '000000000000002a000000760000000502da74d1ee0011000000020000018bcfe568000000018bcfed0920000000000000004d0003' +
     '00000009000000031f8b08000000000000ff3360606060c936e4ca48cdc9c96761ca602ae33abc27eff07ac60486f3fc4c8c416071' +
@@ -48,7 +48,7 @@ const payload = fc
 for (const codec of allCodecs) {
   describe(`compression: ${compressionName(codec)}`, () => {
     it('opens a batch of the Java client', () => {
-      const records = [...decodeRecords(Buffer.from(batchesByJava[codec], 'hex'), codecs)];
+      const records = [...decodeRecords(Buffer.from(javaBatches[codec], 'hex'), codecs)];
       assert.deepEqual(
         records.map((record) => `${record.offset} ${record.key} ${record.value}`),
         ['42 k1 hello', `43 null ${Array(7).fill('hello').join(' ')}`, '44 k3 null'],
@@ -81,10 +81,10 @@ for (const codec of allCodecs) {
 
     it('refuses every truncated prefix, or gives part of the truth', () => {
       const bytes = Buffer.from('hello hello hello, good bye, good bye, good bye'.repeat(20));
-      const whole = codecs.compress(codec, bytes);
-      for (let length = 0; length < whole.length; length++) {
+      const compressed = codecs.compress(codec, bytes);
+      for (let length = 0; length < compressed.length; length++) {
         try {
-          const part = codecs.decompress(codec, whole.subarray(0, length), megabyte);
+          const part = codecs.decompress(codec, compressed.subarray(0, length), megabyte);
           assert.ok(bytes.subarray(0, part.length).equals(part), `${length} bytes`);
         } catch (error) {
           assert.ok(error instanceof Error && error.name !== 'AssertionError', `${length} bytes: ${error}`);
@@ -94,12 +94,12 @@ for (const codec of allCodecs) {
 
     it('survives thousands of malformed inputs and works afterwards', () => {
       const bytes = Buffer.from('the quick brown fox, the quick brown dog, the quick brown fox'.repeat(30));
-      const whole = codecs.compress(codec, bytes);
+      const compressed = codecs.compress(codec, bytes);
       fc.assert(
         fc.property(
-          fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { minLength: 1 }),
+          fc.array(fc.tuple(fc.nat(compressed.length - 1), fc.nat(255)), { minLength: 1 }),
           (changes) => {
-            const mutated = Buffer.from(whole);
+            const mutated = Buffer.from(compressed);
             for (const [position, byte] of changes) mutated[position] = byte;
             try {
               assert.ok(codecs.decompress(codec, mutated, megabyte).length <= megabyte);
@@ -110,11 +110,11 @@ for (const codec of allCodecs) {
         ),
         { numRuns: 3000 },
       );
-      assert.ok(codecs.decompress(codec, whole, megabyte).equals(bytes));
+      assert.ok(codecs.decompress(codec, compressed, megabyte).equals(bytes));
     });
 
     it('turns into a RecordError when a batch holds garbage', () => {
-      const batch = Buffer.from(batchesByJava[codec], 'hex');
+      const batch = Buffer.from(javaBatches[codec], 'hex');
       batch.fill(0x5a, 70);
       assert.throws(() => [...decodeRecords(batch, codecs)], RecordError);
     });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { crc32c, crc32cEngine, crc32cScript } from '../../../src/protocol/crc32c.ts';
 
 /** The definition itself, bit by bit. */
-const byDefinition = (bytes: Uint8Array): number => {
+const referenceCrc = (bytes: Uint8Array): number => {
   let crc = 0xffffffff;
   for (const byte of bytes) {
     crc ^= byte;
@@ -40,7 +40,7 @@ describe('crc32c', () => {
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(40), fc.nat(40), (bytes, from, fromEnd) => {
         const start = Math.min(from, bytes.length);
         const end = Math.max(start, bytes.length - fromEnd);
-        const expected = byDefinition(bytes.subarray(start, end));
+        const expected = referenceCrc(bytes.subarray(start, end));
         assert.equal(crc32c(bytes, start, end), expected);
         assert.equal(crc32cScript(bytes, start, end), expected);
       }),
@@ -52,6 +52,6 @@ describe('crc32c', () => {
     for (const length of [49_151, 49_152, 49_153, 98_304, 200_003]) {
       assert.equal(crc32c(bytes, 0, length), crc32cScript(bytes, 0, length), `length ${length}`);
     }
-    assert.equal(crc32c(bytes), byDefinition(bytes));
+    assert.equal(crc32c(bytes), referenceCrc(bytes));
   });
 });

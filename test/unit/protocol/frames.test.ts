@@ -16,7 +16,7 @@ import { type Api, decodeRequest, decodeResponse } from '../../../src/protocol/s
 
 const findApi = (key: number): Api | undefined => allApis.find((api) => api.key === key);
 const unexpected = (): never => assert.fail('no frame is complete');
-const framed = (payload: Uint8Array): Buffer => {
+const toFrame = (payload: Uint8Array): Buffer => {
   const frame = Buffer.alloc(4 + payload.length);
   frame.writeInt32BE(payload.length);
   frame.set(payload, 4);
@@ -28,7 +28,7 @@ describe('FrameReader', () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 300 }));
     fc.assert(
       fc.property(payloads, fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1 }), (frames, sizes) => {
-        const stream = Buffer.concat(frames.map(framed));
+        const stream = Buffer.concat(frames.map(toFrame));
         const reader = new FrameReader(300);
         const seen: Buffer[] = [];
         for (let at = 0, turn = 0; at < stream.length; turn++) {
@@ -47,7 +47,7 @@ describe('FrameReader', () => {
   });
 
   it('gives a view of the chunk when the frame lies within it', () => {
-    const chunk = framed(Buffer.from('whole'));
+    const chunk = toFrame(Buffer.from('whole'));
     const seen: Buffer[] = [];
     new FrameReader(100).feed(chunk, (frame) => seen.push(frame));
     assert.equal(seen[0]?.buffer, chunk.buffer);
@@ -58,7 +58,7 @@ describe('FrameReader', () => {
     for (const bad of ['00000101', 'ffffffff', '80000000', Buffer.from('GET ').toString('hex')]) {
       let good = 0;
       const reader = new FrameReader(0x100);
-      const stream = Buffer.concat([framed(Buffer.alloc(0x100)), Buffer.from(bad, 'hex')]);
+      const stream = Buffer.concat([toFrame(Buffer.alloc(0x100)), Buffer.from(bad, 'hex')]);
       assert.throws(() => reader.feed(stream, () => good++), ProtocolError);
       assert.equal(good, 1);
     }
@@ -123,8 +123,8 @@ describe('headers', () => {
     bytes[1] = 12;
     assert.equal(decodeRequestHeader(new Reader(bytes), findApi).clientId, null);
     for (let length = 0; length < bytes.length; length++) {
-      const cut = new Reader(bytes.subarray(0, length));
-      assert.throws(() => decodeRequestHeader(cut, findApi), ProtocolError);
+      const truncated = new Reader(bytes.subarray(0, length));
+      assert.throws(() => decodeRequestHeader(truncated, findApi), ProtocolError);
     }
   });
 

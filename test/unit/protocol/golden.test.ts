@@ -14,13 +14,13 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { decodeMessage, decodeRequest, decodeResponse, encodeMessage } from '../../../src/protocol/schema.ts';
 
 const unhex = (text: string): Buffer => Buffer.from(text.replaceAll(/\s/g, ''), 'hex');
-const same = (parts: readonly Buffer[], expected: string): void =>
+const assertHex = (parts: readonly Buffer[], expected: string): void =>
   assert.equal(Buffer.concat(parts).toString('hex'), unhex(expected).toString('hex'));
 const header = { correlationId: 1, clientId: 'me' };
 
 describe('golden frames', () => {
   it('ApiVersions request v0, header v1', () => {
-    same(
+    assertHex(
       encodeRequestFrame(apiVersionsApi, 0, header, { clientSoftwareName: '', clientSoftwareVersion: '' }),
       `
       0000000c  0012 0000 00000001  0002 6d65`,
@@ -29,7 +29,7 @@ describe('golden frames', () => {
 
   it('ApiVersions request v3, header v2: the client id stays short, strings are compact', () => {
     const body = { clientSoftwareName: 'eddy', clientSoftwareVersion: '1' };
-    same(
+    assertHex(
       encodeRequestFrame(apiVersionsApi, 3, header, body),
       `
       00000015  0012 0003 00000001  0002 6d65 00
@@ -39,7 +39,7 @@ describe('golden frames', () => {
 
   it('the answer to an ApiVersions request of an unknown version: v0, error 35, a plain array', () => {
     const body = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 5 }] };
-    same(
+    assertHex(
       encodeResponseFrame(apiVersionsApi, 0, 1, body),
       `
       00000010  00000001  0023 00000001 0012 0000 0005`,
@@ -53,7 +53,7 @@ describe('golden frames', () => {
       finalizedFeaturesEpoch: 9,
       finalizedFeatures: [{ name: 'kraft', maxVersionLevel: 1, minVersionLevel: 0 }],
     };
-    same(
+    assertHex(
       encodeResponseFrame(apiVersionsApi, 3, 1, body),
       `
       0000002b  00000001  0000  02 0012 0000 0005 00  00000000
@@ -62,12 +62,12 @@ describe('golden frames', () => {
   });
 
   it('Metadata request v1 for all topics and for none', () => {
-    same(
+    assertHex(
       encodeRequestFrame(metadataApi, 1, header, { topics: null }),
       `
       00000010  0003 0001 00000001  0002 6d65  ffffffff`,
     );
-    same(
+    assertHex(
       encodeRequestFrame(metadataApi, 1, header, { topics: [] }),
       `
       00000010  0003 0001 00000001  0002 6d65  00000000`,
@@ -126,7 +126,7 @@ describe('golden frames', () => {
         },
       ],
     };
-    same(
+    assertHex(
       encodeResponseFrame(fetchApi, 12, 1, body),
       `
       0000004c  00000001 00  00000000 0000 00000000
@@ -154,12 +154,12 @@ describe('golden frames', () => {
   it('ConsumerGroupHeartbeat response v0: a struct that may be null has a byte in front', () => {
     const body = { errorCode: 0, memberId: 'm', memberEpoch: 3, heartbeatIntervalMs: 5000 };
     const assignment = { topicPartitions: [{ topicId: zeroUuid, partitions: [1] }] };
-    same(
+    assertHex(
       encodeResponseFrame(consumerGroupHeartbeatApi, 0, 1, body),
       `
       00000018  00000001 00  00000000 0000 00 02 6d 00000003 00001388  ff  00`,
     );
-    same(
+    assertHex(
       encodeResponseFrame(consumerGroupHeartbeatApi, 0, 1, { ...body, assignment }),
       `
       00000030  00000001 00  00000000 0000 00 02 6d 00000003 00001388
@@ -170,14 +170,17 @@ describe('golden frames', () => {
   it('a committed offset in __consumer_offsets', () => {
     const key = { group: 'g', topic: 't', partition: 3 };
     const value = { offset: 7, leaderEpoch: -1, metadata: 'm', commitTimestamp: 9 };
-    same(encodeMessage(offsetCommitKey, 0, key), '0001 67 0001 74 00000003');
-    same(encodeMessage(offsetCommitValue, 3, value), '0000000000000007 ffffffff 0001 6d 0000000000000009');
-    const read = decodeMessage(
+    assertHex(encodeMessage(offsetCommitKey, 0, key), '0001 67 0001 74 00000003');
+    assertHex(
+      encodeMessage(offsetCommitValue, 3, value),
+      '0000000000000007 ffffffff 0001 6d 0000000000000009',
+    );
+    const decoded = decodeMessage(
       offsetCommitValue,
       1,
       unhex('0000000000000007 0001 6d 0000000000000009 0000000000000008'),
     );
-    assert.deepEqual(read, { ...value, expireTimestamp: 8, topicId: zeroUuid });
+    assert.deepEqual(decoded, { ...value, expireTimestamp: 8, topicId: zeroUuid });
   });
 });
 

@@ -19,7 +19,7 @@ import {
  * Written by the Java client 4.4: three records, producer 77, epoch 3, sequence 9, transactional, leader
  * epoch 5.
  */
-const byJava = Buffer.from(
+const javaBatch = Buffer.from(
   '000000000000002a0000008600000005029a3fccfa0010000000020000018bcfe568000000018bcfed0920000000000000004d0003' +
     '000000090000000330000000046b310a68656c6c6f04026802760ac3bc6ec3af016000cf0f02015268656c6c6f2068656c6c6f2068' +
     '656c6c6f2068656c6c6f2068656c6c6f2068656c6c6f2068656c6c6f001400c0843d04046b330100',
@@ -29,7 +29,7 @@ const byJava = Buffer.from(
  * A commit marker at offset 100 by the Java client: producer 77, epoch 3, coordinator epoch 12, leader epoch
  * 7.
  */
-const markerByJava = Buffer.from(
+const javaMarker = Buffer.from(
   '00000000000000640000004200000007021c029d760030000000000000018bcfe568000000018bcfe56800000000000000004d0003' +
     'ffffffff000000012000000008000000010c00000000000c00',
   'hex',
@@ -77,8 +77,8 @@ const decodesOrRejects = (bytes: Buffer): void => {
 
 describe('records', () => {
   it('reads what the Java client writes', () => {
-    const found = Array.from(decodeRecords(byJava), ({ storedSize, ...record }) => record);
-    assert.deepEqual(found, [
+    const decoded = Array.from(decodeRecords(javaBatch), ({ storedSize, ...record }) => record);
+    assert.deepEqual(decoded, [
       { offset: 42, ...javaRecords[0] },
       { offset: 43, ...javaRecords[1], headers: [] },
       { offset: 44, ...javaRecords[2], headers: [] },
@@ -86,7 +86,7 @@ describe('records', () => {
   });
 
   it('writes what the Java client writes, byte for byte', () => {
-    const ours = encodeBatch({
+    const encoded = encodeBatch({
       records: javaRecords,
       baseOffset: 42,
       leaderEpoch: 5,
@@ -95,11 +95,11 @@ describe('records', () => {
       baseSequence: 9,
       transactional: true,
     });
-    assert.equal(ours.toString('hex'), byJava.toString('hex'));
+    assert.equal(encoded.toString('hex'), javaBatch.toString('hex'));
   });
 
   it('reads the header in place', () => {
-    const shifted = Buffer.concat([Buffer.alloc(3), byJava]);
+    const shifted = Buffer.concat([Buffer.alloc(3), javaBatch]);
     assert.deepEqual(
       [
         header.readBaseOffset(shifted, 3),
@@ -120,7 +120,25 @@ describe('records', () => {
         header.readLastSequence(shifted, 3),
         header.readRecordCount(shifted, 3),
       ],
-      [42, 146, 5, 2, crc32c(byJava, 21), 0, true, false, false, 44, 1.7e12, 1.7e12 + 5e5, 77, 3, 9, 11, 3],
+      [
+        42,
+        146,
+        5,
+        2,
+        crc32c(javaBatch, 21),
+        0,
+        true,
+        false,
+        false,
+        44,
+        1.7e12,
+        1.7e12 + 5e5,
+        77,
+        3,
+        9,
+        11,
+        3,
+      ],
     );
   });
 
@@ -139,8 +157,8 @@ describe('records', () => {
         assert.equal(header.batchSizeAt(batch, 0), batch.length);
         assert.equal(header.readCrc(batch, 0), crc32c(batch, header.crcStart));
         const expected = records.map((record, index) => ({ offset: baseOffset + index, ...record }));
-        const found = Array.from(decodeRecords(batch), ({ storedSize, ...record }) => record);
-        assert.deepEqual(found, expected);
+        const decoded = Array.from(decodeRecords(batch), ({ storedSize, ...record }) => record);
+        assert.deepEqual(decoded, expected);
         const stored = [...decodeRecords(batch)].reduce((sum, { storedSize }) => sum + storedSize, 0);
         assert.equal(stored, batch.length - header.batchHeaderSize);
       }),
@@ -157,10 +175,10 @@ describe('records', () => {
   });
 
   it('iterates over the whole batches of a buffer and ignores a partial tail', () => {
-    const bytes = Buffer.concat([byJava, markerByJava, byJava.subarray(0, 100)]);
-    assert.deepEqual([...header.batchPositions(bytes)], [0, byJava.length]);
-    for (const length of [0, 1, 16, 17, 60, byJava.length - 1]) {
-      assert.deepEqual([...header.batchPositions(byJava.subarray(0, length))], [], `${length} bytes`);
+    const bytes = Buffer.concat([javaBatch, javaMarker, javaBatch.subarray(0, 100)]);
+    assert.deepEqual([...header.batchPositions(bytes)], [0, javaBatch.length]);
+    for (const length of [0, 1, 16, 17, 60, javaBatch.length - 1]) {
+      assert.deepEqual([...header.batchPositions(javaBatch.subarray(0, length))], [], `${length} bytes`);
     }
   });
 
@@ -173,19 +191,19 @@ describe('records', () => {
 
 describe('malformed records', () => {
   it('end in a typed error for every truncated prefix of the records', () => {
-    for (let length = header.batchHeaderSize; length < byJava.length; length++) {
-      const cut = Buffer.from(byJava.subarray(0, length));
-      header.writeBatchSize(cut, 0, length);
-      assert.throws(() => [...decodeRecords(cut)], header.RecordError, `${length} bytes`);
+    for (let length = header.batchHeaderSize; length < javaBatch.length; length++) {
+      const truncated = Buffer.from(javaBatch.subarray(0, length));
+      header.writeBatchSize(truncated, 0, length);
+      assert.throws(() => [...decodeRecords(truncated)], header.RecordError, `${length} bytes`);
     }
   });
 
   it('end in a typed error or in records when bytes are changed', () => {
     fc.assert(
       fc.property(
-        fc.array(fc.tuple(fc.nat(byJava.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
+        fc.array(fc.tuple(fc.nat(javaBatch.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
         (changes) => {
-          const mutated = Buffer.from(byJava);
+          const mutated = Buffer.from(javaBatch);
           for (const [position, byte] of changes) mutated[position] = byte;
           decodesOrRejects(mutated);
         },
@@ -201,7 +219,7 @@ describe('malformed records', () => {
     );
   });
 
-  const impossible: readonly (readonly [string, number, (batch: Buffer) => void])[] = [
+  const corruptions: readonly (readonly [string, number, (batch: Buffer) => void])[] = [
     ['a length shorter than any batch', 2, (batch) => batch.writeInt32BE(5, 8)],
     ['a length shorter than the header', 2, (batch) => batch.writeInt32BE(40, 8)],
     ['a negative length', 2, (batch) => batch.writeInt32BE(-1, 8)],
@@ -217,9 +235,9 @@ describe('malformed records', () => {
     ['a field longer than its record', 87, (batch) => batch.writeInt8(8, batch.indexOf('ünï') + 5)],
     ['two billion headers', 87, (batch) => batch.writeInt32LE(0x0fffffff, batch.indexOf('hello') + 5)],
   ];
-  for (const [what, code, damage] of impossible) {
+  for (const [what, code, damage] of corruptions) {
     it(`reject ${what}`, () => {
-      const batch = Buffer.from(byJava);
+      const batch = Buffer.from(javaBatch);
       damage(batch);
       assert.throws(
         () => [...decodeRecords(batch)],
@@ -229,7 +247,7 @@ describe('malformed records', () => {
   }
 
   it('is noticed before the first record when the count cannot be true', () => {
-    const batch = Buffer.from(byJava);
+    const batch = Buffer.from(javaBatch);
     batch.writeInt32BE(0x7fffffff, 57);
     assert.throws(() => decodeRecords(batch).next(), header.RecordError);
   });
@@ -237,16 +255,16 @@ describe('malformed records', () => {
 
 describe('control records', () => {
   it('read and write the marker that the Java coordinator writes', () => {
-    assert.deepEqual(readEndTransactionMarker(markerByJava, 0), { type: 'commit', coordinatorEpoch: 12 });
+    assert.deepEqual(readEndTransactionMarker(javaMarker, 0), { type: 'commit', coordinatorEpoch: 12 });
     const marker = { type: 'commit', coordinatorEpoch: 12 } as const;
-    const ours = encodeEndTransactionMarker(marker, { id: 77, epoch: 3 }, 1_700_000_000_000);
-    header.writeBaseOffset(ours, 0, 100);
-    header.writeLeaderEpoch(ours, 0, 7);
-    assert.equal(ours.toString('hex'), markerByJava.toString('hex'));
+    const encoded = encodeEndTransactionMarker(marker, { id: 77, epoch: 3 }, 1_700_000_000_000);
+    header.writeBaseOffset(encoded, 0, 100);
+    header.writeLeaderEpoch(encoded, 0, 7);
+    assert.equal(encoded.toString('hex'), javaMarker.toString('hex'));
   });
 
   it('know nothing to end in a batch of data or a change of leaders', () => {
-    assert.equal(readEndTransactionMarker(byJava, 0), undefined);
+    assert.equal(readEndTransactionMarker(javaBatch, 0), undefined);
     const leaderChange = encodeBatch({
       records: [{ key: encodeControlKey(2), value: Buffer.alloc(9) }],
       control: true,

@@ -28,7 +28,7 @@ describe('every message in every version', () => {
       forEachVersion(message, 10, (version, value, bytes) => {
         assert.deepEqual(
           decodeMessage(message, version, bytes),
-          complete(message.struct.fields, version, value),
+          withDefaults(message.struct.fields, version, value),
         );
       });
     });
@@ -101,28 +101,29 @@ function damage(length: number): fc.Arbitrary<readonly [at: number, byte: number
 }
 
 /** The value as it must be read: fields that the version does not have are there with their defaults. */
-function complete(fields: Fields, version: number, value: Readonly<Record<string, unknown>>): unknown {
+function withDefaults(fields: Fields, version: number, value: Readonly<Record<string, unknown>>): unknown {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => [
       name,
-      isPresent(field, version) ? completeValue(field, version, value[name]) : defaultOf(field),
+      isPresent(field, version) ? completeValue(field, version, value[name]) : getDefault(field),
     ]),
   );
 }
 
 function completeValue(field: AnyField, version: number, value: unknown): unknown {
   if (value === null) return null;
-  if (field.type === 'struct') return complete(field.fields ?? {}, version, value as Record<string, unknown>);
+  if (field.type === 'struct')
+    return withDefaults(field.fields ?? {}, version, value as Record<string, unknown>);
   if (field.type === 'array') {
     return (value as unknown[]).map((element) => completeValue(field.element as AnyField, version, element));
   }
   return value;
 }
 
-function defaultOf({ type, options, fields }: AnyField): unknown {
+function getDefault({ type, options, fields }: AnyField): unknown {
   if (options.default !== undefined) return options.default;
   if (type === 'struct') {
-    return Object.fromEntries(Object.entries(fields ?? {}).map(([name, field]) => [name, defaultOf(field)]));
+    return Object.fromEntries(Object.entries(fields ?? {}).map(([name, field]) => [name, getDefault(field)]));
   }
   if (type === 'array') return [];
   if (type === 'string') return '';

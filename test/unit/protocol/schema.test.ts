@@ -27,8 +27,8 @@ const declare = <S extends Parameters<typeof message>[0]['struct']>(
 ) => message<S>({ name: 'Example', versions: [0, 3], flexible, struct });
 const hex = (parts: readonly Buffer[]): string => Buffer.concat(parts).toString('hex');
 const unhex = (text: string): Buffer => Buffer.from(text.replaceAll(' ', ''), 'hex');
-const refuses = (act: () => unknown, words: RegExp): void => {
-  assert.throws(act, (error) => error instanceof ProtocolError && words.test(error.message));
+const assertProtocolError = (act: () => unknown, pattern: RegExp): void => {
+  assert.throws(act, (error) => error instanceof ProtocolError && pattern.test(error.message));
 };
 
 describe('fields of several versions', () => {
@@ -52,19 +52,25 @@ describe('fields of several versions', () => {
   });
 
   it('refuse a value that the version cannot carry, unless it may be ignored', () => {
-    refuses(() => encodeMessage(example, 2, { old: 1, name: '' }), /Example v2: old is not in this version/);
+    assertProtocolError(
+      () => encodeMessage(example, 2, { old: 1, name: '' }),
+      /Example v2: old is not in this version/,
+    );
     assert.equal(hex(encodeMessage(example, 0, { old: 1, name: 'lost' })), '010007');
   });
 
   it('refuse a value inside a struct that the version cannot carry', () => {
     const nested = declare(struct({ inner: struct({ a: int8(), b: array(int8()) }, { since: 1 }) }));
     assert.equal(hex(encodeMessage(nested, 0, { inner: { a: 0, b: [] } })), '');
-    refuses(() => encodeMessage(nested, 0, { inner: { a: 0, b: [1] } }), /inner/);
+    assertProtocolError(() => encodeMessage(nested, 0, { inner: { a: 0, b: [1] } }), /inner/);
   });
 
   it('refuse versions that the message does not have', () => {
     for (const version of [-1, 4, Number.NaN]) {
-      refuses(() => decodeMessage(example, version, unhex('050001')), /unsupported message version/);
+      assertProtocolError(
+        () => decodeMessage(example, version, unhex('050001')),
+        /unsupported message version/,
+      );
     }
   });
 });
@@ -87,8 +93,8 @@ describe('null', () => {
   });
 
   it('is an error where the version does not allow it', () => {
-    refuses(() => encodeMessage(example, 0, { name: null }), /null/);
-    refuses(() => decodeMessage(example, 0, unhex('ffff ffffffff ffffffff')), /null/);
+    assertProtocolError(() => encodeMessage(example, 0, { name: null }), /null/);
+    assertProtocolError(() => decodeMessage(example, 0, unhex('ffff ffffffff ffffffff')), /null/);
   });
 });
 
@@ -114,7 +120,7 @@ describe('tagged fields', () => {
   });
 
   it('refuse a value in a version without them', () => {
-    refuses(() => encodeMessage(example, 2, { plain: 1, third: [1] }), /third/);
+    assertProtocolError(() => encodeMessage(example, 2, { plain: 1, third: [1] }), /third/);
   });
 
   it('are read in any order, unknown ones skipped by their size', () => {
@@ -123,18 +129,21 @@ describe('tagged fields', () => {
   });
 
   it('are errors when they are not as long as they say', () => {
-    refuses(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|long/);
-    refuses(() => decodeMessage(example, 3, unhex('01 01 0503000300')), /does not match its declared size/);
-    refuses(() => decodeMessage(example, 3, unhex('01 01 630500')), /5 bytes/);
+    assertProtocolError(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|long/);
+    assertProtocolError(
+      () => decodeMessage(example, 3, unhex('01 01 0503000300')),
+      /does not match its declared size/,
+    );
+    assertProtocolError(() => decodeMessage(example, 3, unhex('01 01 630500')), /5 bytes/);
   });
 });
 
 describe('lengths and counts', () => {
   it('are checked against the bytes that are there before anything is made', () => {
     const example = declare(struct({ list: array(struct({ a: int64() })), data: bytes() }), 2);
-    refuses(() => decodeMessage(example, 0, unhex('7fffffff 00')), /2147483647 elements/);
-    refuses(() => decodeMessage(example, 2, unhex('ffffffff0f 00')), /4294967294 elements/);
-    refuses(() => decodeMessage(example, 0, unhex('00000000 7fffffff 00')), /2147483647 bytes/);
+    assertProtocolError(() => decodeMessage(example, 0, unhex('7fffffff 00')), /2147483647 elements/);
+    assertProtocolError(() => decodeMessage(example, 2, unhex('ffffffff0f 00')), /4294967294 elements/);
+    assertProtocolError(() => decodeMessage(example, 0, unhex('00000000 7fffffff 00')), /2147483647 bytes/);
   });
 });
 
@@ -183,8 +192,8 @@ describe('types', () => {
     assert.equal(hex(encodeMessage(limits, 0, {})), '7fffffffffffffff');
     assert.equal(decodeMessage(limits, 0, unhex('7fffffffffffffff')).upTo, Number.POSITIVE_INFINITY);
     const offsets = declare(struct({ offset: int64() }));
-    refuses(() => encodeMessage(offsets, 0, { offset: Number.POSITIVE_INFINITY }), /exactly/);
-    refuses(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /exactly/);
+    assertProtocolError(() => encodeMessage(offsets, 0, { offset: Number.POSITIVE_INFINITY }), /exactly/);
+    assertProtocolError(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /exactly/);
   });
 
   it('refuse what the message does not say', () => {

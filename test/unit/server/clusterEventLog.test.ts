@@ -131,12 +131,12 @@ describe('ClusterLog', () => {
     events.length = 0;
     const ask = (name: string): void => {
       const topics = [{ name, topicId: zeroUuid }];
-      test.ask(1, metadataApi, { topics, allowAutoTopicCreation: true });
+      test.request(1, metadataApi, { topics, allowAutoTopicCreation: true });
       test.until(`${name} is there`, () => test.running.every(({ image }) => image.topicsByName.has(name)));
       look();
     };
     const remove = (name: string): void => {
-      test.ask(test.controllerId, deleteTopicsApi, {
+      test.request(test.controllerId, deleteTopicsApi, {
         topics: [{ name, topicId: zeroUuid }],
         timeoutMs: 1_000,
       });
@@ -171,7 +171,7 @@ describe('ClusterLog', () => {
     look();
     events.length = 0;
     const topics = [{ name: 'u', topicId: zeroUuid }];
-    test.ask(1, metadataApi, { topics, allowAutoTopicCreation: true });
+    test.request(1, metadataApi, { topics, allowAutoTopicCreation: true });
     test.advance(1_000);
     test.createTopic('u', [[1, 2]]);
     look();
@@ -182,7 +182,7 @@ describe('ClusterLog', () => {
     const { test, events, look } = watched();
     look();
     events.length = 0;
-    test.ask(test.controllerId, deleteTopicsApi, {
+    test.request(test.controllerId, deleteTopicsApi, {
       topics: [{ name: 't', topicId: zeroUuid }],
       timeoutMs: 1_000,
     });

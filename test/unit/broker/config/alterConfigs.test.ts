@@ -210,7 +210,7 @@ describe('AlterConfigs', () => {
     alter(test, 1, topicResource, 'orders', { 'retention.ms': '5' });
     const configs = [{ name: 'segment.ms', value: '6' }];
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
-    assert.equal(test.ask(2, alterConfigsApi, { resources }).responses[0]?.errorCode, errorCodes.NONE);
+    assert.equal(test.request(2, alterConfigsApi, { resources }).responses[0]?.errorCode, errorCodes.NONE);
     test.until('the config is propagated', () => test.replica(3, 'orders').log.configs.segmentMs === 6);
     assert.equal(test.replica(3, 'orders').log.configs.retentionMs, 604_800_000);
   });
@@ -221,7 +221,7 @@ describe('ListConfigResources', () => {
     const test = startCluster();
     test.cluster.killNode(3);
     test.until('3 is fenced', () => !isActive(test, 3));
-    const list = (...resourceTypes: number[]) => test.ask(1, listConfigResourcesApi, { resourceTypes });
+    const list = (...resourceTypes: number[]) => test.request(1, listConfigResourcesApi, { resourceTypes });
     assert.deepEqual(
       list().configResources.map(({ resourceName }) => resourceName),
       ['1', '2', '1', '2', 'orders'],
@@ -231,7 +231,7 @@ describe('ListConfigResources', () => {
     ]);
     assertError(list(topicResource, 5).errorCode, 'UNSUPPORTED_VERSION');
     assert.deepEqual(
-      test.ask(1, listConfigResourcesApi, {}, 0).configResources,
+      test.request(1, listConfigResourcesApi, {}, 0).configResources,
       [],
       'v0 lists only client metrics',
     );
@@ -277,7 +277,7 @@ function alterAndGetErrors(
     resourceName,
     configs: changes.map(([name, configOperation, value]) => ({ name, configOperation, value })),
   }));
-  const { responses } = test.ask(nodeId, incrementalAlterConfigsApi, { resources });
+  const { responses } = test.request(nodeId, incrementalAlterConfigsApi, { resources });
   return responses.map(({ errorCode, errorMessage }) => {
     const { name } = errorByCode(errorCode);
     return errorMessage === null ? name : `${name}: ${errorMessage}`;
@@ -292,7 +292,9 @@ function describeConfigs(
   configurationKeys: string[],
 ) {
   const resources = [{ resourceType, resourceName, configurationKeys }];
-  return test.ask(nodeId, describeConfigsApi, { resources, includeSynonyms: true }).results[0]?.configs ?? [];
+  return (
+    test.request(nodeId, describeConfigsApi, { resources, includeSynonyms: true }).results[0]?.configs ?? []
+  );
 }
 
 function getRiskyPartition(test: TestCluster) {

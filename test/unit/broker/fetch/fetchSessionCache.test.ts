@@ -111,9 +111,9 @@ describe('the sessions of consumers', () => {
     test.createTopic('orders', [[1, 2]]);
     const topicId = test.topicId('orders');
     const body = { ...fetchBody('', 0, topicId), maxWaitMs: 0 };
-    const { sessionId } = test.ask(1, fetchApi, { ...body, sessionEpoch: 0 });
+    const { sessionId } = test.request(1, fetchApi, { ...body, sessionEpoch: 0 });
     const next = (sessionEpoch: number): number =>
-      test.ask(1, fetchApi, { ...body, topics: [], sessionId, sessionEpoch }).errorCode;
+      test.request(1, fetchApi, { ...body, topics: [], sessionId, sessionEpoch }).errorCode;
     test.advance(119_000);
     assert.equal(next(1), errorCodes.NONE);
     test.advance(121_000);

@@ -14,7 +14,7 @@ function startCluster(): TestCluster {
 
 function startDelete(test: TestCluster, offset: number, timeoutMs = 5_000) {
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset }] }];
-  return test.client(1).begin(deleteRecordsApi, { topics, timeoutMs });
+  return test.client(1).sendRequest(deleteRecordsApi, { topics, timeoutMs });
 }
 
 function getPartitionResult({ response }: ReturnType<typeof startDelete>) {
@@ -85,7 +85,7 @@ describe('DeleteRecords', () => {
     const leader = findLeader() as number;
     assert.equal(test.replica(leader, 'orders').log.logStartOffset, 2);
     const read = (offset: number) =>
-      test.ask(leader, fetchApi, fetchBody('orders', offset), 12).responses[0]?.partitions[0];
+      test.request(leader, fetchApi, fetchBody('orders', offset), 12).responses[0]?.partitions[0];
     assertError(read(1)?.errorCode, 'OFFSET_OUT_OF_RANGE');
     test.until('the high watermark', () => (read(2)?.records?.length ?? 0) > 0);
   });

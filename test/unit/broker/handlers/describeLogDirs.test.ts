@@ -6,7 +6,7 @@ import { describeLogDirsApi } from '../../../../src/protocol/messages/describeLo
 import { TestCluster } from '../testCluster.ts';
 
 function getLogDirs(test: TestCluster, node: number): readonly string[] {
-  return test.ask(node, describeLogDirsApi, { topics: null }).results.map(({ logDir }) => logDir);
+  return test.request(node, describeLogDirsApi, { topics: null }).results.map(({ logDir }) => logDir);
 }
 
 describe('DescribeLogDirs', () => {

@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import { describeProducersApi } from '../../../../src/protocol/messages/describeProducers.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { assertError, batchOf, produceBody, TestCluster } from '../testCluster.ts';
+import { assertError, createBatch, produceBody, TestCluster } from '../testCluster.ts';
 
 function describeAt(test: TestCluster, node: number, index = 0) {
   const topics = [{ name: 'orders', partitionIndexes: [index] }];
-  const [partition] = test.ask(node, describeProducersApi, { topics }).topics[0]?.partitions ?? [];
+  const [partition] = test.request(node, describeProducersApi, { topics }).topics[0]?.partitions ?? [];
   return partition;
 }
 
 function write(test: TestCluster, baseSequence: number) {
-  const batch = batchOf(['a'], test.now, { producerId: 7, producerEpoch: 0, baseSequence });
-  return test.ask(1, produceApi, produceBody('orders', batch), 12).responses[0]?.partitionResponses[0];
+  const batch = createBatch(['a'], test.now, { producerId: 7, producerEpoch: 0, baseSequence });
+  return test.request(1, produceApi, produceBody('orders', batch), 12).responses[0]?.partitionResponses[0];
 }
 
 describe('DescribeProducers', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { assertError, batchOf, fetchBody, produceBody, TestCluster } from '../testCluster.ts';
+import { assertError, createBatch, fetchBody, produceBody, TestCluster } from '../testCluster.ts';
 
 interface LeaderHintResult {
   readonly error: number | undefined;
@@ -16,10 +16,10 @@ describe('leader change', () => {
     it(`is reported to pending and new Fetch v${version} requests`, () => {
       const test = startCluster();
       const body = fetchBody('orders', 0, test.topicId('orders'));
-      const pending = test.client(2).begin(fetchApi, body, version);
+      const pending = test.client(2).sendRequest(fetchApi, body, version);
       test.cluster.stopNode(2);
       test.until('a response', () => pending.response !== undefined, 5_000);
-      for (const response of [pending.response, test.ask(1, fetchApi, body, version)]) {
+      for (const response of [pending.response, test.request(1, fetchApi, body, version)]) {
         const partition = response?.responses[0]?.partitions[0];
         const hint = partition?.currentLeader.leaderId;
         const endpoints = response?.nodeEndpoints.map(({ nodeId }) => nodeId);
@@ -31,15 +31,15 @@ describe('leader change', () => {
   for (const version of [3, 7, 9, 10, 12, 13]) {
     it(`is reported to pending and new Produce v${version} requests`, () => {
       const test = startCluster();
-      const body = produceBody('orders', batchOf(['a'], test.now), -1, 5_000, test.topicId('orders'));
+      const body = produceBody('orders', createBatch(['a'], test.now), -1, 5_000, test.topicId('orders'));
       // One follower cannot fetch, so the record stays uncommitted until leadership moves.
       const isolatedFollower = test.controllerId === 1 ? 3 : 1;
       test.network.isCut = (from, to) => from === isolatedFollower && to === 2;
-      const pending = test.client(2).begin(produceApi, body, version);
+      const pending = test.client(2).sendRequest(produceApi, body, version);
       assert.equal(pending.response, undefined);
       test.cluster.stopNode(2);
       test.until('a response', () => pending.response !== undefined, 5_000);
-      for (const response of [pending.response, test.ask(1, produceApi, body, version)]) {
+      for (const response of [pending.response, test.request(1, produceApi, body, version)]) {
         const partition = response?.responses[0]?.partitionResponses[0];
         const hint = partition?.currentLeader.leaderId;
         const endpoints = response?.nodeEndpoints.map(({ nodeId }) => nodeId);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
-import { assertError, batchOf, produceBody, TestCluster } from '../testCluster.ts';
+import { assertError, createBatch, produceBody, TestCluster } from '../testCluster.ts';
 
 const latest = -1;
 const earliest = -2;
@@ -13,7 +13,8 @@ describe('ListOffsets', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     const times = [100, 300, 200].map((time) => test.now + time);
-    for (const time of times) test.ask(1, produceApi, produceBody('orders', batchOf(['a'], time)), 12);
+    for (const time of times)
+      test.request(1, produceApi, produceBody('orders', createBatch(['a'], time)), 12);
     const offsets = [latest, earliest, maxTimestamp, test.now + 150, test.now + 250, test.now + 900].map(
       (timestamp) => list(test, 1, timestamp)?.offset,
     );
@@ -74,5 +75,5 @@ function afterElection(): TestCluster {
 function list(test: TestCluster, nodeId: number, timestamp: number, version = 11, currentLeaderEpoch = -1) {
   const partitions = [{ partitionIndex: 0, currentLeaderEpoch, timestamp }];
   const body = { replicaId: -1, isolationLevel: 0, topics: [{ name: 'orders', partitions }] };
-  return test.ask(nodeId, listOffsetsApi, body, version).topics[0]?.partitions[0];
+  return test.request(nodeId, listOffsetsApi, body, version).topics[0]?.partitions[0];
 }

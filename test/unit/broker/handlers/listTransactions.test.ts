@@ -12,7 +12,7 @@ describe('ListTransactions', () => {
   ] as const) {
     it(`returns ${error} for ${pattern}`, () => {
       const test = TestCluster.started({ nodes: 1 });
-      const { errorCode } = test.ask(1, listTransactionsApi, { transactionalIdPattern: pattern });
+      const { errorCode } = test.request(1, listTransactionsApi, { transactionalIdPattern: pattern });
       assert.equal(errorByCode(errorCode).name, error);
     });
   }

@@ -12,7 +12,7 @@ describe('controller request without an active controller', () => {
       test.cluster.killNode(3);
       test.advance(5_000);
       const topicPartitions = [{ topic: 'orders', partitions: [0] }];
-      const pending = test.client(1).begin(electLeadersApi, { topicPartitions }, version);
+      const pending = test.client(1).sendRequest(electLeadersApi, { topicPartitions }, version);
       test.until('a response', () => pending.response !== undefined, 40_000);
       const { errorCode, replicaElectionResults } = pending.response ?? {};
       assertError(errorCode, version === 0 ? 'NONE' : 'REQUEST_TIMED_OUT');

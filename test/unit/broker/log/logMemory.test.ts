@@ -5,7 +5,7 @@ import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { LogHost } from '../../../../src/broker/log/logHost.ts';
 import { LogMemory } from '../../../../src/broker/log/logMemory.ts';
-import { batchOf } from '../testCluster.ts';
+import { createBatch } from '../testCluster.ts';
 
 const noon = 1_700_000_000_000;
 const configs = { ...defaultLogConfig, segmentBytes: 4096 };
@@ -19,7 +19,7 @@ function counted(logs: readonly Log[]): number {
 }
 
 function append(log: Log, bytes: number): void {
-  const result = log.appendAsLeader(batchOf(['x'.repeat(bytes)], noon), 0, noon, 'client');
+  const result = log.appendAsLeader(createBatch(['x'.repeat(bytes)], noon), 0, noon, 'client');
   assert.equal(result.error, 0);
 }
 

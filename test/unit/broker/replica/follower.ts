@@ -10,7 +10,7 @@ import { Timers } from '../../../../src/broker/timers.ts';
 import type { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import type { Decoded, Encodable } from '../../../../src/protocol/schema.ts';
 import { recordsIn, textOf } from '../../../simulation/checkers/clusterEye.ts';
-import { batchOf } from '../testCluster.ts';
+import { createBatch } from '../testCluster.ts';
 
 type Response = Encodable<typeof fetchApi.response>;
 type PartitionResponse = Response['responses'][number]['partitions'][number];
@@ -25,14 +25,14 @@ export const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA',
 /** Batches of one record each, with the epochs and offsets that the leader of them gave. */
 export function written(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
-  for (const value of values) log.appendAsLeader(batchOf([value], 0), epoch, 0, 'client');
+  for (const value of values) log.appendAsLeader(createBatch([value], 0), epoch, 0, 'client');
   return log.read(baseOffset, 2 ** 20, log.logEndOffset, true).records.map((bytes) => Buffer.from(bytes));
 }
 
 /** As `written`, all in one batch. */
 export function writtenTogether(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
-  log.appendAsLeader(batchOf(values, 0), epoch, 0, 'client');
+  log.appendAsLeader(createBatch(values, 0), epoch, 0, 'client');
   return log.read(baseOffset, 2 ** 20, log.logEndOffset, true).records.map((bytes) => Buffer.from(bytes));
 }
 

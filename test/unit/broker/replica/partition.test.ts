@@ -6,7 +6,7 @@ import type { PartitionRegistration, TopicImage } from '../../../../src/broker/c
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { Partition } from '../../../../src/broker/replica/partition.ts';
-import { assertError, batchOf } from '../testCluster.ts';
+import { assertError, createBatch } from '../testCluster.ts';
 
 const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [] };
 
@@ -60,7 +60,7 @@ class Leader {
   }
 
   append(count = 1): void {
-    for (let each = 0; each < count; each++) this.partition.append(batchOf(['x'], 0), 'client');
+    for (let each = 0; each < count; each++) this.partition.append(createBatch(['x'], 0), 'client');
   }
 
   fetched(replica: number, offset: number, brokerEpoch = 0): void {

@@ -13,7 +13,7 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 import type { alterPartitionApi } from '../../../../src/protocol/messages/alterPartition.ts';
 import type { Decoded, Encodable } from '../../../../src/protocol/schema.ts';
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
-import { batchOf } from '../testCluster.ts';
+import { createBatch } from '../testCluster.ts';
 
 type Request = Decoded<typeof alterPartitionApi.request>;
 type Response = Encodable<typeof alterPartitionApi.response>;
@@ -119,7 +119,7 @@ class Leader {
   }
 
   append(value: string): void {
-    assert.equal(this.partition.append(batchOf([value], 0), 'client').error, 0);
+    assert.equal(this.partition.append(createBatch([value], 0), 'client').error, 0);
   }
 
   fetched(replica: number, offset: number): void {

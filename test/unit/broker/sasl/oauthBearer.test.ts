@@ -11,7 +11,7 @@ const mechanism = oauthBearerMechanism((token) =>
 );
 
 describe('OAUTHBEARER', () => {
-  const begin = (text: string) => mechanism.start().evaluate(Buffer.from(text), 0);
+  const evaluateFirst = (text: string) => mechanism.start().evaluate(Buffer.from(text), 0);
 
   it('takes a token, with extensions, an authorization id, and any case of the scheme', () => {
     for (const text of [
@@ -19,7 +19,11 @@ describe('OAUTHBEARER', () => {
       'n,a=anna,\x01auth=bearer  good\x01\x01',
       'n,,\x01traceId=1 2\x01auth=BEARER good\x01logicalCluster=x\x01\x01',
     ])
-      assert.deepEqual(begin(text), { challenge: Buffer.alloc(0), principal: 'anna', expiresAt: 10_000 });
+      assert.deepEqual(evaluateFirst(text), {
+        challenge: Buffer.alloc(0),
+        principal: 'anna',
+        expiresAt: 10_000,
+      });
   });
 
   it('refuses a message that is none, and says only that', () => {
@@ -35,35 +39,39 @@ describe('OAUTHBEARER', () => {
       'n,,\x01auth=Bearer good\x01trace1=x\x01\x01',
       'y,,\x01auth=Bearer good\x01\x01',
     ])
-      assert.throws(() => begin(text), /invalid credentials with SASL mechanism OAUTHBEARER$/, text);
-    assert.throws(() => begin('n,a=you,\x01auth=Bearer good\x01\x01'), /authorization id \(you\).*\(anna\)/);
+      assert.throws(() => evaluateFirst(text), /invalid credentials with SASL mechanism OAUTHBEARER$/, text);
+    assert.throws(
+      () => evaluateFirst('n,a=you,\x01auth=Bearer good\x01\x01'),
+      /authorization id \(you\).*\(anna\)/,
+    );
   });
 
   it('says in JSON why it refuses a token, and fails when the client has heard it', () => {
     const exchange = mechanism.start();
-    const refusal = '{"status":"insufficient_scope", "scope":"[a, b]"}';
+    const errorJson = '{"status":"insufficient_scope", "scope":"[a, b]"}';
     const step = exchange.evaluate(Buffer.from('n,,\x01auth=Bearer bad\x01\x01'), 0);
-    assert.deepEqual([step.challenge.toString(), step.principal], [refusal, undefined]);
+    assert.deepEqual([step.challenge.toString(), step.principal], [errorJson, undefined]);
     assert.throws(
       () => exchange.evaluate(Buffer.from('\x01'), 0),
       (error) =>
         error instanceof SaslFailure &&
-        error.message === refusal &&
+        error.message === errorJson &&
         error.reason === 'the token lacks the scope a',
     );
   });
 
   it('holds no longer than the token, and is renewed with another', () => {
-    const login = new Authenticator({ mechanisms: [mechanism], maxReauthMs: 0 });
-    const show = (now: number) => login.authenticate(Buffer.from('n,,\x01auth=Bearer good\x01\x01'), now);
-    login.handshake('OAUTHBEARER', 1);
-    assert.equal(show(4_000).sessionLifetimeMs, 6_000);
-    assert.deepEqual([login.allows(0, 9_999), login.allows(0, 10_000)], [true, false]);
-    assert.equal(login.handshake('OAUTHBEARER', 1).errorCode, 0);
-    assert.equal(show(9_000).sessionLifetimeMs, 1_000);
+    const authenticator = new Authenticator({ mechanisms: [mechanism], maxReauthMs: 0 });
+    const authenticate = (now: number) =>
+      authenticator.authenticate(Buffer.from('n,,\x01auth=Bearer good\x01\x01'), now);
+    authenticator.handshake('OAUTHBEARER', 1);
+    assert.equal(authenticate(4_000).sessionLifetimeMs, 6_000);
+    assert.deepEqual([authenticator.allows(0, 9_999), authenticator.allows(0, 10_000)], [true, false]);
+    assert.equal(authenticator.handshake('OAUTHBEARER', 1).errorCode, 0);
+    assert.equal(authenticate(9_000).sessionLifetimeMs, 1_000);
     const shorter = new Authenticator({ mechanisms: [mechanism], maxReauthMs: 500 });
     shorter.handshake('OAUTHBEARER', 1);
-    const answer = shorter.authenticate(Buffer.from('n,,\x01auth=Bearer good\x01\x01'), 4_000);
-    assert.equal(answer.sessionLifetimeMs, 500);
+    const response = shorter.authenticate(Buffer.from('n,,\x01auth=Bearer good\x01\x01'), 4_000);
+    assert.equal(response.sessionLifetimeMs, 500);
   });
 });

@@ -23,33 +23,33 @@ const scram = scramMechanism({
   credential: (user) => (user === 'user' ? credential : undefined),
   nonce: () => '%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0',
 });
-const first = 'n,,n=user,r=rOprNGfwEbeRWgbNEkqO';
-const last =
+const clientFirst = 'n,,n=user,r=rOprNGfwEbeRWgbNEkqO';
+const clientFinal =
   'c=biws,r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=';
 
 describe('SCRAM-SHA-256', () => {
   it('speaks as RFC 7677 has it', () => {
     const exchange = scram.start();
-    const challenge = exchange.evaluate(Buffer.from(first), 0);
+    const challenge = exchange.evaluate(Buffer.from(clientFirst), 0);
     assert.equal(
       challenge.challenge.toString(),
       'r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096',
     );
     assert.equal(challenge.principal, undefined);
-    const end = exchange.evaluate(Buffer.from(last), 0);
+    const end = exchange.evaluate(Buffer.from(clientFinal), 0);
     assert.equal(end.challenge.toString(), 'v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=');
     assert.equal(end.principal, 'user');
   });
 
   for (const [what, messages] of Object.entries({
-    'an unknown user': [first.replace('n=user', 'n=nobody')],
-    'another authorization id': [first.replace('n,,', 'n,a=other,')],
-    'channel binding': [first.replace('n,,', 'p=tls-unique,,')],
+    'an unknown user': [clientFirst.replace('n=user', 'n=nobody')],
+    'another authorization id': [clientFirst.replace('n,,', 'n,a=other,')],
+    'channel binding': [clientFirst.replace('n,,', 'p=tls-unique,,')],
     'no message at all': [''],
-    'another nonce': [first, last.replace('rOprNGfwEbeRWgbNEkqO%', 'rOprNGfwEbeRWgbNEkqO&')],
-    'a wrong proof': [first, last.replace('p=dHz', 'p=dHy')],
-    'a short proof': [first, last.replace(/p=.*/, 'p=dHzb')],
-    'no proof': [first, last.replace(/,p=.*/, '')],
+    'another nonce': [clientFirst, clientFinal.replace('rOprNGfwEbeRWgbNEkqO%', 'rOprNGfwEbeRWgbNEkqO&')],
+    'a wrong proof': [clientFirst, clientFinal.replace('p=dHz', 'p=dHy')],
+    'a short proof': [clientFirst, clientFinal.replace(/p=.*/, 'p=dHzb')],
+    'no proof': [clientFirst, clientFinal.replace(/,p=.*/, '')],
   })) {
     it(`refuses ${what}, and says only that`, () => {
       const exchange = scram.start();
@@ -72,7 +72,7 @@ describe('PLAIN', () => {
   });
 
   it('refuses anything else', () => {
-    for (const wrong of [
+    for (const message of [
       '\0me\0wrong',
       '\0you\0secret',
       '',
@@ -81,7 +81,7 @@ describe('PLAIN', () => {
       '\0me\0secret\0',
       'you\0me\0secret',
     ]) {
-      assert.throws(() => evaluate(wrong), SaslFailure, JSON.stringify(wrong));
+      assert.throws(() => evaluate(message), SaslFailure, JSON.stringify(message));
     }
   });
 });

@@ -13,7 +13,7 @@ const acl = {
   operation: 3,
   permissionType: 3,
 };
-const every = {
+const matchAll = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
   patternTypeFilter: 1,
@@ -61,7 +61,7 @@ describe('ACLs', () => {
     });
   }
 
-  for (const [what, filter, gone] of [
+  for (const [what, filter, deletedNames] of [
     ['everything', {}, ['orders', 'ord', '*']],
     ['a name', { resourceNameFilter: 'orders' }, ['orders']],
     [
@@ -81,12 +81,12 @@ describe('ACLs', () => {
         { ...acl, resourceName: '*' },
       ];
       apply(state, createAcls(state, { creations }));
-      const { filterResults } = apply(state, deleteAcls(state, { filters: [{ ...every, ...filter }] }));
+      const { filterResults } = apply(state, deleteAcls(state, { filters: [{ ...matchAll, ...filter }] }));
       assert.deepEqual(
         filterResults[0]?.matchingAcls.map(({ resourceName }) => resourceName),
-        gone,
+        deletedNames,
       );
-      assert.equal(state.image.acls.size, 3 - gone.length);
+      assert.equal(state.image.acls.size, 3 - deletedNames.length);
     });
   }
 
@@ -94,8 +94,8 @@ describe('ACLs', () => {
     const state = new TestState();
     apply(state, createAcls(state, { creations: [acl] }));
     const filters = [
-      { ...every, resourceTypeFilter: 99 },
-      { ...every, operation: 99 },
+      { ...matchAll, resourceTypeFilter: 99 },
+      { ...matchAll, operation: 99 },
     ];
     const { filterResults } = apply(state, deleteAcls(state, { filters }));
     assert.deepEqual(

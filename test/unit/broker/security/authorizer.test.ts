@@ -8,7 +8,7 @@ import { authorizedOperations, type ClientPermissions } from '../../../../src/br
 import { operations, resourceTypes } from '../../../../src/broker/security/resources.ts';
 
 /** `allow User:anna read topic orders`, with `orders.*` for a prefix, and `from HOST` behind it. */
-function rule(text: string, id: number): Acl {
+function parseAcl(text: string, id: number): Acl {
   const [permission, principal = '', operation = '', type = '', pattern = '', , host = '*'] = text.split(' ');
   const isPrefix = pattern.length > 1 && pattern.endsWith('*');
   return {
@@ -23,10 +23,14 @@ function rule(text: string, id: number): Acl {
   };
 }
 
-function rightsOf(rules: readonly string[], principal = 'User:anna', options = {}): ClientPermissions {
+function createPermissions(
+  rules: readonly string[],
+  principal = 'User:anna',
+  options = {},
+): ClientPermissions {
   const acls = new Acls();
   rules.forEach((text, index) => {
-    acls.add(rule(text, index));
+    acls.add(parseAcl(text, index));
   });
   const authorizer = new Authorizer(acls, {
     superUsers: ['User:admin'],
@@ -37,7 +41,7 @@ function rightsOf(rules: readonly string[], principal = 'User:anna', options = {
 }
 
 describe('rights', () => {
-  for (const [rules, allowed, refused] of [
+  for (const [rules, allowed, denied] of [
     [[], [], ['read orders']],
     [
       ['allow User:anna read topic orders'],
@@ -57,40 +61,44 @@ describe('rights', () => {
     [['allow User:anna all topic *', 'deny User:* read topic orders'], ['describe orders'], ['read orders']],
   ] as const) {
     it(`with ${rules.join(' and ') || 'no rule'}`, () => {
-      const rights = rightsOf(rules);
-      const may = (text: string): boolean => {
+      const permissions = createPermissions(rules);
+      const isAllowed = (text: string): boolean => {
         const [operation, name = ''] = text.split(' ');
-        return rights.allows(operation as 'read', 'topic', name);
+        return permissions.allows(operation as 'read', 'topic', name);
       };
-      assert.deepEqual([allowed.filter((text) => !may(text)), refused.filter(may)], [[], []]);
+      assert.deepEqual([allowed.filter((text) => !isAllowed(text)), denied.filter(isAllowed)], [[], []]);
     });
   }
 
   it('are all there for a super user, whatever is denied', () => {
-    assert.ok(rightsOf(['deny User:* all topic *'], 'User:admin').allows('delete', 'topic', 'orders'));
+    assert.ok(
+      createPermissions(['deny User:* all topic *'], 'User:admin').allows('delete', 'topic', 'orders'),
+    );
   });
 
   it('without any ACL are what the setting says', () => {
-    const rights = rightsOf(['allow User:bert read topic orders'], 'User:anna', { allowsWithoutAcl: true });
-    assert.ok(rights.allows('read', 'topic', 'bills'));
-    assert.ok(!rights.allows('read', 'topic', 'orders'), 'the topic has an ACL for another user');
+    const permissions = createPermissions(['allow User:bert read topic orders'], 'User:anna', {
+      allowsWithoutAcl: true,
+    });
+    assert.ok(permissions.allows('read', 'topic', 'bills'));
+    assert.ok(!permissions.allows('read', 'topic', 'orders'), 'the topic has an ACL for another user');
   });
 
   it('go with the ACL that gave them', () => {
     const acls = new Acls();
-    const rights = new Authorizer(acls, { superUsers: [], allowsWithoutAcl: false }).permissionsFor(
+    const permissions = new Authorizer(acls, { superUsers: [], allowsWithoutAcl: false }).permissionsFor(
       'User:anna',
       '',
     );
     for (const pattern of ['orders', 'ord*']) {
-      acls.add(rule(`allow User:anna read topic ${pattern}`, 1));
-      assert.ok(rights.allows('read', 'topic', 'orders'));
+      acls.add(parseAcl(`allow User:anna read topic ${pattern}`, 1));
+      assert.ok(permissions.allows('read', 'topic', 'orders'));
       acls.remove('1');
-      assert.ok(!rights.allows('read', 'topic', 'orders'));
+      assert.ok(!permissions.allows('read', 'topic', 'orders'));
     }
   });
 
-  for (const [rules, may] of [
+  for (const [rules, isAllowed] of [
     [[], false],
     [['allow User:anna write topic orders'], true],
     [['allow User:anna read topic orders'], false],
@@ -100,13 +108,16 @@ describe('rights', () => {
     [['allow User:anna write topic *', 'deny User:anna write topic ord*'], true],
     [['allow User:anna write topic *', 'deny User:* all topic *'], false],
   ] as const) {
-    it(`to write to some topic: ${may}, with ${rules.join(' and ') || 'no rule'}`, () => {
-      assert.equal(rightsOf(rules).allowsAny('write', 'topic'), may);
+    it(`to write to some topic: ${isAllowed}, with ${rules.join(' and ') || 'no rule'}`, () => {
+      assert.equal(createPermissions(rules).allowsAny('write', 'topic'), isAllowed);
     });
   }
 
   it('are told as bits', () => {
-    const rights = rightsOf(['allow User:anna read topic orders', 'allow User:anna delete topic orders']);
-    assert.equal(authorizedOperations(rights, 'topic', 'orders'), (1 << 3) | (1 << 6) | (1 << 8));
+    const permissions = createPermissions([
+      'allow User:anna read topic orders',
+      'allow User:anna delete topic orders',
+    ]);
+    assert.equal(authorizedOperations(permissions, 'topic', 'orders'), (1 << 3) | (1 << 6) | (1 << 8));
   });
 });

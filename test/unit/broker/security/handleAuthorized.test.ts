@@ -17,10 +17,10 @@ import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
 import { requestFor } from '../handlers/anyRequest.ts';
-import { batchOf, TestCluster } from '../testCluster.ts';
+import { createBatch, TestCluster } from '../testCluster.ts';
 
 /** They are asked by everybody, or look at rights themselves. */
-const withoutNeeds = [
+const apisWithoutRequiredAcls = [
   'Fetch',
   'Metadata',
   'ListGroups',
@@ -38,24 +38,24 @@ const withoutNeeds = [
   'PushTelemetry',
 ];
 
-const refusal = /"(errorCode|partitionErrorCode)":(29|30|31|53)\b/;
+const authorizationError = /"(errorCode|partitionErrorCode)":(29|30|31|53)\b/;
 
 describe('a client without rights', () => {
   for (const { api, ...handler } of clientHandlers.values()) {
-    if (withoutNeeds.includes(api.name)) continue;
+    if (apisWithoutRequiredAcls.includes(api.name)) continue;
     it(`is refused by ${api.name} in every version, and the handler hears nothing of it`, () => {
       for (let apiVersion = api.minVersion; apiVersion <= api.maxVersion; apiVersion++) {
-        const answers: unknown[] = [];
+        const responses: unknown[] = [];
         const context = { apiVersion, permissions: { allows: () => false, allowsAny: () => false } };
         handleAuthorized(
           { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} reached the handler`) },
           { image: { topicsById: new Map() } } as unknown as Broker,
           requestFor(api.name) as never,
           context as unknown as RequestContext,
-          (answer) => answers.push(answer),
+          (response) => responses.push(response),
         );
-        assert.equal(answers.length, 1);
-        assert.match(JSON.stringify(answers), refusal, `version ${apiVersion}`);
+        assert.equal(responses.length, 1);
+        assert.match(JSON.stringify(responses), authorizationError, `version ${apiVersion}`);
       }
     });
   }
@@ -75,11 +75,11 @@ describe('a client with few rights', () => {
     principal = 'User:CN=anna',
   ): void {
     const creation = { resourceType, resourceName, principal, host: '*', operation, permissionType: 3 };
-    const { results } = admin.ask(createAclsApi, { creations: [creation] });
+    const { results } = admin.request(createAclsApi, { creations: [creation] });
     assert.deepEqual(results, [{ errorCode: 0, errorMessage: null }]);
-    const known = { ...everything, resourceNameFilter: resourceName, operation };
+    const filter = { ...matchAll, resourceNameFilter: resourceName, operation };
     test.until('every broker knows it', () =>
-      test.running.every(({ image }) => image.acls.matching(known).length > 0),
+      test.running.every(({ image }) => image.acls.matching(filter).length > 0),
     );
   }
 
@@ -90,7 +90,7 @@ describe('a client with few rights', () => {
       replicationFactor: -1,
       assignments: [{ partitionIndex: 0, brokerIds: [1] }],
     }));
-    const created = admin.ask(createTopicsApi, { topics }).topics.map(({ errorCode }) => errorCode);
+    const created = admin.request(createTopicsApi, { topics }).topics.map(({ errorCode }) => errorCode);
     assert.deepEqual(created, [0, 0]);
     allow(3, 'open');
   });
@@ -98,43 +98,46 @@ describe('a client with few rights', () => {
   it('sees its own topics, and hears of no others', () => {
     const names = ({ topics }: { readonly topics: readonly { readonly name: string | null }[] }) =>
       topics.map(({ name }) => name);
-    assert.deepEqual(names(anna.ask(metadataApi, { topics: null })), ['open']);
-    assert.deepEqual(names(admin.ask(metadataApi, { topics: null })), ['open', 'secret']);
-    assert.deepEqual(names(anna.ask(describeTopicPartitionsApi, { topics: [] })), ['open']);
-    const asked = ['open', 'secret', 'nothing'].map((name) => ({ name }));
+    assert.deepEqual(names(anna.request(metadataApi, { topics: null })), ['open']);
+    assert.deepEqual(names(admin.request(metadataApi, { topics: null })), ['open', 'secret']);
+    assert.deepEqual(names(anna.request(describeTopicPartitionsApi, { topics: [] })), ['open']);
+    const requested = ['open', 'secret', 'nothing'].map((name) => ({ name }));
     const errors = [0, 29, 29];
-    const listed = anna.ask(describeTopicPartitionsApi, { topics: asked }).topics;
+    const listed = anna.request(describeTopicPartitionsApi, { topics: requested }).topics;
     assert.deepEqual(
       ['open', 'secret', 'nothing'].map((name) => listed.find((topic) => topic.name === name)?.errorCode),
       errors,
     );
-    const topics = asked.map((topic) => ({ ...topic, topicId: zeroUuid }));
+    const topics = requested.map((topic) => ({ ...topic, topicId: zeroUuid }));
     assert.deepEqual(
       anna
-        .ask(metadataApi, { topics, allowAutoTopicCreation: true })
+        .request(metadataApi, { topics, allowAutoTopicCreation: true })
         .topics.map(({ errorCode }) => errorCode),
       errors,
     );
   });
 
   it('is told what it may do', () => {
-    const ask = (client: typeof anna) => {
-      const { topics } = client.ask(metadataApi, { topics: null, includeTopicAuthorizedOperations: true });
+    const query = (client: typeof anna) => {
+      const { topics } = client.request(metadataApi, {
+        topics: null,
+        includeTopicAuthorizedOperations: true,
+      });
       return topics[0]?.topicAuthorizedOperations;
     };
-    assert.deepEqual([ask(anna), ask(admin)], [0b1_0000_1000, 0b1101_1111_1000]);
-    const ofCluster = (client: typeof anna) =>
-      client.ask(describeClusterApi, { includeClusterAuthorizedOperations: true })
+    assert.deepEqual([query(anna), query(admin)], [0b1_0000_1000, 0b1101_1111_1000]);
+    const getClusterOperations = (client: typeof anna) =>
+      client.request(describeClusterApi, { includeClusterAuthorizedOperations: true })
         .clusterAuthorizedOperations;
-    assert.deepEqual([ofCluster(anna), ofCluster(admin)], [0, 0b1_1111_1010_0000]);
+    assert.deepEqual([getClusterOperations(anna), getClusterOperations(admin)], [0, 0b1_1111_1010_0000]);
   });
 
   it('writes to what it may write to, in one request with what it may not', () => {
     allow(4, 'open');
-    const partitionData = [{ index: 0, records: batchOf(['x'], test.now) }];
+    const partitionData = [{ index: 0, records: createBatch(['x'], test.now) }];
     const topicData = ['open', 'secret'].map((name) => ({ name, topicId: zeroUuid, partitionData }));
     const body = { transactionalId: null, acks: 1, timeoutMs: 1000, topicData };
-    const { responses } = anna.ask(produceApi, body, 12);
+    const { responses } = anna.request(produceApi, body, 12);
     assert.deepEqual(
       responses.map(({ name, partitionResponses }) => [name, partitionResponses[0]?.errorCode]),
       [
@@ -142,9 +145,9 @@ describe('a client with few rights', () => {
         ['secret', 29],
       ],
     );
-    const silent = test.client(1, 'CN=anna');
-    silent.begin(produceApi, { ...body, acks: 0 }, 12);
-    assert.match(silent.closed ?? '', /expects no response/);
+    const acksZeroClient = test.client(1, 'CN=anna');
+    acksZeroClient.sendRequest(produceApi, { ...body, acks: 0 }, 12);
+    assert.match(acksZeroClient.closed ?? '', /expects no response/);
     assert.equal(test.replica(1, 'open').log.logEndOffset, 2);
     assert.equal(test.replica(1, 'secret').log.logEndOffset, 0);
   });
@@ -153,13 +156,13 @@ describe('a client with few rights', () => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
     const topics = [{ topic: 'open', topicId: zeroUuid, partitions }];
     const body = { maxWaitMs: 0, minBytes: 1, isolationLevel: 0, forgottenTopicsData: [] };
-    const errorsOf = ({ responses }: ReturnType<typeof fetch>) =>
+    const getErrorCodes = ({ responses }: ReturnType<typeof fetch>) =>
       responses.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode));
-    const fetch = (sessionId: number, sessionEpoch: number, asked: typeof topics) =>
-      anna.ask(fetchApi, { ...body, sessionId, sessionEpoch, topics: asked }, 12);
+    const fetch = (sessionId: number, sessionEpoch: number, requested: typeof topics) =>
+      anna.request(fetchApi, { ...body, sessionId, sessionEpoch, topics: requested }, 12);
     const first = fetch(0, 0, topics);
-    assert.deepEqual(errorsOf(first), [0]);
-    admin.ask(createAclsApi, {
+    assert.deepEqual(getErrorCodes(first), [0]);
+    admin.request(createAclsApi, {
       creations: [
         {
           resourceType: 2,
@@ -172,25 +175,25 @@ describe('a client with few rights', () => {
       ],
     });
     test.until('the leader knows it', () => test.cluster.broker(1)?.image.acls.size === 3);
-    assert.deepEqual(errorsOf(fetch(first.sessionId, 1, [])), [29]);
+    assert.deepEqual(getErrorCodes(fetch(first.sessionId, 1, [])), [29]);
   });
 
   it('deletes nothing, and is an idempotent producer as soon as it may write to any topic', () => {
     const topics = [{ name: 'secret', topicId: zeroUuid }];
-    assert.equal(anna.ask(deleteTopicsApi, { topics, timeoutMs: 1000 }).responses[0]?.errorCode, 29);
-    const ask = (client: typeof anna) =>
-      client.ask(initProducerIdApi, { transactionalId: null, transactionTimeoutMs: 1000 }).errorCode;
-    assert.deepEqual([ask(anna), ask(test.client(1))], [0, 31]);
+    assert.equal(anna.request(deleteTopicsApi, { topics, timeoutMs: 1000 }).responses[0]?.errorCode, 29);
+    const query = (client: typeof anna) =>
+      client.request(initProducerIdApi, { transactionalId: null, transactionTimeoutMs: 1000 }).errorCode;
+    assert.deepEqual([query(anna), query(test.client(1))], [0, 31]);
   });
 
   it('sees no ACLs, and none of the groups of others', () => {
-    assert.equal(anna.ask(describeAclsApi, everything).errorCode, 31);
-    assert.equal(admin.ask(describeAclsApi, everything).resources.length, 1);
-    assert.deepEqual(anna.ask(listGroupsApi, {}).groups, []);
+    assert.equal(anna.request(describeAclsApi, matchAll).errorCode, 31);
+    assert.equal(admin.request(describeAclsApi, matchAll).resources.length, 1);
+    assert.deepEqual(anna.request(listGroupsApi, {}).groups, []);
   });
 });
 
-const everything = {
+const matchAll = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
   patternTypeFilter: 1,

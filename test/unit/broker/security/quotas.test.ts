@@ -13,7 +13,7 @@ import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
 import { TestState } from '../controller/controllerState.ts';
-import { batchOf, TestCluster } from '../testCluster.ts';
+import { createBatch, TestCluster } from '../testCluster.ts';
 
 const key = 'producer_byte_rate';
 const anna = { user: 'anna', clientId: 'app' };
@@ -28,11 +28,11 @@ function entity(text: string): QuotaEntity {
 }
 
 function quotas(values: Readonly<Record<string, number>>, rate: string = key): Quotas {
-  const made = new Quotas();
+  const quotaStore = new Quotas();
   for (const [text, value] of Object.entries(values)) {
-    made.replay({ entity: entity(text), key: rate, value, remove: false });
+    quotaStore.replay({ entity: entity(text), key: rate, value, remove: false });
   }
-  return made;
+  return quotaStore;
 }
 
 describe('quotas', () => {
@@ -56,14 +56,14 @@ describe('quotas', () => {
   });
 
   it('let a client wait until its rate is right again', () => {
-    const use = new ClientQuotaManager(quotas({ 'user=anna': 1_000 }), configs);
+    const manager = new ClientQuotaManager(quotas({ 'user=anna': 1_000 }), configs);
     const record = (bytes: number, now: number, clientId = 'a') =>
-      use.recordProduce({ user: 'anna', clientId }, bytes, now);
+      manager.recordProduce({ user: 'anna', clientId }, bytes, now);
     assert.equal(record(10_000, 0), 0, 'a burst of ten seconds is allowed');
     assert.equal(record(2_000, 500), 1_500);
     assert.equal(record(0, 2_500, 'b'), 1_500, 'clients of a user share it');
     assert.equal(record(1_000, 20_000), 0, 'old samples expire');
-    assert.equal(use.recordProduce({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
+    assert.equal(manager.recordProduce({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
   });
 
   it('let nobody wait longer than an answer can say', () => {
@@ -71,24 +71,24 @@ describe('quotas', () => {
     const client = test.client(1);
     test.createTopic('orders', [[1]], { 'max.message.bytes': '10000000' });
     const ops = [{ key, value: 1, remove: false }];
-    client.ask(alterClientQuotasApi, {
+    client.request(alterClientQuotasApi, {
       entries: [{ entity: entity('client-id=test'), ops }],
       validateOnly: false,
     });
     test.advance(100);
-    const partitionData = [{ index: 0, records: batchOf(['x'.repeat(3_000_000)], test.now) }];
+    const partitionData = [{ index: 0, records: createBatch(['x'.repeat(3_000_000)], test.now) }];
     const topicData = [{ name: 'orders', topicId: zeroUuid, partitionData }];
     const body = { transactionalId: null, acks: 1, timeoutMs: 1000, topicData };
-    assert.equal(client.ask(produceApi, body, 12).throttleTimeMs, 2 ** 31 - 1);
+    assert.equal(client.request(produceApi, body, 12).throttleTimeMs, 2 ** 31 - 1);
   });
 
   it('forget clients that have gone', () => {
-    const use = new ClientQuotaManager(quotas({ 'client-id=*': 1_000 }), configs);
+    const manager = new ClientQuotaManager(quotas({ 'client-id=*': 1_000 }), configs);
     for (let second = 0; second < 100; second += 1) {
-      use.recordProduce({ user: 'anna', clientId: `client-${second}` }, 1, second * 1_000);
-      use.recordProduce({ user: 'anna', clientId: 'stays' }, 1, second * 1_000);
+      manager.recordProduce({ user: 'anna', clientId: `client-${second}` }, 1, second * 1_000);
+      manager.recordProduce({ user: 'anna', clientId: 'stays' }, 1, second * 1_000);
     }
-    assert.equal(use.trackedKeyCount, 12);
+    assert.equal(manager.trackedKeyCount, 12);
   });
 
   for (const [what, text, op, errorCode] of [
@@ -115,22 +115,25 @@ describe('quotas', () => {
     const test = TestCluster.started({ nodes: 1 });
     test.createTopic('orders', [[1]]);
     const client = test.client(1);
-    const ops = ['producer_byte_rate', 'consumer_byte_rate'].map((each) => ({
-      key: each,
+    const ops = ['producer_byte_rate', 'consumer_byte_rate'].map((quotaKey) => ({
+      key: quotaKey,
       value: 100,
       remove: false,
     }));
     const entries = [{ entity: entity('client-id=test'), ops }];
-    assert.equal(client.ask(alterClientQuotasApi, { entries, validateOnly: false }).entries[0]?.errorCode, 0);
+    assert.equal(
+      client.request(alterClientQuotasApi, { entries, validateOnly: false }).entries[0]?.errorCode,
+      0,
+    );
     test.advance(100);
-    const partitionData = [{ index: 0, records: batchOf(['x'.repeat(2_000)], test.now) }];
+    const partitionData = [{ index: 0, records: createBatch(['x'.repeat(2_000)], test.now) }];
     const topicData = [{ name: 'orders', topicId: zeroUuid, partitionData }];
     const body = { transactionalId: null, acks: 1, timeoutMs: 1000, topicData };
     const before = test.now;
-    const { throttleTimeMs, responses } = client.ask(produceApi, body, 12);
+    const { throttleTimeMs, responses } = client.request(produceApi, body, 12);
     assert.equal(responses[0]?.partitionResponses[0]?.errorCode, 0);
     assert.ok(throttleTimeMs > 10_000 && test.now - before < 100, `${throttleTimeMs} ms`);
-    const next = client.begin(metadataApi, { topics: null });
+    const next = client.sendRequest(metadataApi, { topics: null });
     test.advance(throttleTimeMs - 200);
     assert.equal(next.response, undefined);
     test.advance(300);
@@ -146,7 +149,7 @@ describe('quotas', () => {
     const fetch = (fetchOffset: number, sessionEpoch = 0) => {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 7_000 }];
       const topics = [{ topic: 'orders', topicId: zeroUuid, partitions }];
-      return client.ask(
+      return client.request(
         fetchApi,
         { maxWaitMs: 0, minBytes: 1, isolationLevel: 0, sessionEpoch, topics, forgottenTopicsData: [] },
         12,
@@ -160,58 +163,58 @@ describe('quotas', () => {
     assert.ok(second.throttleTimeMs > 1_000 && second.throttleTimeMs < 4_000, `${second.throttleTimeMs} ms`);
     // As Kafka has it, the first messages count for eleven seconds, so that one wait may follow another.
     let next = second;
-    for (const since = test.now; next.throttleTimeMs > 0; next = fetch(1)) {
+    for (const startMs = test.now; next.throttleTimeMs > 0; next = fetch(1)) {
       test.advance(next.throttleTimeMs);
-      assert.ok(test.now - since < 14_000);
+      assert.ok(test.now - startMs < 14_000);
     }
     assert.equal(next.responses.length, 1);
   });
 
   it('bring a batch that is larger than all that may come at once', () => {
-    const use = new ClientQuotaManager(quotas({ 'user=anna': 10 }, 'consumer_byte_rate'), configs);
-    assert.equal(use.maxBurstBytes(anna), 100);
-    assert.equal(use.recordFetch(anna, 1_000, 0), 0);
-    assert.equal(use.recordFetch(anna, 1, 0), 90_100);
+    const manager = new ClientQuotaManager(quotas({ 'user=anna': 10 }, 'consumer_byte_rate'), configs);
+    assert.equal(manager.maxBurstBytes(anna), 100);
+    assert.equal(manager.recordFetch(anna, 1_000, 0), 0);
+    assert.equal(manager.recordFetch(anna, 1, 0), 90_100);
   });
 
   it('of requests are in percent of a thread, and let nobody wait for more than a sample', () => {
-    const use = new ClientQuotaManager(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
-    assert.equal(use.recordRequestTime(anna, 100, 0), 0, 'a burst of ten seconds is allowed');
-    assert.equal(use.recordRequestTime(anna, 5, 0), 500);
-    assert.equal(use.recordRequestTime(anna, 500, 2), 1_000);
+    const manager = new ClientQuotaManager(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
+    assert.equal(manager.recordRequestTime(anna, 100, 0), 0, 'a burst of ten seconds is allowed');
+    assert.equal(manager.recordRequestTime(anna, 5, 0), 500);
+    assert.equal(manager.recordRequestTime(anna, 500, 2), 1_000);
   });
 
   it('of requests count the work of each', () => {
-    const test = TestCluster.started({ nodes: 1, processorMs: steps(30) });
+    const test = TestCluster.started({ nodes: 1, processorMs: steppingClock(30) });
     const client = test.client(1);
     setQuota(test, client, 'client-id=test', 'request_percentage', 1);
-    const waits = Array.from({ length: 5 }, () => {
-      const { throttleTimeMs } = client.ask(metadataApi, { topics: [] });
+    const throttleTimes = Array.from({ length: 5 }, () => {
+      const { throttleTimeMs } = client.request(metadataApi, { topics: [] });
       test.advance(throttleTimeMs);
       return throttleTimeMs;
     });
-    assert.equal(waits[0], 0);
-    assert.equal(waits.at(-1), 1_000);
+    assert.equal(throttleTimes[0], 0);
+    assert.equal(throttleTimes.at(-1), 1_000);
   });
 
   it('of connections refuse those that are too many from one address', () => {
-    const made = new Quotas();
-    const [ip, one] = ['connection_creation_rate', { key: 'connection_creation_rate', remove: false }];
-    made.replay({ ...one, entity: entity('ip=*'), value: 1 });
-    made.replay({ ...one, entity: entity('ip=10.0.0.1'), value: 2 });
-    assert.equal(made.findConnectionLimit('10.0.0.1')?.perSecond, 2, ip);
-    const use = new ClientQuotaManager(made, configs);
-    const waits = Array.from({ length: 12 }, () => use.recordConnection('127.0.0.1', 0));
-    assert.deepEqual(waits, [...Array(10).fill(0), 1_000, 1_000]);
-    assert.equal(use.recordConnection('127.0.0.1', 11_000), 0);
+    const quotaStore = new Quotas();
+    const [ip, baseRecord] = ['connection_creation_rate', { key: 'connection_creation_rate', remove: false }];
+    quotaStore.replay({ ...baseRecord, entity: entity('ip=*'), value: 1 });
+    quotaStore.replay({ ...baseRecord, entity: entity('ip=10.0.0.1'), value: 2 });
+    assert.equal(quotaStore.findConnectionLimit('10.0.0.1')?.perSecond, 2, ip);
+    const manager = new ClientQuotaManager(quotaStore, configs);
+    const throttleTimes = Array.from({ length: 12 }, () => manager.recordConnection('127.0.0.1', 0));
+    assert.deepEqual(throttleTimes, [...Array(10).fill(0), 1_000, 1_000]);
+    assert.equal(manager.recordConnection('127.0.0.1', 11_000), 0);
   });
 
   it('of changes let a request through whole while there are tokens, and then none (KIP-599)', () => {
     const quota = new MutationQuotas(quotas({ 'user=anna': 1 }, 'controller_mutation_rate'), configs);
     quota.forRequest(anna, true, 0).take(21);
-    const refused = quota.forRequest(anna, true, 5_000);
-    assert.throws(() => refused.take(1), { code: errorCodes.THROTTLING_QUOTA_EXCEEDED });
-    assert.equal(refused.throttleTimeMs, 5_000);
+    const throttled = quota.forRequest(anna, true, 5_000);
+    assert.throws(() => throttled.take(1), { code: errorCodes.THROTTLING_QUOTA_EXCEEDED });
+    assert.equal(throttled.throttleTimeMs, 5_000);
     const older = quota.forRequest(anna, false, 5_000);
     older.take(1);
     assert.equal(older.throttleTimeMs, 6_000, 'an older client is throttled without an error');
@@ -225,9 +228,9 @@ describe('quotas', () => {
     setQuota(test, client, 'client-id=test', 'controller_mutation_rate', 1);
     const create = (name: string, version: number) => {
       const topics = [{ name, numPartitions: 12, replicationFactor: 1, assignments: [], configs: [] }];
-      const answer = client.ask(createTopicsApi, { topics, timeoutMs: 1_000 }, version);
-      test.advance(answer.throttleTimeMs);
-      return [answer.topics[0]?.errorCode, answer.throttleTimeMs > 0];
+      const response = client.request(createTopicsApi, { topics, timeoutMs: 1_000 }, version);
+      test.advance(response.throttleTimeMs);
+      return [response.topics[0]?.errorCode, response.throttleTimeMs > 0];
     };
     assert.deepEqual(create('a', 7), [0, false]);
     assert.deepEqual(create('b', 7), [errorCodes.THROTTLING_QUOTA_EXCEEDED, true]);
@@ -238,17 +241,20 @@ describe('quotas', () => {
 function setQuota(
   test: TestCluster,
   client: ReturnType<TestCluster['client']>,
-  whom: string,
+  entityText: string,
   rate: string,
   value: number,
 ): void {
-  const entries = [{ entity: entity(whom), ops: [{ key: rate, value, remove: false }] }];
-  assert.equal(client.ask(alterClientQuotasApi, { entries, validateOnly: false }).entries[0]?.errorCode, 0);
+  const entries = [{ entity: entity(entityText), ops: [{ key: rate, value, remove: false }] }];
+  assert.equal(
+    client.request(alterClientQuotasApi, { entries, validateOnly: false }).entries[0]?.errorCode,
+    0,
+  );
   test.advance(100);
 }
 
 /** A clock that goes on by so many milliseconds whenever it is read. */
-function steps(ms: number): () => number {
+function steppingClock(ms: number): () => number {
   let now = 0;
   return () => {
     now += ms;

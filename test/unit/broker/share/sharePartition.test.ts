@@ -11,7 +11,7 @@ const [gap, accept, release, reject, renew] = [0, 1, 2, 3, 4] as const;
 const [available, acknowledged, archived] = [0, 2, 4] as const;
 
 /** A partition whose log has batches of `size` records, and a clock. */
-class Desk {
+class SharePartitionHarness {
   now = 0;
   readonly #size: number;
   #end: number;
@@ -28,9 +28,9 @@ class Desk {
   }
 
   /** `0-4 x1`: from, to, and how often they were delivered. */
-  take(
+  acquire(
     memberId: string,
-    { maxRecords = 500, isRecordLimit = false, aborted = -1, from = 0, more = {} } = {},
+    { maxRecords = 500, isRecordLimit = false, aborted = -1, from = 0, more: limitOverrides = {} } = {},
   ): string {
     const fetchOffset = this.share.nextFetchOffset;
     const first = Math.max(from, Math.floor(fetchOffset / this.#size) * this.#size);
@@ -39,14 +39,14 @@ class Desk {
       const lastOffset = firstOffset + this.#size - 1;
       batches.push({ firstOffset, lastOffset, isAborted: firstOffset === aborted });
     }
-    const asked = { memberId, fetchOffset, batches, maxRecords, isRecordLimit, batchSize: 500 };
+    const request = { memberId, fetchOffset, batches, maxRecords, isRecordLimit, batchSize: 500 };
     return this.share
-      .acquire(asked, { ...limits, ...more }, this.now)
+      .acquire(request, { ...limits, ...limitOverrides }, this.now)
       .map(({ firstOffset, lastOffset, deliveryCount }) => `${firstOffset}-${lastOffset} x${deliveryCount}`)
       .join(', ');
   }
 
-  say(
+  acknowledge(
     memberId: string,
     firstOffset: number,
     lastOffset: number,
@@ -60,13 +60,13 @@ class Desk {
     );
   }
 
-  settle(change: StateWrite | undefined, isWritten = true): void {
+  completeWrite(change: StateWrite | undefined, isWritten = true): void {
     assert.ok(change);
     this.share.completeWrite(change.id, isWritten, limits, this.now);
   }
 }
 
-function refusal(run: () => unknown): number {
+function getErrorCode(run: () => unknown): number {
   try {
     run();
   } catch (error) {
@@ -77,17 +77,17 @@ function refusal(run: () => unknown): number {
 
 describe('a share partition', () => {
   it('gives each record to one member', () => {
-    const desk = new Desk({ size: 4, end: 12 });
-    assert.equal(desk.take('a', { maxRecords: 1 }), '0-3 x1');
-    assert.equal(desk.take('b', { maxRecords: 5, isRecordLimit: true }), '4-8 x1');
-    assert.equal(desk.take('a'), '9-11 x1');
-    assert.equal(desk.take('b'), '');
+    const harness = new SharePartitionHarness({ size: 4, end: 12 });
+    assert.equal(harness.acquire('a', { maxRecords: 1 }), '0-3 x1');
+    assert.equal(harness.acquire('b', { maxRecords: 5, isRecordLimit: true }), '4-8 x1');
+    assert.equal(harness.acquire('a'), '9-11 x1');
+    assert.equal(harness.acquire('b'), '');
   });
 
   it('is through with what is accepted, rejected or not there, once that is written', () => {
-    const desk = new Desk();
-    desk.take('a');
-    const change = desk.say('a', 0, 3, accept, reject, gap, accept);
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    const change = harness.acknowledge('a', 0, 3, accept, reject, gap, accept);
     assert.deepEqual(change, {
       id: 1,
       startOffset: 0,
@@ -98,99 +98,99 @@ describe('a share partition', () => {
         { firstOffset: 3, lastOffset: 3, deliveryState: acknowledged, deliveryCount: 1 },
       ],
     });
-    assert.equal(desk.share.startOffset, 0);
-    desk.settle(change);
-    assert.equal(desk.share.startOffset, 4);
+    assert.equal(harness.share.startOffset, 0);
+    harness.completeWrite(change);
+    assert.equal(harness.share.startOffset, 4);
   });
 
   it('offers what is released to others, but only once that is written', () => {
-    const desk = new Desk();
-    desk.take('a');
-    const change = desk.say('a', 2, 3, release);
-    assert.equal(desk.take('b'), '');
-    desk.settle(change);
-    assert.equal(desk.take('b'), '2-3 x2');
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    const change = harness.acknowledge('a', 2, 3, release);
+    assert.equal(harness.acquire('b'), '');
+    harness.completeWrite(change);
+    assert.equal(harness.acquire('b'), '2-3 x2');
   });
 
   it('leaves a member what it had when the change could not be written', () => {
-    const desk = new Desk();
-    desk.take('a');
-    desk.settle(desk.say('a', 0, 9, accept), false);
-    assert.equal(desk.take('b'), '');
-    desk.settle(desk.say('a', 0, 9, accept));
-    assert.equal(desk.share.startOffset, 10);
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    harness.completeWrite(harness.acknowledge('a', 0, 9, accept), false);
+    assert.equal(harness.acquire('b'), '');
+    harness.completeWrite(harness.acknowledge('a', 0, 9, accept));
+    assert.equal(harness.share.startOffset, 10);
   });
 
   it('takes records from a member that has them for too long, unless it renews its lock', () => {
-    const desk = new Desk();
-    desk.take('a');
-    desk.now = 20_000;
-    assert.equal(desk.say('a', 0, 4, renew), undefined);
-    assert.equal(desk.share.nextLockExpiryMs, 30_000);
-    desk.now = 30_000;
-    const lost = desk.share.expireLocks(limits, desk.now);
-    assert.deepEqual(lost?.stateBatches, [
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    harness.now = 20_000;
+    assert.equal(harness.acknowledge('a', 0, 4, renew), undefined);
+    assert.equal(harness.share.nextLockExpiryMs, 30_000);
+    harness.now = 30_000;
+    const expired = harness.share.expireLocks(limits, harness.now);
+    assert.deepEqual(expired?.stateBatches, [
       { firstOffset: 5, lastOffset: 9, deliveryState: available, deliveryCount: 1 },
     ]);
-    assert.equal(desk.take('b'), '5-9 x2');
-    assert.equal(desk.share.nextLockExpiryMs, 50_000);
+    assert.equal(harness.acquire('b'), '5-9 x2');
+    assert.equal(harness.share.nextLockExpiryMs, 50_000);
     assert.equal(
-      refusal(() => desk.say('a', 5, 9, accept)),
+      getErrorCode(() => harness.acknowledge('a', 5, 9, accept)),
       errorCodes.INVALID_RECORD_STATE,
     );
   });
 
   it('a change that could not be written in time is no reason to keep a lock', () => {
-    const desk = new Desk();
-    desk.take('a');
-    const change = desk.say('a', 0, 9, accept);
-    desk.now = 40_000;
-    assert.equal(desk.share.expireLocks(limits, desk.now), undefined);
-    desk.settle(change, false);
-    assert.equal(desk.take('b'), '0-9 x2');
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    const change = harness.acknowledge('a', 0, 9, accept);
+    harness.now = 40_000;
+    assert.equal(harness.share.expireLocks(limits, harness.now), undefined);
+    harness.completeWrite(change, false);
+    assert.equal(harness.acquire('b'), '0-9 x2');
   });
 
   it('gives what has come back several times out in smaller groups, in the end one by one, and then no more', () => {
-    const desk = new Desk({ end: 8 });
+    const harness = new SharePartitionHarness({ end: 8 });
     const seen: string[] = [];
     for (let round = 0; round < 6; round += 1) {
-      const taken = desk.take('a');
-      seen.push(taken);
-      const [first, last] = taken.split(' ')[0]?.split('-').map(Number) ?? [];
-      desk.settle(desk.say('a', first ?? 0, last ?? 0, release));
+      const acquired = harness.acquire('a');
+      seen.push(acquired);
+      const [first, last] = acquired.split(' ')[0]?.split('-').map(Number) ?? [];
+      harness.completeWrite(harness.acknowledge('a', first ?? 0, last ?? 0, release));
     }
     assert.deepEqual(seen, ['0-7 x1', '0-7 x2', '0-7 x3', '0-3 x4', '0-0 x5', '1-1 x5']);
-    assert.equal(desk.share.startOffset, 2);
+    assert.equal(harness.share.startOffset, 2);
   });
 
   it('has no more under way than it may, but what comes back may always go', () => {
-    const desk = new Desk({ end: 100 });
-    const more = { maxRecordLocks: 10 };
-    assert.equal(desk.take('a', { more }), '0-9 x1');
-    assert.equal(desk.share.canAcquire({ ...limits, ...more }), false);
-    desk.settle(desk.say('a', 4, 5, release));
-    assert.equal(desk.share.canAcquire({ ...limits, ...more }), true);
-    assert.equal(desk.take('b', { more }), '4-5 x2');
+    const harness = new SharePartitionHarness({ end: 100 });
+    const limitOverrides = { maxRecordLocks: 10 };
+    assert.equal(harness.acquire('a', { more: limitOverrides }), '0-9 x1');
+    assert.equal(harness.share.canAcquire({ ...limits, ...limitOverrides }), false);
+    harness.completeWrite(harness.acknowledge('a', 4, 5, release));
+    assert.equal(harness.share.canAcquire({ ...limits, ...limitOverrides }), true);
+    assert.equal(harness.acquire('b', { more: limitOverrides }), '4-5 x2');
   });
 
   it('passes over aborted transactions, and over what compaction has removed', () => {
-    const desk = new Desk({ size: 2, end: 10 });
-    assert.equal(desk.take('a', { aborted: 2 }), '0-1 x1, 4-9 x1');
-    desk.settle(desk.share.release('a', limits));
-    assert.equal(desk.take('b', { from: 6 }), '6-9 x2');
-    desk.settle(desk.say('b', 6, 9, accept));
-    assert.equal(desk.share.startOffset, 10);
+    const harness = new SharePartitionHarness({ size: 2, end: 10 });
+    assert.equal(harness.acquire('a', { aborted: 2 }), '0-1 x1, 4-9 x1');
+    harness.completeWrite(harness.share.release('a', limits));
+    assert.equal(harness.acquire('b', { from: 6 }), '6-9 x2');
+    harness.completeWrite(harness.acknowledge('b', 6, 9, accept));
+    assert.equal(harness.share.startOffset, 10);
   });
 
   it('goes on after what was deleted', () => {
-    const desk = new Desk();
-    desk.take('a');
-    desk.share.advanceStartOffset(4);
-    desk.settle(desk.say('a', 0, 9, accept));
-    assert.equal(desk.share.startOffset, 10);
-    desk.share.advanceStartOffset(20);
-    desk.grow(30);
-    assert.equal(desk.take('a', { maxRecords: 1 }), '20-20 x1');
+    const harness = new SharePartitionHarness();
+    harness.acquire('a');
+    harness.share.advanceStartOffset(4);
+    harness.completeWrite(harness.acknowledge('a', 0, 9, accept));
+    assert.equal(harness.share.startOffset, 10);
+    harness.share.advanceStartOffset(20);
+    harness.grow(30);
+    assert.equal(harness.acquire('a', { maxRecords: 1 }), '20-20 x1');
   });
 
   it('knows from what was written what others had: nobody has said that it is done', () => {
@@ -198,34 +198,41 @@ describe('a share partition', () => {
       { firstOffset: 2, lastOffset: 3, deliveryState: acknowledged, deliveryCount: 1 },
       { firstOffset: 6, lastOffset: 6, deliveryState: available, deliveryCount: 4 },
     ];
-    const desk = new Desk({ stateBatches, end: 8 });
-    assert.equal(desk.take('a'), '0-1 x1, 4-5 x1');
-    assert.equal(desk.take('a'), '6-6 x5');
-    assert.equal(desk.take('a'), '7-7 x1');
+    const harness = new SharePartitionHarness({ stateBatches, end: 8 });
+    assert.equal(harness.acquire('a'), '0-1 x1, 4-5 x1');
+    assert.equal(harness.acquire('a'), '6-6 x5');
+    assert.equal(harness.acquire('a'), '7-7 x1');
   });
 
-  const refused: readonly (readonly [string, number, (desk: Desk) => unknown])[] = [
-    ['records that are not acquired', errorCodes.INVALID_RECORD_STATE, (desk) => desk.say('a', 0, 0, accept)],
+  const rejections: readonly (readonly [string, number, (harness: SharePartitionHarness) => unknown])[] = [
+    [
+      'records that are not acquired',
+      errorCodes.INVALID_RECORD_STATE,
+      (harness) => harness.acknowledge('a', 0, 0, accept),
+    ],
     [
       'records beyond the last',
       errorCodes.INVALID_REQUEST,
-      (desk) => desk.take('a') && desk.say('a', 0, 10, accept),
+      (harness) => harness.acquire('a') && harness.acknowledge('a', 0, 10, accept),
     ],
     [
       'another member’s records',
       errorCodes.INVALID_RECORD_STATE,
-      (desk) => desk.take('a') && desk.say('b', 0, 9, accept),
+      (harness) => harness.acquire('a') && harness.acknowledge('b', 0, 9, accept),
     ],
     [
       'records with a pending acknowledgement',
       errorCodes.INVALID_RECORD_STATE,
-      (desk) => desk.take('a') && desk.say('a', 0, 1, accept) && desk.say('a', 1, 2, accept),
+      (harness) =>
+        harness.acquire('a') &&
+        harness.acknowledge('a', 0, 1, accept) &&
+        harness.acknowledge('a', 1, 2, accept),
     ],
   ];
-  for (const [what, code, run] of refused) {
+  for (const [what, code, run] of rejections) {
     it(`refuses words about ${what}`, () =>
       assert.equal(
-        refusal(() => run(new Desk())),
+        getErrorCode(() => run(new SharePartitionHarness())),
         code,
       ));
   }
@@ -242,13 +249,13 @@ describe('a share partition', () => {
         deliveryCompleteCount: 0,
         stateBatches: [],
       };
-      let desk = new Desk({ end: 60 });
+      let harness = new SharePartitionHarness({ end: 60 });
       const accepted = new Set<number>();
       const write = (change: StateWrite | undefined): void => {
         if (change === undefined) return;
         const isWritten = random() < 0.8;
         if (isWritten) state = applyStateUpdate(state, { ...change, leaderEpoch: 0 });
-        desk.share.completeWrite(change.id, isWritten, limits, desk.now);
+        harness.share.completeWrite(change.id, isWritten, limits, harness.now);
         if (!isWritten) return;
         for (const batch of change.stateBatches) {
           for (let offset = batch.firstOffset; offset <= batch.lastOffset; offset += 1) {
@@ -257,27 +264,30 @@ describe('a share partition', () => {
         }
       };
       for (let step = 0; step < 400; step += 1) {
-        desk.now += pick(10_000);
-        write(desk.share.expireLocks(limits, desk.now));
-        if (pick(50) === 0) desk = Object.assign(new Desk({ ...state, end: 60 }), { now: desk.now });
+        harness.now += pick(10_000);
+        write(harness.share.expireLocks(limits, harness.now));
+        if (pick(50) === 0)
+          harness = Object.assign(new SharePartitionHarness({ ...state, end: 60 }), { now: harness.now });
         const member = `m${pick(3)}`;
-        const taken = desk.take(member, { maxRecords: 1 + pick(6), isRecordLimit: true });
-        for (const range of taken === '' ? [] : taken.split(', ')) {
+        const acquired = harness.acquire(member, { maxRecords: 1 + pick(6), isRecordLimit: true });
+        for (const range of acquired === '' ? [] : acquired.split(', ')) {
           const [first = 0, last = 0] = range.split(' ')[0]?.split('-').map(Number) ?? [];
           for (let offset = first; offset <= last; offset += 1) {
             assert.ok(!accepted.has(offset), `${offset} is delivered after it was accepted`);
           }
           if (pick(4) > 0)
-            write(desk.say(member, first, last, [accept, accept, release, reject][pick(4)] ?? accept));
+            write(
+              harness.acknowledge(member, first, last, [accept, accept, release, reject][pick(4)] ?? accept),
+            );
         }
       }
-      desk.now += 100_000;
-      while (desk.share.startOffset < 60) {
-        desk.share.expireLocks(limits, desk.now);
-        const [first = 0, last = 0] = desk.take('last').split(' ')[0]?.split('-').map(Number) ?? [];
-        desk.settle(desk.say('last', first, last, accept));
+      harness.now += 100_000;
+      while (harness.share.startOffset < 60) {
+        harness.share.expireLocks(limits, harness.now);
+        const [first = 0, last = 0] = harness.acquire('last').split(' ')[0]?.split('-').map(Number) ?? [];
+        harness.completeWrite(harness.acknowledge('last', first, last, accept));
       }
-      assert.equal(desk.share.startOffset, 60);
+      assert.equal(harness.share.startOffset, 60);
     });
   }
 });

@@ -10,7 +10,7 @@ import {
 import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 
-const begun: ShareState = {
+const initialState: ShareState = {
   snapshotEpoch: 0,
   stateEpoch: 1,
   leaderEpoch: 0,
@@ -22,19 +22,19 @@ const begun: ShareState = {
 describe('the state of a share group', () => {
   it('forgets a word about records that the group is through with, however late it comes', () => {
     const released = { firstOffset: 4, lastOffset: 5, deliveryState: 0, deliveryCount: 1 };
-    const later = applyStateUpdate(begun, { ...begun, startOffset: 32 });
-    const state = applyStateUpdate(later, { ...begun, stateBatches: [released] });
+    const later = applyStateUpdate(initialState, { ...initialState, startOffset: 32 });
+    const state = applyStateUpdate(later, { ...initialState, stateBatches: [released] });
     assert.deepEqual([state.startOffset, state.stateBatches], [32, []]);
   });
 
   it('takes no word about records before it is read', () => {
     const host = { timers: { now: 0 }, getConfigs: () => ({}) } as unknown as LeaderSharePartitionHost;
     const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LeaderSharePartition>[2];
-    const led = new LeaderSharePartition(host, 'billing', partition, () => {});
-    const answers: number[] = [];
-    led.acknowledge('alice', [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [1] }], (code) =>
-      answers.push(code),
+    const sharePartition = new LeaderSharePartition(host, 'billing', partition, () => {});
+    const results: number[] = [];
+    sharePartition.acknowledge('alice', [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [1] }], (code) =>
+      results.push(code),
     );
-    assert.deepEqual(answers, [errorCodes.INVALID_RECORD_STATE]);
+    assert.deepEqual(results, [errorCodes.INVALID_RECORD_STATE]);
   });
 });

@@ -16,13 +16,13 @@ function subscribers(
   }));
 }
 
-function shares(all: readonly Subscriber[]): readonly string[][] {
+function assign(all: readonly Subscriber[]): readonly string[][] {
   return Array.from(simpleAssignor(all).values(), (share) => [...share].sort());
 }
 
 describe('the simple assignor', () => {
   it('gives each partition to one member where there are enough', () => {
-    assert.deepEqual(shares(subscribers(2, [topic('a', 4)])), [
+    assert.deepEqual(assign(subscribers(2, [topic('a', 4)])), [
       ['a:0', 'a:2'],
       ['a:1', 'a:3'],
     ]);
@@ -35,7 +35,7 @@ describe('the simple assignor', () => {
       [7, 3],
       [5, 4],
     ] as const) {
-      const all = shares(subscribers(members, [topic('a', partitions)]));
+      const all = assign(subscribers(members, [topic('a', partitions)]));
       assert.ok(
         all.every((share) => share.length > 0),
         `${members} members, ${partitions} partitions`,
@@ -46,13 +46,13 @@ describe('the simple assignor', () => {
 
   it('moves as few as possible when a member comes', () => {
     const before = [['a:0', 'a:1', 'a:2', 'a:3']];
-    const [first = [], second = []] = shares(subscribers(2, [topic('a', 4)], before));
+    const [first = [], second = []] = assign(subscribers(2, [topic('a', 4)], before));
     assert.deepEqual(first, ['a:0', 'a:1']);
     assert.deepEqual(second, ['a:2', 'a:3']);
   });
 
   it('gives nobody what it does not read', () => {
-    const [one, other] = [subscribers(1, [topic('a', 2)]), subscribers(2, [topic('b', 1)])];
-    assert.deepEqual(shares([...one, ...other.slice(1)]), [['a:0', 'a:1'], ['b:0']]);
+    const [readersOfA, readersOfB] = [subscribers(1, [topic('a', 2)]), subscribers(2, [topic('b', 1)])];
+    assert.deepEqual(assign([...readersOfA, ...readersOfB.slice(1)]), [['a:0', 'a:1'], ['b:0']]);
   });
 });

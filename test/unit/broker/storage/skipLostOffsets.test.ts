@@ -84,7 +84,7 @@ describe('The end of a log that is gone from every broker', () => {
         for (const value of ['d', 'e']) produce(test, topic, value);
         const partitions = [{ partitionIndex: 0, offset: 4 }];
         const body = { topics: [{ name: topic, partitions }], timeoutMs: 5_000 };
-        const [answer] = test.ask(leaderOf(test, topic), deleteRecordsApi, body).topics;
+        const [answer] = test.request(leaderOf(test, topic), deleteRecordsApi, body).topics;
         assert.equal(answer?.partitions[0]?.lowWatermark, 4);
       }
     });

@@ -69,6 +69,6 @@ export function produce(test: TestCluster, topic: string, value: string): void {
 
 export function deleteTopic(test: TestCluster, name: string): void {
   const body = { topics: [{ name, topicId: zeroUuid }], topicNames: [], timeoutMs: 5_000 };
-  const answer = test.ask(test.running[0]?.nodeId ?? 1, deleteTopicsApi, body);
+  const answer = test.request(test.running[0]?.nodeId ?? 1, deleteTopicsApi, body);
   assertError(answer.responses[0]?.errorCode, 'NONE');
 }

@@ -12,14 +12,14 @@ describe('TransactionShard', () => {
   let timers: Timers;
   let shard: TransactionShard;
   /** The answers to what is on its way to the log. */
-  let underWay: ((error: number) => void)[];
+  let pendingAppends: ((error: number) => void)[];
 
   beforeEach(() => {
     timers = new Timers(0);
-    underWay = [];
+    pendingAppends = [];
     shard = new TransactionShard({
       timers,
-      append: (_records, done) => void underWay.push(done),
+      append: (_records, done) => void pendingAppends.push(done),
       markers: new MarkerSender({ image: new MetadataImage(), timers, peers: { send: () => undefined } }, 0),
       maxTimeoutMs: 1_000,
       expirationMs: 1_000,
@@ -27,30 +27,30 @@ describe('TransactionShard', () => {
     });
     const producer = { producerId: 7, producerEpoch: 0 };
     shard.initProducerId({ transactionalId: 'a', timeoutMs: 100, expected: undefined }, () => undefined);
-    answer(errorCodes.NONE);
+    completeAppend(errorCodes.NONE);
     shard.addPartitions('a', producer, new Map([['orders', new Set([0])]]), 0, () => undefined);
-    answer(errorCodes.NONE);
+    completeAppend(errorCodes.NONE);
     timers.advanceTo(100);
-    assert.equal(underWay.length, 1, 'the abort is being written');
+    assert.equal(pendingAppends.length, 1, 'the abort is being written');
   });
 
-  function answer(error: number): void {
-    underWay.shift()?.(error);
+  function completeAppend(error: number): void {
+    pendingAppends.shift()?.(error);
   }
 
   it('leaves the transaction to the next coordinator', () => {
     shard.onUnloaded();
-    answer(errorCodes.NOT_LEADER_OR_FOLLOWER);
+    completeAppend(errorCodes.NOT_LEADER_OR_FOLLOWER);
     assert.equal(timers.nextDeadline(), undefined);
   });
 
   it('tries again, and not without a pause', () => {
-    answer(errorCodes.NOT_ENOUGH_REPLICAS);
+    completeAppend(errorCodes.NOT_ENOUGH_REPLICAS);
     timers.advanceTo(110);
-    assert.equal(underWay.length, 0);
+    assert.equal(pendingAppends.length, 0);
     timers.advanceTo(200);
-    assert.equal(underWay.length, 1);
-    answer(errorCodes.NONE);
+    assert.equal(pendingAppends.length, 1);
+    completeAppend(errorCodes.NONE);
     assert.equal(shard.transaction('a')?.state, 'PrepareAbort');
   });
 });
