@@ -1,6 +1,6 @@
 /**
- * Who leads in a whole cluster: after clean stops and crashes, after moves, and when preferred leaders come
- * back.
+ * Tests partition leadership in a cluster after clean shutdowns, crashes, reassignments and preferred leader
+ * elections.
  */
 import assert from 'node:assert/strict';
 import type { PartitionRegistration } from '../../../src/broker/controller/metadataImage.ts';
@@ -44,8 +44,8 @@ function reassign(test: TestCluster, replicas: readonly number[]): void {
   assert.equal(responses[0]?.partitions[0]?.errorCode, 0);
 }
 
-describe('the mark of a clean stop', () => {
-  it('is the broker epoch, and the next start takes it away once it touches what it holds', () => {
+describe('clean shutdown marker', () => {
+  it('holds the broker epoch, and is removed once the restarted broker joins the cluster', () => {
     const test = startCluster([2]);
     const epoch = test.cluster.broker(2)?.brokerEpoch;
     assert.equal(test.cluster.disk(2).cleanShutdownEpoch, undefined);
@@ -56,7 +56,7 @@ describe('the mark of a clean stop', () => {
     assert.equal(test.cluster.disk(2).cleanShutdownEpoch, undefined);
   });
 
-  it('outlasts starts that find no controller, however they end', () => {
+  it('survives a start that never reaches a controller', () => {
     for (const shutDown of [stop, (test: TestCluster, nodeId: number) => test.cluster.killNode(nodeId)]) {
       const test = startCluster([2]);
       stop(test, 2);
@@ -69,13 +69,13 @@ describe('the mark of a clean stop', () => {
     }
   });
 
-  it('is not left by a crash', () => {
+  it('is not written by a crash', () => {
     const test = startCluster([2]);
     test.cluster.killNode(2);
     assert.equal(test.cluster.disk(2).cleanShutdownEpoch, undefined);
   });
 
-  it('tells whether the last replica lost anything', () => {
+  it('determines whether the last replica is elected cleanly', () => {
     for (const [shutDown, recoveryState] of [
       [stop, 0],
       [(test: TestCluster, nodeId: number) => test.cluster.killNode(nodeId), 1],
@@ -91,25 +91,25 @@ describe('the mark of a clean stop', () => {
   });
 });
 
-describe('a partition that moves', () => {
-  it('takes its records along, and leaves nothing behind', () => {
+describe('partition reassignment', () => {
+  it('copies the records and deletes the old replica', () => {
     const test = startCluster([1]);
     const id = test.topicId('orders');
     reassign(test, [2, 3]);
     waitForPartition(test, 'the reassignment is complete', ({ replicas }) => replicas.join() === '2,3');
-    test.until('the log is gone', () => test.cluster.disk(1).log(id, 0) === undefined);
+    test.until('the log is deleted', () => test.cluster.disk(1).log(id, 0) === undefined);
     for (const nodeId of [2, 3]) assert.equal(test.cluster.disk(nodeId).log(id, 0)?.logEndOffset, 2);
     assert.equal(test.produce(2, 'orders', ['c'])?.baseOffset, 2);
   });
 
-  it('is gone from a broker that was away meanwhile, as soon as that one is back', () => {
+  it('deletes the old replica when an offline broker returns', () => {
     const test = startCluster([1, 2]);
     const id = test.topicId('orders');
     stop(test, 2);
     reassign(test, [1]);
     assert.ok(test.cluster.disk(2).log(id, 0) !== undefined);
     test.cluster.startNode(2);
-    test.until('the log is gone', () => test.cluster.disk(2).log(id, 0) === undefined);
+    test.until('the log is deleted', () => test.cluster.disk(2).log(id, 0) === undefined);
   });
 });
 
@@ -118,7 +118,7 @@ describe('preferred leaders', () => {
     ['true', 1],
     ['false', 2],
   ] as const) {
-    it(`auto.leader.rebalance.enable=${enabled}: ${leader} leads once 1 is back`, () => {
+    it(`leaves broker ${leader} as leader after broker 1 returns, with auto.leader.rebalance.enable=${enabled}`, () => {
       const test = startCluster([1, 2], {
         'auto.leader.rebalance.enable': enabled,
         'leader.imbalance.check.interval.seconds': '5',
@@ -132,7 +132,7 @@ describe('preferred leaders', () => {
     });
   }
 
-  it('get back more partitions than may change leaders at once, without waiting for the next look', () => {
+  it('restores more leaders than fit in one batch without waiting for the next check', () => {
     const test = TestCluster.started({ configs: { 'leader.imbalance.check.interval.seconds': '60' } });
     const count = 1_100;
     test.createTopic('orders', new Array<readonly number[]>(count).fill([1, 2]));
@@ -143,14 +143,14 @@ describe('preferred leaders', () => {
     stop(test, 1);
     test.until('2 leads', () => ledBy1() === 0);
     test.cluster.startNode(1);
-    test.until('the first look', () => ledBy1() > 0, 70_000);
+    test.until('the first imbalance check', () => ledBy1() > 0, 70_000);
     test.advance(1_000);
     assert.equal(ledBy1(), count);
   });
 });
 
-describe('another min.insync.replicas', () => {
-  it('makes a leader forget who was eligible, and go on', () => {
+describe('changing min.insync.replicas', () => {
+  it('clears the ELR, and the ISR can still expand', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2]], { 'min.insync.replicas': '2' });
     stop(test, 2);
@@ -166,8 +166,8 @@ describe('another min.insync.replicas', () => {
   });
 });
 
-describe('A broker that is fenced', () => {
-  it('makes whoever waits for many partitions look once, not once for each', () => {
+describe('fencing a broker', () => {
+  it('does not retry a delayed operation once per watched partition', () => {
     const partitions = 50;
     const test = TestCluster.started();
     test.createTopic('orders', Array(partitions).fill([1, 2]));

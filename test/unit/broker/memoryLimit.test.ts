@@ -1,6 +1,4 @@
-/**
- * The cap on memory: what goes, in which order, on which replicas, and who is refused when nothing may go.
- */
+/** Tests which segments the memory limit evicts, and when it rejects producers. */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -21,7 +19,7 @@ function startCluster(topics: Readonly<Record<string, Readonly<Record<string, st
   return test;
 }
 
-/** Big records of a given time to the leader, node 1. */
+/** Produces large records with the given timestamp to the leader, node 1. */
 function fill(test: TestCluster, topic: string, records: number, time = test.now, acks = -1) {
   let last: ReturnType<TestCluster['produce']>;
   for (let count = 0; count < records; count++) {
@@ -45,7 +43,7 @@ describe('memory limit', () => {
     assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
   });
 
-  it('drops the oldest segments, on every replica, and goes on taking records', () => {
+  it('evicts the oldest segments on every replica and keeps accepting records', () => {
     const test = startCluster({ orders: {} });
     assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
     const usage = test.cluster.memoryLimit.usage;
@@ -56,7 +54,7 @@ describe('memory limit', () => {
     assert.deepEqual(others, [first, first]);
   });
 
-  it('takes the topic whose records are older, whoever was written to last', () => {
+  it('evicts by record timestamp instead of write order', () => {
     const test = startCluster({ old: {}, recent: {} });
     fill(test, 'recent', 20, test.now);
     fill(test, 'old', 30, test.now - 60_000);
@@ -64,7 +62,7 @@ describe('memory limit', () => {
     assert.ok(logStartOffsets(test, 'old').every((start) => start > 0));
   });
 
-  it('rolls an active segment that is the oldest of all', () => {
+  it('rolls the active segment if it is the oldest', () => {
     const test = startCluster({ old: {}, recent: {} });
     fill(test, 'old', 2, test.now - 60_000);
     fill(test, 'recent', 60, test.now);
@@ -72,7 +70,7 @@ describe('memory limit', () => {
     assert.equal(fill(test, 'old', 1)?.baseOffset, 2);
   });
 
-  it('leaves compacted topics alone, and refuses producers with a reason when nothing else is there', () => {
+  it('never evicts compacted topics, and rejects producers if nothing can be evicted', () => {
     const test = startCluster({ table: { 'cleanup.policy': 'compact' }, orders: {} });
     const produceKeyed = (key: number) =>
       test.request(1, produceApi, produceBody('table', keyedBatch(`${key}`, test.now)), 12).responses[0]
@@ -86,7 +84,7 @@ describe('memory limit', () => {
     assertError(fill(test, 'orders', 1)?.errorCode, 'POLICY_VIOLATION');
   });
 
-  it('serves again once there is room', () => {
+  it('accepts records again when memory is freed', () => {
     const test = startCluster({ table: { 'cleanup.policy': 'compact' } });
     fillTable(test);
     assert.equal(test.cluster.memoryLimit.usage.refusing, true);
@@ -94,7 +92,7 @@ describe('memory limit', () => {
     assert.equal(test.cluster.memoryLimit.usage.refusing, false);
   });
 
-  it('lets groups commit when producers are refused', () => {
+  it('accepts offset commits while producers are rejected', () => {
     const test = startCluster({ table: { 'cleanup.policy': 'compact' } });
     const { coordinator, commit } = setUpGroup(test);
     assert.equal(commit(), 0);
@@ -104,7 +102,7 @@ describe('memory limit', () => {
     assert.ok(coordinator > 0);
   });
 
-  it('frees what a dead broker holds, too: its log lies in the same memory', () => {
+  it('also evicts from the log of a dead broker, which shares the same memory', () => {
     const test = startCluster({ orders: {} });
     fill(test, 'orders', 20);
     test.cluster.killNode(3);
@@ -117,7 +115,7 @@ describe('memory limit', () => {
     assert.equal(third, first);
   });
 
-  it('drops nothing that is not committed', () => {
+  it('never evicts uncommitted records', () => {
     const test = startCluster({ orders: {} });
     test.network.isCut = (_from, to) => to === 1;
     let result = fill(test, 'orders', 1, test.now, 1);
@@ -128,7 +126,7 @@ describe('memory limit', () => {
     assert.equal(test.replica(1, 'orders').log.logStartOffset, 0);
   });
 
-  it('drops nothing for a batch that is refused anyway, or that would never fit', () => {
+  it('evicts nothing for a batch that is too large for the topic or the limit', () => {
     const test = startCluster({ orders: {}, huge: { 'max.message.bytes': '100000000' } });
     fill(test, 'orders', 30);
     const tooLarge = createBatch(['y'.repeat(10_000_000)], test.now);
@@ -140,7 +138,7 @@ describe('memory limit', () => {
     assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
   });
 
-  it('without a limit drops and refuses nothing', () => {
+  it('evicts and rejects nothing without a limit', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     assert.equal(fill(test, 'orders', 60)?.errorCode, 0);
@@ -158,7 +156,7 @@ function fillTable(test: TestCluster): void {
   }
 }
 
-/** A group's coordinator, ready to take commits. */
+/** Waits until a group coordinator accepts commits, and returns its ID and a commit function. */
 function setUpGroup(test: TestCluster) {
   const commit = (node: number): number | undefined => {
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }];

@@ -1,14 +1,11 @@
-/**
- * Metadata snapshots in a whole cluster: nodes that were away too long, restarts, and memory that stays
- * bounded.
- */
+/** Tests metadata snapshots in a cluster: catching up, restarts and bounded memory use. */
 import assert from 'node:assert/strict';
 import type { Disk } from '../../../src/broker/disk.ts';
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import { TestCluster } from './testCluster.ts';
 
-/** Snapshots every few records, and only the latest is kept. */
+/** Writes a snapshot every few records and retains only the latest. */
 const configs = {
   'metadata.log.max.record.bytes.between.snapshots': '1000',
   'metadata.log.segment.bytes': '1000',
@@ -22,7 +19,7 @@ function deleteTopic(test: TestCluster, name: string): void {
   assert.equal(responses[0]?.errorCode, 0);
 }
 
-/** Topics come and go, so that the metadata log grows and its beginning is dropped. */
+/** Creates and deletes topics, so that the metadata log grows and its start is truncated. */
 function churn(test: TestCluster, rounds: number): void {
   const replicas = test.running.map(({ nodeId }) => nodeId);
   for (let round = 0; round < rounds; round++) {
@@ -41,7 +38,7 @@ function metadataBytes(disk: Disk): number {
   return disk.metadataLog.sizeBytes + disk.metadataSnapshots.sizeBytes;
 }
 
-/** The memory that the log's batches keep alive, not only the bytes in it. */
+/** Returns the size of the buffers that the log retains, which can exceed the size of the log. */
 function heldBytes({ metadataLog }: Disk): number {
   const buffers = new Set(metadataLog.segments.flatMap((segment) => [...segment.buffers]));
   return [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
@@ -55,7 +52,7 @@ function haveSameImage(test: TestCluster): boolean {
 }
 
 describe('metadata snapshots', () => {
-  it('keep the metadata small, however much happens', () => {
+  it('keep the metadata size bounded', () => {
     const test = TestCluster.started({ configs });
     churn(test, 20);
     const sizes: number[] = [];
@@ -74,7 +71,7 @@ describe('metadata snapshots', () => {
     }
   });
 
-  it('are the same bytes on every node', () => {
+  it('are identical on every node', () => {
     const test = TestCluster.started({ configs });
     churn(test, 5);
     const byOffset = new Map<number, Buffer>();
@@ -87,14 +84,14 @@ describe('metadata snapshots', () => {
     assert.ok(byOffset.size > 0);
   });
 
-  it('bring a node up to date that was down while the log moved on: topics that came, changed and went', () => {
+  it('update a node that was down while topics were created and deleted', () => {
     const test = TestCluster.started({ configs });
     create(test, 'stays', [[1, 2, 3]]);
     create(test, 'goes', [[1, 2, 3]]);
     test.produce(test.replica(1, 'stays').leader, 'stays', ['a']);
     const deletedTopicId = test.topicId('goes');
     test.cluster.killNode(3);
-    test.until('node 3 is missed', () => test.running.every(({ image }) => !image.isActive(3)));
+    test.until('node 3 is fenced', () => test.running.every(({ image }) => !image.isActive(3)));
     const before = test.cluster.disk(3).metadataLog.logEndOffset;
     deleteTopic(test, 'goes');
     churn(test, 10);
@@ -122,7 +119,7 @@ describe('metadata snapshots', () => {
     assert.equal(test.replica(3, 'stays').log.logEndOffset, 1);
   });
 
-  it('bring a node up to date that was cut off: it drops and makes replicas by what differs', () => {
+  it('update an isolated node, which deletes and creates replicas to match', () => {
     const test = TestCluster.started({ configs });
     create(test, 'stays', [[1, 2, 3]]);
     create(test, 'goes', [[1, 2, 3]]);
@@ -132,7 +129,7 @@ describe('metadata snapshots', () => {
     assert.ok(node !== undefined);
     test.network.isCut = (from, to) => from !== to && (from === isolatedId || to === isolatedId);
     const others = test.running.filter(({ nodeId }) => nodeId !== isolatedId);
-    test.until('it is missed', () => others.every(({ image }) => !image.isActive(isolatedId)));
+    test.until('it is fenced', () => others.every(({ image }) => !image.isActive(isolatedId)));
     const lastOffset = node.image.offset;
     for (let round = 0; round < 12; round++) {
       const body = { topicNames: [], topics: [{ name: 'goes', topicId: zeroUuid }], timeoutMs: 1_000 };
@@ -151,7 +148,7 @@ describe('metadata snapshots', () => {
     assert.ok(node.replicas.find(test.topicId('stays'), 0) !== undefined);
   });
 
-  it('are what a node starts from, and what the next controller starts from', () => {
+  it('restore the image of brokers and the controller after a restart', () => {
     const test = TestCluster.started({ configs });
     create(test, 'stays', [[1, 2, 3]]);
     churn(test, 10);
@@ -175,7 +172,7 @@ describe('metadata snapshots', () => {
     assert.equal(test.produce(test.replica(1, 'after').leader, 'after', ['b'])?.errorCode, 0);
   });
 
-  it('are written after a time, too, once something has changed', () => {
+  it('are also written after the snapshot interval if the metadata has changed', () => {
     const test = TestCluster.started({ configs: { 'metadata.log.max.snapshot.interval.ms': '60000' } });
     test.advance(120_000);
     const snapshotOffsets = () => test.cluster.disk(1).metadataSnapshots.all.map(({ offset }) => offset);

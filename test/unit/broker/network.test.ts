@@ -1,11 +1,9 @@
-/**
- * The production network: nothing is lost, nothing overtakes, nothing arrives within the call that sent it.
- */
+/** Tests that the production network is lossless, ordered and never delivers synchronously. */
 import assert from 'node:assert/strict';
 import { FifoNetwork } from '../../../src/broker/network.ts';
 
 describe('FifoNetwork', () => {
-  it('delivers in order, later than it was handed over', () => {
+  it('delivers in order, after the sending call returns', () => {
     const network = new FifoNetwork();
     const received: number[] = [];
     for (const value of [1, 2, 3]) network.deliver(1, 2, () => received.push(value));
@@ -16,7 +14,7 @@ describe('FifoNetwork', () => {
     assert.equal(network.nextArrival(), undefined);
   });
 
-  it('delivers what messages send, behind what is under way', () => {
+  it('queues messages sent during delivery behind those in flight', () => {
     const network = new FifoNetwork();
     const received: string[] = [];
     network.deliver(1, 2, () => {

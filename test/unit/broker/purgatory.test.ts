@@ -1,6 +1,6 @@
 /**
- * Requests that wait: answered once, at the latest at their deadline, also when answers touch what others
- * watch.
+ * Tests that delayed operations complete once and by their deadline, even if a completion touches watched
+ * keys.
  */
 import assert from 'node:assert/strict';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
@@ -24,14 +24,14 @@ function createPurgatory() {
 }
 
 describe('Purgatory', () => {
-  it('does not keep what completes at once', () => {
+  it('does not watch an operation that completes immediately', () => {
     const { purgatory, answers: completed, ready, operation } = createPurgatory();
     ready.add('a');
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     assert.deepEqual([completed, purgatory.watchedKeys], [['a'], 0]);
   });
 
-  it('tries again when something watched is touched, and then forgets every key and the deadline', () => {
+  it('retries when a watched key is touched, then removes the keys and the deadline', () => {
     const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x', 'y'], 10);
     purgatory.touch('x');
@@ -44,7 +44,7 @@ describe('Purgatory', () => {
     assert.deepEqual([completed, purgatory.watchedKeys, timers.nextDeadline()], [['a'], 0, undefined]);
   });
 
-  it('answers in the order of arrival', () => {
+  it('completes operations in order of arrival', () => {
     const { purgatory, answers: completed, ready, operation } = createPurgatory();
     for (const name of ['a', 'b', 'c']) {
       purgatory.tryCompleteElseWatch(operation(name), ['x'], 10);
@@ -54,7 +54,7 @@ describe('Purgatory', () => {
     assert.deepEqual(completed, ['a', 'b', 'c']);
   });
 
-  it('tries once, at the end, whatever is touched together', () => {
+  it('retries once at the end of a batch of touches', () => {
     const { purgatory, answers: completed, operation } = createPurgatory();
     let tries = 0;
     const counted = {
@@ -76,7 +76,7 @@ describe('Purgatory', () => {
     assert.equal(tries, 3, 'touches after the batch retry immediately');
   });
 
-  it('ends at the deadline, and not when there is none', () => {
+  it('expires an operation at its deadline, and never without one', () => {
     const { timers, purgatory, answers: completed, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     purgatory.tryCompleteElseWatch(operation('b'), ['x'], Number.POSITIVE_INFINITY);
@@ -86,7 +86,7 @@ describe('Purgatory', () => {
     assert.deepEqual([completed, timers.nextDeadline()], [['a expired'], undefined]);
   });
 
-  it('forgets without an answer whose client is gone', () => {
+  it('drops a cancelled operation without completing it', () => {
     const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
     const cancel = purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     cancel();
@@ -97,7 +97,7 @@ describe('Purgatory', () => {
     assert.deepEqual([completed, purgatory.watchedKeys], [[], 0]);
   });
 
-  it('answers once when its own answer touches what it watches', () => {
+  it('completes an operation once if its completion touches its own key', () => {
     const { purgatory, answers: completed, ready, operation } = createPurgatory();
     const touch = (): void => purgatory.touch('x');
     purgatory.tryCompleteElseWatch(operation('a', touch), ['x'], 10);
@@ -108,7 +108,7 @@ describe('Purgatory', () => {
     assert.equal(purgatory.watchedKeys, 0);
   });
 
-  it('keeps what an answer adds to the same key', () => {
+  it('keeps an operation that a completion adds to the same key', () => {
     const { purgatory, answers: completed, ready, operation } = createPurgatory();
     const add = (): void => {
       purgatory.tryCompleteElseWatch(operation('later'), ['x'], 10);

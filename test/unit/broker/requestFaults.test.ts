@@ -1,10 +1,10 @@
-/** Faults: how often they hit, and on what. */
+/** Tests how often request faults apply, and to which APIs. */
 import assert from 'node:assert/strict';
 import { clientHandlers } from '../../../src/broker/handlers/table.ts';
 import { faultableApis, RequestFaults, supportsErrorFault } from '../../../src/broker/requestFaults.ts';
 
-describe('a fault', () => {
-  it('hits as often as it is told to, or until it is ended', () => {
+describe('RequestFaults', () => {
+  it('applies a fault the given number of times, or until it is cleared', () => {
     const faults = new RequestFaults();
     faults.inject({ api: 'Produce', effect: { kind: 'cut' }, times: 2 });
     faults.inject({ api: 'Fetch', effect: { kind: 'lostAnswer' } });
@@ -23,7 +23,7 @@ describe('a fault', () => {
     assert.equal(faults.take('Fetch'), undefined);
   });
 
-  it('is put on requests of clients, and tells an error of all but Metadata', () => {
+  it('covers only client APIs, and supports error faults for all except Metadata', () => {
     const clientApis = new Set([...clientHandlers.values()].map(({ api }) => api.name));
     assert.deepEqual(
       faultableApis.filter((api) => !clientApis.has(api)),

@@ -1,6 +1,6 @@
 /**
- * A cluster in a test's hands: lossless network, time that only the test moves, clients that speak the wire.
- * What a test asks is answered as soon as the cluster can; the test says how long it waits at most.
+ * An in-process cluster for tests, with a lossless network, a manual clock and clients that use the wire
+ * protocol. Requests advance the clock until their response arrives or a timeout passes.
  */
 import assert from 'node:assert/strict';
 import { type ClientLink, Cluster } from '../../../src/broker/cluster.ts';
@@ -42,16 +42,16 @@ export interface TestClusterOptions {
   readonly observer?: ClusterObserver;
   readonly authorizer?: AuthorizerOptions;
   readonly processorMs?: () => number;
-  /** In memory when left out. */
+  /** By default, data is stored in memory. */
   readonly openDisk?: (nodeId: number) => Disk;
 }
 
-/** An answer that may not be there yet. */
+/** A response that may not have arrived yet. */
 export interface PendingResponse<Response> {
   readonly response: Response | undefined;
 }
 
-/** Lossless, but for what a test cuts in one direction, and for drills. */
+/** A network that is lossless, except for injected faults and the directions that `isCut` blocks. */
 export class TestNetwork extends FaultInjectingNetwork {
   isCut: (from: number, to: number) => boolean = () => false;
 
@@ -81,7 +81,7 @@ export class TestCluster {
     });
   }
 
-  /** All nodes run and are registered. */
+  /** Returns a cluster whose nodes are all running and registered. */
   static started(options: TestClusterOptions = {}): TestCluster {
     const test = new TestCluster(options);
     for (const nodeId of test.cluster.nodeIds) test.cluster.startNode(nodeId);
@@ -93,13 +93,13 @@ export class TestCluster {
     this.until('never', () => false, ms, false);
   }
 
-  /** Time passes at once for what expires. */
+  /** Jumps forward in time. Only expiry timers, such as retention, are affected. */
   leap(ms: number): void {
     this.cluster.leap(ms);
     this.now += ms;
   }
 
-  /** Lets time pass until something holds, at most `limitMs`. */
+  /** Advances the clock until `condition` is true, for at most `timeoutMs`. */
   until(description: string, condition: () => boolean, timeoutMs = 30_000, isRequired = true): void {
     const end = this.now + timeoutMs;
     while (!condition()) {
@@ -115,12 +115,12 @@ export class TestCluster {
     if (isRequired) assert.ok(condition(), `${description}: not within ${timeoutMs} ms`);
   }
 
-  /** @param certificateName whom it shows a certificate of */
+  /** @param certificateName The subject of the client's TLS certificate. */
   client(nodeId: number, certificateName?: string): TestClient {
     return new TestClient(this, nodeId, certificateName);
   }
 
-  /** Asks on a connection of its own and waits for the answer. */
+  /** Sends a request on a new connection and waits for the response. */
   request<A extends Api>(
     nodeId: number,
     api: A,
@@ -138,7 +138,7 @@ export class TestCluster {
     this.createTopicOn(this.cluster.nodeIds[0] as number, name, assignments, this.running, configs);
   }
 
-  /** The same, asked of a certain node and seen by some. */
+  /** Creates a topic through the given node, and waits until the brokers in `seenBy` have it. */
   createTopicOn(
     nodeId: number,
     name: string,
@@ -176,28 +176,28 @@ export class TestCluster {
     return broker?.image.topicsByName.get(name)?.id ?? '';
   }
 
-  /** The replica of a partition on a running node. */
+  /** Returns the replica of a partition on a running node. */
   replica(nodeId: number, topic: string, index = 0): Partition {
     const replica = this.cluster.broker(nodeId)?.replicas.find(this.topicId(topic), index);
     assert.ok(replica !== undefined, `node ${nodeId} has no replica of ${topic}-${index}`);
     return replica;
   }
 
-  /** Sends values with a Produce and returns the answer for the partition once it is there. */
+  /** Produces values to partition 0 and returns the partition's response. */
   produce(nodeId: number, topic: string, values: readonly string[], acks = -1) {
     const body = produceBody(topic, createBatch(values, this.now), acks);
     return this.request(nodeId, produceApi, body, 12).responses[0]?.partitionResponses[0];
   }
 }
 
-/** One connection. */
+/** A client connection to one node. */
 export class TestClient {
   readonly #test: TestCluster;
   readonly #connection: ReturnType<Cluster['connect']>;
   readonly #frames = new FrameReader(2 ** 30);
   readonly #nodeId: number;
   #correlationId = 0;
-  /** Frames not yet matched to a request, and why the connection was closed. */
+  /** Response frames that are not yet matched to a request. */
   readonly received: Buffer[] = [];
   readonly raw: Buffer[] = [];
   closed: string | undefined;
@@ -237,7 +237,7 @@ export class TestClient {
     return pending.response as Decoded<A['response']>;
   }
 
-  /** Sends a request and does not wait: the answer appears when the test lets time pass. */
+  /** Sends a request without waiting. The response arrives when the test advances the clock. */
   sendRequest<A extends Api>(
     api: A,
     body: Encodable<A['request']>,
@@ -290,7 +290,7 @@ export function fetchBody(name: string, fetchOffset: number, topicId = zeroUuid)
   };
 }
 
-/** Compares by name, so that a failure can be read. */
+/** Compares errors by name, for readable failures. */
 export function assertError(code: number | undefined, name: ReturnType<typeof errorByCode>['name']): void {
   assert.equal(code === undefined ? 'no response' : errorByCode(code).name, name);
 }

@@ -1,10 +1,10 @@
-/** Deadlines as data: in order, each once, whatever is cancelled or added meanwhile. */
+/** Tests that timers run once and in order, even if others are added or cancelled meanwhile. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type Timer, Timers } from '../../../src/broker/timers.ts';
 
 describe('Timers', () => {
-  it('runs what is due, in the order of deadlines, ties in the order of scheduling', () => {
+  it('runs due timers by deadline, with ties in scheduling order', () => {
     const timers = new Timers(0);
     const ran: string[] = [];
     for (const [name, at] of [
@@ -22,7 +22,7 @@ describe('Timers', () => {
     assert.equal(timers.nextDeadline(), undefined);
   });
 
-  it('runs what a deadline schedules for a time that has come, in the same call', () => {
+  it('runs an already due timer that a callback schedules in the same call', () => {
     const timers = new Timers(0);
     const ran: number[] = [];
     timers.schedule(5, () => timers.schedule(1, (now) => ran.push(now)));
@@ -30,7 +30,7 @@ describe('Timers', () => {
     assert.deepEqual(ran, [9]);
   });
 
-  it('lets deadlines come later by what was skipped, and does not count it as lived', () => {
+  it('postpones deadlines by skipped time and excludes it from activeMs', () => {
     const timers = new Timers(0);
     const ran: number[] = [];
     timers.schedule(10, (now) => ran.push(now));
@@ -45,7 +45,7 @@ describe('Timers', () => {
     assert.deepEqual(ran, [1_010, 1_012]);
   });
 
-  it('brings nearer what expires by a leap, and nothing else', () => {
+  it('advances only expiry timers in a leap', () => {
     const timers = new Timers(0);
     const ran: string[] = [];
     timers.schedule(10, () => ran.push('wait'));
@@ -62,7 +62,7 @@ describe('Timers', () => {
     assert.equal(timers.nextDeadline(), 1_120);
   });
 
-  it('runs both kinds in one order, ties in the order of scheduling', () => {
+  it('runs ordinary and expiry timers in one order, with ties in scheduling order', () => {
     const timers = new Timers(0);
     const ran: string[] = [];
     timers.scheduleExpiry(5, () => ran.push('a'));
@@ -73,13 +73,13 @@ describe('Timers', () => {
     assert.deepEqual(ran, ['first', 'a', 'b', 'c']);
   });
 
-  it('never goes back', () => {
+  it('never moves the clock backwards', () => {
     const timers = new Timers(50);
     timers.advanceTo(10);
     assert.equal(timers.now, 50);
   });
 
-  it('does not run what was cancelled, also by a deadline of the same moment', () => {
+  it('does not run a timer that another timer with the same deadline cancelled', () => {
     const timers = new Timers(0);
     const ran: string[] = [];
     let second: Timer | undefined;
@@ -90,7 +90,7 @@ describe('Timers', () => {
     assert.deepEqual(ran, []);
   });
 
-  it('agrees with a sorted list, however many are cancelled', () => {
+  it('matches a sorted list for any set of cancellations', () => {
     const entries = fc.array(fc.record({ at: fc.nat(50), cancelled: fc.boolean() }), { maxLength: 400 });
     fc.assert(
       fc.property(entries, (list) => {

@@ -1,14 +1,14 @@
-/** Arbitrary values of any declared message, derived from its declaration. */
+/** Generates fast-check values for any message from its schema. */
 import fc from 'fast-check';
 import type { AnyField, Fields } from '../../../src/protocol/schema.ts';
 
 const utf8 = new TextDecoder();
 const text = fc
   .string({ unit: 'binary', maxLength: 12 })
-  // A lone surrogate has no bytes of its own in UTF-8.
+  // A lone surrogate cannot be encoded in UTF-8.
   .map((value) => utf8.decode(new TextEncoder().encode(value)));
 const buffer = fc.uint8Array({ maxLength: 40 }).map((array) => Buffer.from(array));
-/** Long enough to become a part of its own, uncopied. */
+/** Long enough that the writer emits it as a separate part without copying. */
 const longBuffer = fc.integer({ min: 513, max: 600 }).map((length) => Buffer.alloc(length, length));
 const anyBuffer = fc.oneof({ weight: 9, arbitrary: buffer }, longBuffer);
 
@@ -17,7 +17,7 @@ const scalars: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   int16: fc.integer({ min: -0x8000, max: 0x7fff }),
   int32: fc.integer(),
   int64: fc.maxSafeInteger(),
-  // Minus zero is zero to whoever compares with a default.
+  // Converts -0 to 0, because the two are equal when compared with a default.
   float64: fc.double({ noNaN: true, noDefaultInfinity: true }).map((value) => value + 0),
   uint16: fc.integer({ min: 0, max: 0xffff }),
   boolean: fc.boolean(),
@@ -29,7 +29,7 @@ const scalars: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   records: anyBuffer,
 };
 
-/** What a struct's fields may hold in one version; every field the version has is present. */
+/** Generates a struct with every field that the version has. */
 export function arbitraryFields(
   fields: Fields,
   version: number,

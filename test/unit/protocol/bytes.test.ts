@@ -11,7 +11,7 @@ const writeToHex = (write: (writer: Writer) => void): string => {
 const assertProtocolError = (act: () => unknown): void => assert.throws(act, ProtocolError);
 
 describe('Reader', () => {
-  it('reads 64-bit integers exactly, or not at all', () => {
+  it('rejects 64-bit integers that are not safe integers', () => {
     assert.equal(readerFromHex('001fffffffffffff').int64(), Number.MAX_SAFE_INTEGER);
     assert.equal(readerFromHex('ffe0000000000001').int64(), Number.MIN_SAFE_INTEGER);
     assert.equal(readerFromHex('ffffffffffffffff').int64(), -1);
@@ -27,7 +27,7 @@ describe('Reader', () => {
     assertProtocolError(() => readerFromHex('7fffffffffffff').limit());
   });
 
-  it('refuses varints longer than 32 bits', () => {
+  it('rejects varints longer than 32 bits', () => {
     assert.equal(readerFromHex('ffffffff0f').unsignedVarint(), 0xffffffff);
     assert.equal(readerFromHex('8000').unsignedVarint(), 0);
     assertProtocolError(() => readerFromHex('ffffffff1f').unsignedVarint());
@@ -35,7 +35,7 @@ describe('Reader', () => {
     assertProtocolError(() => readerFromHex('ffff').unsignedVarint());
   });
 
-  it('gives views and not copies', () => {
+  it('returns views instead of copies', () => {
     const bytes = Buffer.from('abcdef');
     const reader = new Reader(bytes);
     reader.skip(2);
@@ -44,7 +44,7 @@ describe('Reader', () => {
     assert.equal(view.buffer, bytes.buffer);
   });
 
-  it('never reads past the end, nor backwards', () => {
+  it('rejects reads past the end and negative lengths', () => {
     assertProtocolError(() => readerFromHex('00').int16());
     assertProtocolError(() => readerFromHex('0000').view(3));
     assertProtocolError(() => readerFromHex('0000').view(-1));
@@ -52,13 +52,13 @@ describe('Reader', () => {
     assertProtocolError(() => readerFromHex('00').string(2));
   });
 
-  it('believes no count that the bytes cannot hold', () => {
+  it('rejects a count that exceeds the remaining bytes', () => {
     assert.equal(readerFromHex('0000').count(2), 2);
     assertProtocolError(() => readerFromHex('0000').count(3));
     assertProtocolError(() => readerFromHex('').count(0x7fffffff));
   });
 
-  it('refuses strings longer than Kafka allows', () => {
+  it('rejects strings longer than Kafka allows', () => {
     const long = new Reader(Buffer.alloc(40_000, 'a'));
     assert.equal(long.string(0x7fff).length, 0x7fff);
     assertProtocolError(() => new Reader(Buffer.alloc(40_000, 'a')).string(0x8000));
@@ -66,7 +66,7 @@ describe('Reader', () => {
 });
 
 describe('Writer', () => {
-  it('refuses what does not fit', () => {
+  it('rejects out-of-range values', () => {
     for (const value of [128, -129, 0.5, Number.NaN]) assertProtocolError(() => new Writer().int8(value));
     for (const value of [0x8000, -0x8001, 1.5]) assertProtocolError(() => new Writer().int16(value));
     for (const value of [-1, 0x10000]) assertProtocolError(() => new Writer().uint16(value));
@@ -103,7 +103,7 @@ describe('Writer', () => {
     );
   });
 
-  it('hands large bytes on untouched and copies small ones', () => {
+  it('passes large buffers through and copies small ones', () => {
     const writer = new Writer();
     const large = Buffer.alloc(10_000);
     writer.int8(1);
@@ -116,7 +116,7 @@ describe('Writer', () => {
     assert.deepEqual([...(parts[2] ?? [])], [2, 3]);
   });
 
-  it('keeps the order and the length over any mixture of writes', () => {
+  it('preserves order and length for any sequence of writes', () => {
     const pieces = fc.array(fc.uint8Array({ maxLength: 1_500 }).map((array) => Buffer.from(array)));
     fc.assert(
       fc.property(pieces, fc.integer(), (buffers, number) => {

@@ -12,7 +12,7 @@ import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
 const allCodecs: readonly CompressionCodec[] = [1, 2, 3, 4];
 const megabyte = 1024 * 1024;
 
-/** The same three records by the Java client 4.4, once with each codec. */
+/** The same three records, written by the Java client 4.4 with each codec. */
 const javaBatches: Readonly<Record<CompressionCodec, string>> = {
   1:
     '000000000000002a000000760000000502da74d1ee0011000000020000018bcfe568000000018bcfed0920000000000000004d0003' +
@@ -32,7 +32,7 @@ const javaBatches: Readonly<Record<CompressionCodec, string>> = {
     '1400c0843d04046b33010002005288c00af309010000',
 };
 
-/** Text that repeats near and far, and noise. */
+/** A mix of random bytes and text with short and long repetitions. */
 const payload = fc
   .array(
     fc.oneof(
@@ -47,7 +47,7 @@ const payload = fc
 
 for (const codec of allCodecs) {
   describe(`compression: ${compressionName(codec)}`, () => {
-    it('opens a batch of the Java client', () => {
+    it('decodes a batch from the Java client', () => {
       const records = [...decodeRecords(Buffer.from(javaBatches[codec], 'hex'), codecs)];
       assert.deepEqual(
         records.map((record) => `${record.offset} ${record.key} ${record.value}`),
@@ -55,7 +55,7 @@ for (const codec of allCodecs) {
       );
     });
 
-    it('gives back what it compressed', () => {
+    it('round-trips any payload', () => {
       fc.assert(
         fc.property(payload, (bytes) => {
           assert.ok(codecs.decompress(codec, codecs.compress(codec, bytes), megabyte).equals(bytes));
@@ -63,7 +63,7 @@ for (const codec of allCodecs) {
       );
     });
 
-    it('compresses what repeats', () => {
+    it('compresses repetitive data', () => {
       const bytes = Buffer.from(
         Array.from({ length: 5000 }, (_, index) => `order ${index % 50} created\n`).join(''),
       );
@@ -79,7 +79,7 @@ for (const codec of allCodecs) {
       assert.equal(codecs.decompress(codec, bomb, 8 * megabyte).length, 8 * megabyte);
     });
 
-    it('refuses every truncated prefix, or gives part of the truth', () => {
+    it('throws or returns a correct prefix for truncated input', () => {
       const bytes = Buffer.from('hello hello hello, good bye, good bye, good bye'.repeat(20));
       const compressed = codecs.compress(codec, bytes);
       for (let length = 0; length < compressed.length; length++) {
@@ -113,13 +113,13 @@ for (const codec of allCodecs) {
       assert.ok(codecs.decompress(codec, compressed, megabyte).equals(bytes));
     });
 
-    it('turns into a RecordError when a batch holds garbage', () => {
+    it('throws a RecordError for a corrupt batch', () => {
       const batch = Buffer.from(javaBatches[codec], 'hex');
       batch.fill(0x5a, 70);
       assert.throws(() => [...decodeRecords(batch, codecs)], RecordError);
     });
 
-    it('carries the batches we build', () => {
+    it('round-trips a batch from encodeBatch', () => {
       const value = Buffer.from('a value, a value, a value');
       const batch = encodeBatch({
         records: [{ key: null, value, timestamp: 7 }],
@@ -133,7 +133,7 @@ for (const codec of allCodecs) {
 }
 
 describe('compression', () => {
-  it('knows the codecs of Kafka and no others', () => {
+  it("recognizes only Kafka's codec IDs", () => {
     assert.deepEqual([0, 1, 2, 3, 4, 5, 6, 7].map(compressionCodec), [undefined, 1, 2, 3, 4, ...Array(3)]);
   });
 

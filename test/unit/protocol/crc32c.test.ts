@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { crc32c, crc32cEngine, crc32cScript } from '../../../src/protocol/crc32c.ts';
 
-/** The definition itself, bit by bit. */
+/** A bit-by-bit reference implementation. */
 const referenceCrc = (bytes: Uint8Array): number => {
   let crc = 0xffffffff;
   for (const byte of bytes) {
@@ -25,17 +25,17 @@ describe('crc32c', () => {
     ['empty input', new Uint8Array(0), 0],
   ];
   for (const [name, bytes, expected] of vectors) {
-    it(`gives the published value for ${name}`, () => {
+    it(`returns the published value for ${name}`, () => {
       assert.equal(crc32c(bytes), expected);
       assert.equal(crc32cScript(bytes), expected);
     });
   }
 
-  it('runs in WebAssembly here', () => {
+  it('uses the WebAssembly engine', () => {
     assert.equal(crc32cEngine, 'wasm');
   });
 
-  it('agrees with its definition for every length and alignment, by both engines', () => {
+  it('matches the reference for every length and alignment in both engines', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(40), fc.nat(40), (bytes, from, fromEnd) => {
         const start = Math.min(from, bytes.length);
@@ -47,7 +47,7 @@ describe('crc32c', () => {
     );
   });
 
-  it('agrees with itself beyond one page of WebAssembly memory', () => {
+  it('handles input larger than one WebAssembly memory page', () => {
     const bytes = Uint8Array.from({ length: 200_003 }, (_, index) => (index * 7919) >>> 3);
     for (const length of [49_151, 49_152, 49_153, 98_304, 200_003]) {
       assert.equal(crc32c(bytes, 0, length), crc32cScript(bytes, 0, length), `length ${length}`);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 
 describe('error codes', () => {
-  it('are found by name and by number', () => {
+  it('can be looked up by name and by number', () => {
     assert.equal(errorCodes.NOT_LEADER_OR_FOLLOWER, 6);
     assert.deepEqual(errorByCode(27), {
       code: 27,
@@ -12,7 +12,7 @@ describe('error codes', () => {
     });
   });
 
-  it('are numbered without gaps or repetition, as far as Kafka 4.4 goes', () => {
+  it('have no gaps or duplicates up to Kafka 4.4', () => {
     const codes = Object.values(errorCodes).toSorted((a, b) => a - b);
     assert.deepEqual(
       codes,
@@ -20,7 +20,7 @@ describe('error codes', () => {
     );
   });
 
-  it('read as UNKNOWN_SERVER_ERROR when they are from the future', () => {
+  it('fall back to UNKNOWN_SERVER_ERROR for an unknown code', () => {
     assert.equal(errorByCode(9_999).name, 'UNKNOWN_SERVER_ERROR');
   });
 });

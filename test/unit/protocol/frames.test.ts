@@ -24,7 +24,7 @@ const toFrame = (payload: Uint8Array): Buffer => {
 };
 
 describe('FrameReader', () => {
-  it('finds the same frames however the stream is cut', () => {
+  it('returns the same frames however the stream is split', () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 300 }));
     fc.assert(
       fc.property(payloads, fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1 }), (frames, sizes) => {
@@ -33,7 +33,7 @@ describe('FrameReader', () => {
         const seen: Buffer[] = [];
         for (let at = 0, turn = 0; at < stream.length; turn++) {
           const end = at + (sizes[turn % sizes.length] as number);
-          // A copy each: a socket's next chunk may lie where the last one did.
+          // Copy each chunk, because a socket may reuse its buffer.
           reader.feed(Buffer.from(stream.subarray(at, end)), (frame) => seen.push(Buffer.from(frame)));
           at = end;
         }
@@ -46,7 +46,7 @@ describe('FrameReader', () => {
     );
   });
 
-  it('gives a view of the chunk when the frame lies within it', () => {
+  it('returns a view if the frame lies within one chunk', () => {
     const chunk = toFrame(Buffer.from('whole'));
     const seen: Buffer[] = [];
     new FrameReader(100).feed(chunk, (frame) => seen.push(frame));
@@ -54,7 +54,7 @@ describe('FrameReader', () => {
     assert.equal(seen[0]?.toString(), 'whole');
   });
 
-  it('refuses frames that are too long or of negative length, after the good ones before them', () => {
+  it('rejects an oversized or negative length after delivering the preceding frames', () => {
     for (const bad of ['00000101', 'ffffffff', '80000000', Buffer.from('GET ').toString('hex')]) {
       let good = 0;
       const reader = new FrameReader(0x100);
@@ -64,13 +64,13 @@ describe('FrameReader', () => {
     }
   });
 
-  it('refuses a bad length that arrives byte by byte', () => {
+  it('rejects an invalid length that arrives byte by byte', () => {
     const reader = new FrameReader(100);
     for (const byte of [0x7f, 0xff, 0xff]) reader.feed(Buffer.from([byte]), unexpected);
     assert.throws(() => reader.feed(Buffer.from([0xff]), unexpected), ProtocolError);
   });
 
-  it('holds what has arrived, not what was announced', () => {
+  it('allocates memory for received bytes instead of the declared length', () => {
     const before = process.memoryUsage().arrayBuffers;
     const readers = Array.from({ length: 1_000 }, () => new FrameReader(2 ** 30));
     for (const reader of readers) {
@@ -86,7 +86,7 @@ describe('headers', () => {
   const clientIds = fc.option(fc.string({ unit: 'grapheme-ascii', maxLength: 30 }));
   const header = fc.record({ correlationId: fc.integer(), clientId: clientIds });
 
-  it('of requests are read as they were written, with the body after them', () => {
+  it('round-trips a request header and body', () => {
     fc.assert(
       fc.property(header, fc.integer({ min: 0, max: heartbeatApi.maxVersion }), (value, version) => {
         const body = { groupId: 'g', generationId: 1, memberId: 'm', groupInstanceId: null };
@@ -99,7 +99,7 @@ describe('headers', () => {
     );
   });
 
-  it('of requests keep the short client id and may carry tags that nobody knows', () => {
+  it('reads a non-compact client ID and skips unknown tags in a flexible request header', () => {
     const bytes = Buffer.from('000c 0004 00000007 0001 63 02 0001aa 050102 02'.replaceAll(' ', ''), 'hex');
     const reader = new Reader(bytes);
     assert.deepEqual(decodeRequestHeader(reader, findApi), {
@@ -111,13 +111,13 @@ describe('headers', () => {
     assert.equal(reader.remaining, 1);
   });
 
-  it('of ApiVersions are read in any version, since unknown ones are answered', () => {
+  it('reads an ApiVersions header in any version, because unknown versions get a response', () => {
     const bytes = Buffer.from('0012 0063 00000007 0001 63 00'.replaceAll(' ', ''), 'hex');
     const expected = { apiKey: 18, apiVersion: 99, correlationId: 7, clientId: 'c' };
     assert.deepEqual(decodeRequestHeader(new Reader(bytes), findApi), expected);
   });
 
-  it('of unknown APIs are errors, and so are headers cut short', () => {
+  it('rejects unknown APIs and truncated headers', () => {
     const bytes = Buffer.from('0004 0001 00000007 ffff'.replaceAll(' ', ''), 'hex');
     assert.throws(() => decodeRequestHeader(new Reader(bytes), findApi), /unknown API key 4/);
     bytes[1] = 12;
@@ -128,7 +128,7 @@ describe('headers', () => {
     }
   });
 
-  it('of responses have tags when the version is flexible, but never for ApiVersions', () => {
+  it('writes tags in flexible response headers, except for ApiVersions', () => {
     const fetched = encodeResponseFrame(fetchApi, 12, 7, { errorCode: 0, responses: [] });
     const reader = new Reader(split(fetched)[0] as Buffer);
     assert.deepEqual(decodeResponseHeader(reader, fetchApi, 12), { correlationId: 7 });

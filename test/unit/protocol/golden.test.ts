@@ -1,6 +1,5 @@
 /**
- * Frames written by hand from the protocol's specification, so that reader and writer cannot be wrong
- * together.
+ * Frames written by hand from the protocol specification, to catch errors that the reader and writer share.
  */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
@@ -19,7 +18,7 @@ const assertHex = (parts: readonly Buffer[], expected: string): void =>
 const header = { correlationId: 1, clientId: 'me' };
 
 describe('golden frames', () => {
-  it('ApiVersions request v0, header v1', () => {
+  it('encodes an ApiVersions v0 request with header v1', () => {
     assertHex(
       encodeRequestFrame(apiVersionsApi, 0, header, { clientSoftwareName: '', clientSoftwareVersion: '' }),
       `
@@ -27,7 +26,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('ApiVersions request v3, header v2: the client id stays short, strings are compact', () => {
+  it('encodes an ApiVersions v3 request with header v2, a non-compact client ID and compact strings', () => {
     const body = { clientSoftwareName: 'eddy', clientSoftwareVersion: '1' };
     assertHex(
       encodeRequestFrame(apiVersionsApi, 3, header, body),
@@ -37,7 +36,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('the answer to an ApiVersions request of an unknown version: v0, error 35, a plain array', () => {
+  it('encodes the v0 response to an unsupported ApiVersions version', () => {
     const body = { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 5 }] };
     assertHex(
       encodeResponseFrame(apiVersionsApi, 0, 1, body),
@@ -46,7 +45,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('ApiVersions response v3: features are tagged, the header is not flexible', () => {
+  it('encodes an ApiVersions v3 response with tagged features and a non-flexible header', () => {
     const body = {
       errorCode: 0,
       apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: 5 }],
@@ -61,7 +60,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('Metadata request v1 for all topics and for none', () => {
+  it('encodes Metadata v1 requests for all topics and for none', () => {
     assertHex(
       encodeRequestFrame(metadataApi, 1, header, { topics: null }),
       `
@@ -74,7 +73,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('Produce request v3 and v13', () => {
+  it('decodes Produce v3 and v13 requests', () => {
     const records = Buffer.from('batch');
     assert.deepEqual(
       decodeRequest(
@@ -106,7 +105,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('Fetch response v12 with a diverging epoch', () => {
+  it('encodes a Fetch v12 response with a diverging epoch', () => {
     const body = {
       errorCode: 0,
       responses: [
@@ -136,7 +135,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('Fetch request v18: the follower does not tell its high watermark', () => {
+  it('decodes a Fetch v18 request without a high watermark', () => {
     const decoded = decodeRequest(
       fetchApi,
       18,
@@ -151,7 +150,7 @@ describe('golden frames', () => {
     assert.deepEqual(decoded.replicaState, { replicaId: -1, replicaEpoch: -1 });
   });
 
-  it('ConsumerGroupHeartbeat response v0: a struct that may be null has a byte in front', () => {
+  it('encodes the presence byte of a nullable struct in a ConsumerGroupHeartbeat v0 response', () => {
     const body = { errorCode: 0, memberId: 'm', memberEpoch: 3, heartbeatIntervalMs: 5000 };
     const assignment = { topicPartitions: [{ topicId: zeroUuid, partitions: [1] }] };
     assertHex(
@@ -167,7 +166,7 @@ describe('golden frames', () => {
     );
   });
 
-  it('a committed offset in __consumer_offsets', () => {
+  it('encodes and decodes a committed offset in __consumer_offsets', () => {
     const key = { group: 'g', topic: 't', partition: 3 };
     const value = { offset: 7, leaderEpoch: -1, metadata: 'm', commitTimestamp: 9 };
     assertHex(encodeMessage(offsetCommitKey, 0, key), '0001 67 0001 74 00000003');
@@ -184,14 +183,14 @@ describe('golden frames', () => {
   });
 });
 
-describe('the traps of ApiVersions', () => {
-  it('Produce is advertised from version 0 and served from version 3', () => {
+describe('ApiVersions special cases', () => {
+  it('advertises Produce from version 0 but supports it from version 3', () => {
     assert.equal(produceApi.advertisedMinVersion, 0);
     assert.equal(produceApi.minVersion, 3);
     assert.throws(() => decodeRequest(produceApi, 2, Buffer.alloc(20)), /unsupported message version/);
   });
 
-  it('a client of any age reads the answer to a version nobody knows', () => {
+  it('encodes UNSUPPORTED_VERSION so that any client can read it', () => {
     const [frame] = encodeResponseFrame(apiVersionsApi, 0, 1, { errorCode: 35, apiKeys: [] });
     assert.equal(decodeResponse(apiVersionsApi, 0, (frame as Buffer).subarray(8)).errorCode, 35);
   });

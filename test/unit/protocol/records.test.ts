@@ -61,7 +61,10 @@ const newRecord: fc.Arbitrary<NewRecord> = fc.record(
   plain,
 );
 
-/** Decoding must end, in records or in a RecordError; anything else is a crash a client could cause. */
+/**
+ * Asserts that decoding returns records or throws a RecordError. Any other error is a crash that a client
+ * could cause.
+ */
 const decodesOrRejects = (bytes: Buffer): void => {
   try {
     for (const position of header.batchPositions(bytes)) {
@@ -142,7 +145,7 @@ describe('records', () => {
     );
   });
 
-  it('gives every record the append time where the leader sets it', () => {
+  it('gives every record the batch timestamp with LogAppendTime', () => {
     const batch = encodeBatch({ records: javaRecords, logAppendTime: 123 });
     assert.deepEqual(
       Array.from(decodeRecords(batch), (record) => record.timestamp),
@@ -150,7 +153,7 @@ describe('records', () => {
     );
   });
 
-  it('reads back whatever it wrote', () => {
+  it('round-trips any records', () => {
     fc.assert(
       fc.property(fc.array(newRecord, { maxLength: 12 }), fc.nat(2 ** 50), (records, baseOffset) => {
         const batch = encodeBatch({ records, baseOffset });
@@ -165,7 +168,7 @@ describe('records', () => {
     );
   });
 
-  it('parses no further than it is asked to', () => {
+  it('decodes records lazily', () => {
     const batch = encodeBatch({ records: javaRecords });
     batch.fill(0xff, batch.length - 4);
     const records = decodeRecords(batch);
@@ -174,7 +177,7 @@ describe('records', () => {
     assert.throws(() => records.next(), header.RecordError);
   });
 
-  it('iterates over the whole batches of a buffer and ignores a partial tail', () => {
+  it('iterates over complete batches and ignores a partial tail', () => {
     const bytes = Buffer.concat([javaBatch, javaMarker, javaBatch.subarray(0, 100)]);
     assert.deepEqual([...header.batchPositions(bytes)], [0, javaBatch.length]);
     for (const length of [0, 1, 16, 17, 60, javaBatch.length - 1]) {
@@ -190,7 +193,7 @@ describe('records', () => {
 });
 
 describe('malformed records', () => {
-  it('end in a typed error for every truncated prefix of the records', () => {
+  it('throws a RecordError for every truncation', () => {
     for (let length = header.batchHeaderSize; length < javaBatch.length; length++) {
       const truncated = Buffer.from(javaBatch.subarray(0, length));
       header.writeBatchSize(truncated, 0, length);
@@ -198,7 +201,7 @@ describe('malformed records', () => {
     }
   });
 
-  it('end in a typed error or in records when bytes are changed', () => {
+  it('decodes or throws a RecordError for mutated bytes', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(javaBatch.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
@@ -212,7 +215,7 @@ describe('malformed records', () => {
     );
   });
 
-  it('end in a typed error for random bytes', () => {
+  it('decodes or throws a RecordError for random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => decodesOrRejects(Buffer.from(bytes))),
       { numRuns: 2000 },
@@ -231,12 +234,12 @@ describe('malformed records', () => {
     ['a base offset beyond 2^53', 87, (batch) => batch.writeInt32BE(0x7fffffff, 0)],
     ['an unknown codec', 87, (batch) => batch.writeInt16BE(7, 21)],
     ['compression without an available codec', 87, (batch) => batch.writeInt16BE(1, 21)],
-    // The header count of the first record is the byte behind "hello".
+    // The header count of the first record is the byte after "hello".
     ['a field longer than its record', 87, (batch) => batch.writeInt8(8, batch.indexOf('ünï') + 5)],
     ['two billion headers', 87, (batch) => batch.writeInt32LE(0x0fffffff, batch.indexOf('hello') + 5)],
   ];
   for (const [what, code, damage] of corruptions) {
-    it(`reject ${what}`, () => {
+    it(`rejects ${what}`, () => {
       const batch = Buffer.from(javaBatch);
       damage(batch);
       assert.throws(
@@ -246,7 +249,7 @@ describe('malformed records', () => {
     });
   }
 
-  it('is noticed before the first record when the count cannot be true', () => {
+  it('rejects an impossible count before the first record', () => {
     const batch = Buffer.from(javaBatch);
     batch.writeInt32BE(0x7fffffff, 57);
     assert.throws(() => decodeRecords(batch).next(), header.RecordError);
@@ -254,7 +257,7 @@ describe('malformed records', () => {
 });
 
 describe('control records', () => {
-  it('read and write the marker that the Java coordinator writes', () => {
+  it('reads and writes the same marker as the Java coordinator', () => {
     assert.deepEqual(readEndTransactionMarker(javaMarker, 0), { type: 'commit', coordinatorEpoch: 12 });
     const marker = { type: 'commit', coordinatorEpoch: 12 } as const;
     const encoded = encodeEndTransactionMarker(marker, { id: 77, epoch: 3 }, 1_700_000_000_000);
@@ -263,7 +266,7 @@ describe('control records', () => {
     assert.equal(encoded.toString('hex'), javaMarker.toString('hex'));
   });
 
-  it('know nothing to end in a batch of data or a change of leaders', () => {
+  it('finds no transaction marker in a data batch or a leader change', () => {
     assert.equal(readEndTransactionMarker(javaBatch, 0), undefined);
     const leaderChange = encodeBatch({
       records: [{ key: encodeControlKey(2), value: Buffer.alloc(9) }],
@@ -273,7 +276,7 @@ describe('control records', () => {
     assert.equal(decodeControlKey([...decodeRecords(leaderChange)][0]?.key ?? null), 2);
   });
 
-  it('reject malformed keys and values', () => {
+  it('rejects malformed keys and values', () => {
     for (const record of [
       { key: null, value: null },
       { key: Buffer.alloc(3), value: null },

@@ -1,6 +1,6 @@
 /**
- * Every declared message, in every version: what is written is what is read, and damage is an error or a
- * value.
+ * Tests that every message round-trips in every version, and that corrupt input either decodes or throws a
+ * ProtocolError.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -24,7 +24,7 @@ const seed = 2_026;
 
 describe('every message in every version', () => {
   for (const message of messages) {
-    it(`${message.name} is read as it was written`, () => {
+    it(`round-trips ${message.name}`, () => {
       forEachVersion(message, 10, (version, value, bytes) => {
         assert.deepEqual(
           decodeMessage(message, version, bytes),
@@ -33,7 +33,7 @@ describe('every message in every version', () => {
       });
     });
 
-    it(`${message.name} cut short is an error`, () => {
+    it(`rejects a truncated ${message.name}`, () => {
       forEachVersion(message, 1, (version, _value, bytes) => {
         for (let length = 0; length < bytes.length; length++) {
           assert.throws(() => decodeMessage(message, version, bytes.subarray(0, length)), ProtocolError);
@@ -41,7 +41,7 @@ describe('every message in every version', () => {
       });
     });
 
-    it(`${message.name} damaged is an error, or a value that can be written`, () => {
+    it(`rejects a corrupt ${message.name} or decodes it to an encodable value`, () => {
       forEachVersion(message, 5, (version, _value, bytes) => {
         fc.assert(
           fc.property(fc.array(damage(bytes.length), { minLength: 1, maxLength: 3 }), (changes) => {
@@ -56,8 +56,8 @@ describe('every message in every version', () => {
   }
 });
 
-describe('bytes of any kind', () => {
-  it('are an error or a value for every message', () => {
+describe('random bytes', () => {
+  it('decode or throw a ProtocolError for every message', () => {
     fc.assert(
       fc.property(fc.constantFrom(...messages), fc.uint8Array({ maxLength: 200 }), (message, noise) => {
         for (let version = message.minVersion; version <= message.maxVersion; version++) {
@@ -94,13 +94,13 @@ function expectErrorOrValue(message: Message<AnyStruct>, version: number, bytes:
   assert.deepEqual(decodeMessage(message, version, written), value);
 }
 
-/** A byte somewhere, with a taste for the values that make bad lengths. */
+/** Generates a one-byte change, biased towards values that produce invalid lengths. */
 function damage(length: number): fc.Arbitrary<readonly [at: number, byte: number]> {
   const byte = fc.oneof(fc.constantFrom(0, 1, 0x7f, 0x80, 0xff), fc.integer({ min: 0, max: 255 }));
   return fc.tuple(fc.nat(Math.max(0, length - 1)), byte);
 }
 
-/** The value as it must be read: fields that the version does not have are there with their defaults. */
+/** Returns the expected decoded value, with defaults for the fields that the version lacks. */
 function withDefaults(fields: Fields, version: number, value: Readonly<Record<string, unknown>>): unknown {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => [

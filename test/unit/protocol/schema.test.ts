@@ -1,4 +1,4 @@
-/** The rules of the declaration language, on small messages of our own. */
+/** Tests the schema language with small example messages. */
 import assert from 'node:assert/strict';
 import { ProtocolError } from '../../../src/protocol/bytes.ts';
 import {
@@ -31,7 +31,7 @@ const assertProtocolError = (act: () => unknown, pattern: RegExp): void => {
   assert.throws(act, (error) => error instanceof ProtocolError && pattern.test(error.message));
 };
 
-describe('fields of several versions', () => {
+describe('versioned fields', () => {
   const example = declare(
     struct({
       old: int8({ until: 1 }),
@@ -40,18 +40,18 @@ describe('fields of several versions', () => {
     }),
   );
 
-  it('are written only where they exist, and read as their defaults elsewhere', () => {
+  it('are written only in their versions, and decode as defaults in others', () => {
     assert.equal(hex(encodeMessage(example, 1, { old: 5, name: '', count: 1 })), '050001');
     assert.deepEqual(decodeMessage(example, 1, unhex('05 0001')), { old: 5, name: '', count: 1 });
     assert.equal(hex(encodeMessage(example, 2, { old: 0, name: 'a', count: 1 })), '0001610001');
     assert.deepEqual(decodeMessage(example, 2, unhex('000161 0001')), { old: 0, name: 'a', count: 1 });
   });
 
-  it('may be left out on encode when they have a default', () => {
+  it('may be omitted when encoding if they have a default', () => {
     assert.equal(hex(encodeMessage(example, 1, { old: 0, name: '' })), '000007');
   });
 
-  it('refuse a value that the version cannot carry, unless it may be ignored', () => {
+  it('reject a value that the version cannot carry, unless it is ignorable', () => {
     assertProtocolError(
       () => encodeMessage(example, 2, { old: 1, name: '' }),
       /Example v2: old is not in this version/,
@@ -59,13 +59,13 @@ describe('fields of several versions', () => {
     assert.equal(hex(encodeMessage(example, 0, { old: 1, name: 'lost' })), '010007');
   });
 
-  it('refuse a value inside a struct that the version cannot carry', () => {
+  it('reject a nested value that the version cannot carry', () => {
     const nested = declare(struct({ inner: struct({ a: int8(), b: array(int8()) }, { since: 1 }) }));
     assert.equal(hex(encodeMessage(nested, 0, { inner: { a: 0, b: [] } })), '');
     assertProtocolError(() => encodeMessage(nested, 0, { inner: { a: 0, b: [1] } }), /inner/);
   });
 
-  it('refuse versions that the message does not have', () => {
+  it('reject unsupported message versions', () => {
     for (const version of [-1, 4, Number.NaN]) {
       assertProtocolError(
         () => decodeMessage(example, version, unhex('050001')),
@@ -86,13 +86,13 @@ describe('null', () => {
     2,
   );
 
-  it('is minus one as a length, zero as a compact length, and minus one before a struct', () => {
+  it('is encoded as length -1, compact length 0, or a -1 marker for a struct', () => {
     assert.equal(hex(encodeMessage(example, 1, { name: null })), 'ffffffffffffffffffffff');
     assert.equal(hex(encodeMessage(example, 2, { name: null })), '000000ff00');
     assert.equal(hex(encodeMessage(example, 2, { name: '', inner: { a: 5 } })), '010000010500' + '00');
   });
 
-  it('is an error where the version does not allow it', () => {
+  it('is rejected in versions that do not allow it', () => {
     assertProtocolError(() => encodeMessage(example, 0, { name: null }), /null/);
     assertProtocolError(() => decodeMessage(example, 0, unhex('ffff ffffffff ffffffff')), /null/);
   });
@@ -110,7 +110,7 @@ describe('tagged fields', () => {
     2,
   );
 
-  it('are written in order of their tags, and not at all as defaults', () => {
+  it('are written in tag order and omitted if they have the default value', () => {
     assert.equal(
       hex(encodeMessage(example, 2, { plain: 1, second: 3, first: 'y' })),
       '01 02 02020279 05020003'.replaceAll(' ', ''),
@@ -119,16 +119,16 @@ describe('tagged fields', () => {
     assert.equal(hex(encodeMessage(example, 3, defaults)), '0100');
   });
 
-  it('refuse a value in a version without them', () => {
+  it('reject a value in a version that lacks the field', () => {
     assertProtocolError(() => encodeMessage(example, 2, { plain: 1, third: [1] }), /third/);
   });
 
-  it('are read in any order, unknown ones skipped by their size', () => {
+  it('are read in any order, and unknown tags are skipped', () => {
     const value = decodeMessage(example, 3, unhex('01 03 05020003 63 03 aabbcc 02020279'));
     assert.deepEqual(value, { plain: 1, second: 3, first: 'y', third: [], inner: { a: 4, b: '' } });
   });
 
-  it('are errors when they are not as long as they say', () => {
+  it('are rejected if their declared size is wrong', () => {
     assertProtocolError(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|long/);
     assertProtocolError(
       () => decodeMessage(example, 3, unhex('01 01 0503000300')),
@@ -139,7 +139,7 @@ describe('tagged fields', () => {
 });
 
 describe('lengths and counts', () => {
-  it('are checked against the bytes that are there before anything is made', () => {
+  it('are checked against the remaining bytes before allocating', () => {
     const example = declare(struct({ list: array(struct({ a: int64() })), data: bytes() }), 2);
     assertProtocolError(() => decodeMessage(example, 0, unhex('7fffffff 00')), /2147483647 elements/);
     assertProtocolError(() => decodeMessage(example, 2, unhex('ffffffff0f 00')), /4294967294 elements/);
@@ -150,7 +150,7 @@ describe('lengths and counts', () => {
 describe('records', () => {
   const example = declare(struct({ records: records({ nullable: true }) }), 2);
 
-  it('are written one buffer after the other, uncopied', () => {
+  it('are written as consecutive buffers without copying', () => {
     const batches = [Buffer.alloc(2_000, 1), Buffer.alloc(3_000, 2)];
     const parts = encodeMessage(example, 0, { records: batches });
     assert.equal(Buffer.concat(parts).readInt32BE(), 5_000);
@@ -179,7 +179,7 @@ describe('types', () => {
     2,
   );
 
-  it('follow from the declaration', () => {
+  it('are inferred from the schema', () => {
     const value: Encodable<typeof example> = { flag: true, port: 65_535 };
     const bytes = encodeMessage(example, 2, value);
     assert.equal(hex(bytes), `01${'00'.repeat(16)}ffff00016300`);
@@ -187,7 +187,7 @@ describe('types', () => {
     assert.deepEqual(decoded, { ...value, id: zeroUuid, short: 'c' });
   });
 
-  it('let Infinity stand for Long.MAX_VALUE where it is the default, and only there', () => {
+  it('map Infinity to Long.MAX_VALUE only if it is the default', () => {
     const limits = declare(struct({ upTo: int64({ default: Number.POSITIVE_INFINITY }) }));
     assert.equal(hex(encodeMessage(limits, 0, {})), '7fffffffffffffff');
     assert.equal(decodeMessage(limits, 0, unhex('7fffffffffffffff')).upTo, Number.POSITIVE_INFINITY);
@@ -196,7 +196,7 @@ describe('types', () => {
     assertProtocolError(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /exactly/);
   });
 
-  it('refuse what the message does not say', () => {
+  it('reject missing and mistyped fields at compile time', () => {
     // @ts-expect-error: port has no default
     const missing: Encodable<typeof example> = { flag: true };
     // @ts-expect-error: flag must be a boolean

@@ -1,4 +1,4 @@
-/** What a connection may do before, during and after a login. */
+/** Tests which requests a connection may send before, during and after SASL authentication. */
 import assert from 'node:assert/strict';
 import { Authenticator } from '../../../../src/broker/sasl/authenticator.ts';
 import { plainMechanism } from '../../../../src/broker/sasl/plain.ts';
@@ -19,8 +19,8 @@ function createAuthenticated(maxReauthMs = 0): Authenticator {
   return authenticator;
 }
 
-describe('the login of a connection', () => {
-  it('comes before everything but what leads to it', () => {
+describe('Authenticator', () => {
+  it('allows only ApiVersions and SASL requests before authentication', () => {
     const authenticator = createAuthenticator();
     assert.deepEqual(
       [produce, apiVersions, handshake, authenticate].map((key) => authenticator.allows(key, 0)),
@@ -33,7 +33,7 @@ describe('the login of a connection', () => {
     assert.equal(authenticator.principal, 'me');
   });
 
-  it('is refused for a wrong password, an unknown mechanism, and out of turn', () => {
+  it('rejects a wrong password, an unknown mechanism and out-of-order requests', () => {
     const authenticator = createAuthenticator();
     assert.deepEqual(authenticator.handshake('GSSAPI', 1), {
       errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM,
@@ -48,7 +48,7 @@ describe('the login of a connection', () => {
     assert.equal(createAuthenticated().handshake('PLAIN', 1).errorCode, errorCodes.ILLEGAL_SASL_STATE);
   });
 
-  it('goes on with bare tokens after the first version of the handshake', () => {
+  it('expects raw tokens after a v0 handshake', () => {
     const authenticator = createAuthenticator();
     authenticator.handshake('PLAIN', 0);
     assert.equal(authenticator.expectsRawToken, true);
@@ -56,7 +56,7 @@ describe('the login of a connection', () => {
     assert.equal(authenticator.expectsRawToken, false);
   });
 
-  it('expires where it must be renewed, and is renewed by the same user only', () => {
+  it('expires the session and lets only the same user reauthenticate', () => {
     const authenticator = createAuthenticated(5_000);
     assert.equal(authenticator.allows(produce, 5_999), true);
     assert.equal(authenticator.allows(produce, 6_000), false);

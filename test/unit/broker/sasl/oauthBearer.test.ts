@@ -1,4 +1,4 @@
-/** What a client may say in an OAUTHBEARER login, and what it is told. */
+/** Tests the messages and errors of SASL/OAUTHBEARER. */
 import assert from 'node:assert/strict';
 import { Authenticator } from '../../../../src/broker/sasl/authenticator.ts';
 import { SaslFailure } from '../../../../src/broker/sasl/mechanism.ts';
@@ -13,7 +13,7 @@ const mechanism = oauthBearerMechanism((token) =>
 describe('OAUTHBEARER', () => {
   const evaluateFirst = (text: string) => mechanism.start().evaluate(Buffer.from(text), 0);
 
-  it('takes a token, with extensions, an authorization id, and any case of the scheme', () => {
+  it('accepts a token with extensions, an authorization ID or a scheme in any case', () => {
     for (const text of [
       'n,,\x01auth=Bearer good\x01\x01',
       'n,a=anna,\x01auth=bearer  good\x01\x01',
@@ -26,7 +26,7 @@ describe('OAUTHBEARER', () => {
       });
   });
 
-  it('refuses a message that is none, and says only that', () => {
+  it('rejects a malformed message with a generic error', () => {
     for (const text of [
       '',
       '\x01',
@@ -46,7 +46,7 @@ describe('OAUTHBEARER', () => {
     );
   });
 
-  it('says in JSON why it refuses a token, and fails when the client has heard it', () => {
+  it('sends a JSON error for a rejected token, and fails after the client acknowledges it', () => {
     const exchange = mechanism.start();
     const errorJson = '{"status":"insufficient_scope", "scope":"[a, b]"}';
     const step = exchange.evaluate(Buffer.from('n,,\x01auth=Bearer bad\x01\x01'), 0);
@@ -60,7 +60,7 @@ describe('OAUTHBEARER', () => {
     );
   });
 
-  it('holds no longer than the token, and is renewed with another', () => {
+  it("limits the session to the token's lifetime and allows reauthentication", () => {
     const authenticator = new Authenticator({ mechanisms: [mechanism], maxReauthMs: 0 });
     const authenticate = (now: number) =>
       authenticator.authenticate(Buffer.from('n,,\x01auth=Bearer good\x01\x01'), now);

@@ -1,4 +1,4 @@
-/** SCRAM against the example of RFC 7677, and against everything a client may get wrong. */
+/** Tests SCRAM with the RFC 7677 example and invalid messages, and tests PLAIN. */
 import assert from 'node:assert/strict';
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
 import { SaslFailure } from '../../../../src/broker/sasl/mechanism.ts';
@@ -28,7 +28,7 @@ const clientFinal =
   'c=biws,r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=';
 
 describe('SCRAM-SHA-256', () => {
-  it('speaks as RFC 7677 has it', () => {
+  it('matches the example in RFC 7677', () => {
     const exchange = scram.start();
     const challenge = exchange.evaluate(Buffer.from(clientFirst), 0);
     assert.equal(
@@ -51,7 +51,7 @@ describe('SCRAM-SHA-256', () => {
     'a short proof': [clientFirst, clientFinal.replace(/p=.*/, 'p=dHzb')],
     'no proof': [clientFirst, clientFinal.replace(/,p=.*/, '')],
   })) {
-    it(`refuses ${what}, and says only that`, () => {
+    it(`rejects ${what} with a generic error`, () => {
       const exchange = scram.start();
       const run = () => messages.map((message) => exchange.evaluate(Buffer.from(message), 0));
       assert.throws(
@@ -66,12 +66,12 @@ describe('PLAIN', () => {
   const plain = plainMechanism((user, password) => user === 'me' && password === 'secret');
   const evaluate = (text: string) => plain.start().evaluate(Buffer.from(text), 0);
 
-  it('takes user and password', () => {
+  it('accepts a valid user and password', () => {
     assert.equal(evaluate('\0me\0secret').principal, 'me');
     assert.equal(evaluate('me\0me\0secret').principal, 'me');
   });
 
-  it('refuses anything else', () => {
+  it('rejects wrong credentials and malformed messages', () => {
     for (const message of [
       '\0me\0wrong',
       '\0you\0secret',

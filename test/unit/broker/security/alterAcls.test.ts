@@ -1,4 +1,4 @@
-/** ACLs at the controller: what is created and deleted, and what is refused. */
+/** Tests creating and deleting ACLs at the controller. */
 import assert from 'node:assert/strict';
 import type { ControllerResult } from '../../../../src/broker/controller/controller.ts';
 import { createAcls, deleteAcls } from '../../../../src/broker/security/alterAcls.ts';
@@ -29,7 +29,7 @@ function apply<Response>(state: TestState, { records, response }: ControllerResu
 }
 
 describe('ACLs', () => {
-  it('are kept once, however often they are created', () => {
+  it('stores a duplicate ACL once', () => {
     const state = new TestState();
     const { results } = apply(state, createAcls(state, { creations: [acl, acl] }));
     assert.deepEqual(
@@ -49,7 +49,7 @@ describe('ACLs', () => {
     ['permission type ANY', { permissionType: 1 }],
     ['a principal without a type', { principal: 'anna' }],
   ] as const) {
-    it(`are refused for ${what}, and the others are created`, () => {
+    it(`rejects an ACL with ${what} and creates the others`, () => {
       const state = new TestState();
       const creations = [{ ...acl, ...change }, acl];
       const { results } = apply(state, createAcls(state, { creations }));
@@ -73,7 +73,7 @@ describe('ACLs', () => {
     ['another user', { principalFilter: 'User:bert' }, []],
     ['another operation', { operation: 4 }, []],
   ] as const) {
-    it(`go by a filter for ${what}`, () => {
+    it(`deletes by a filter for ${what}`, () => {
       const state = new TestState();
       const creations = [
         acl,
@@ -90,7 +90,7 @@ describe('ACLs', () => {
     });
   }
 
-  it('stay when a filter is not understood', () => {
+  it('deletes nothing for an invalid filter', () => {
     const state = new TestState();
     apply(state, createAcls(state, { creations: [acl] }));
     const filters = [

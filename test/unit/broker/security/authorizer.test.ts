@@ -1,13 +1,13 @@
-/**
- * What a client may do by the ACLs there are: each case is one that Kafka's StandardAuthorizer decides so.
- */
+/** Tests ACL evaluation. Every case matches Kafka's StandardAuthorizer. */
 import assert from 'node:assert/strict';
 import { type Acl, Acls } from '../../../../src/broker/security/acls.ts';
 import { Authorizer } from '../../../../src/broker/security/authorizer.ts';
 import { authorizedOperations, type ClientPermissions } from '../../../../src/broker/security/permissions.ts';
 import { operations, resourceTypes } from '../../../../src/broker/security/resources.ts';
 
-/** `allow User:anna read topic orders`, with `orders.*` for a prefix, and `from HOST` behind it. */
+/**
+ * Parses a rule such as `allow User:anna read topic orders`. `ord*` is a prefix, and `from HOST` may follow.
+ */
 function parseAcl(text: string, id: number): Acl {
   const [permission, principal = '', operation = '', type = '', pattern = '', , host = '*'] = text.split(' ');
   const isPrefix = pattern.length > 1 && pattern.endsWith('*');
@@ -40,7 +40,7 @@ function createPermissions(
   return authorizer.permissionsFor(principal, '127.0.0.1');
 }
 
-describe('rights', () => {
+describe('Authorizer', () => {
   for (const [rules, allowed, denied] of [
     [[], [], ['read orders']],
     [
@@ -57,10 +57,10 @@ describe('rights', () => {
     [['allow User:anna read topic orders from 127.0.0.1'], ['read orders'], []],
     [['allow User:anna alterConfigs topic orders'], ['describeConfigs orders'], ['describe orders']],
     [['allow User:anna read topic *', 'deny User:anna read topic ord*'], ['read bills'], ['read orders']],
-    // Denied reading does not hide the topic.
+    // Denying READ does not deny DESCRIBE.
     [['allow User:anna all topic *', 'deny User:* read topic orders'], ['describe orders'], ['read orders']],
   ] as const) {
-    it(`with ${rules.join(' and ') || 'no rule'}`, () => {
+    it(`evaluates ${rules.join(' and ') || 'no rule'}`, () => {
       const permissions = createPermissions(rules);
       const isAllowed = (text: string): boolean => {
         const [operation, name = ''] = text.split(' ');
@@ -70,13 +70,13 @@ describe('rights', () => {
     });
   }
 
-  it('are all there for a super user, whatever is denied', () => {
+  it('allows a super user everything, despite deny rules', () => {
     assert.ok(
       createPermissions(['deny User:* all topic *'], 'User:admin').allows('delete', 'topic', 'orders'),
     );
   });
 
-  it('without any ACL are what the setting says', () => {
+  it('follows allowsWithoutAcl for a resource without ACLs', () => {
     const permissions = createPermissions(['allow User:bert read topic orders'], 'User:anna', {
       allowsWithoutAcl: true,
     });
@@ -84,7 +84,7 @@ describe('rights', () => {
     assert.ok(!permissions.allows('read', 'topic', 'orders'), 'the topic has an ACL for another user');
   });
 
-  it('go with the ACL that gave them', () => {
+  it('revokes a permission when its ACL is removed', () => {
     const acls = new Acls();
     const permissions = new Authorizer(acls, { superUsers: [], allowsWithoutAcl: false }).permissionsFor(
       'User:anna',
@@ -108,12 +108,12 @@ describe('rights', () => {
     [['allow User:anna write topic *', 'deny User:anna write topic ord*'], true],
     [['allow User:anna write topic *', 'deny User:* all topic *'], false],
   ] as const) {
-    it(`to write to some topic: ${isAllowed}, with ${rules.join(' and ') || 'no rule'}`, () => {
+    it(`returns ${isAllowed} for writing to any topic, with ${rules.join(' and ') || 'no rule'}`, () => {
       assert.equal(createPermissions(rules).allowsAny('write', 'topic'), isAllowed);
     });
   }
 
-  it('are told as bits', () => {
+  it('reports authorized operations as a bit field', () => {
     const permissions = createPermissions([
       'allow User:anna read topic orders',
       'allow User:anna delete topic orders',

@@ -1,4 +1,4 @@
-/** What becomes of a request whose client may not do all that it asks for. */
+/** Tests requests from clients that lack some or all of the required permissions. */
 import assert from 'node:assert/strict';
 import type { Broker } from '../../../../src/broker/broker.ts';
 import type { RequestContext } from '../../../../src/broker/handlers/handler.ts';
@@ -19,7 +19,7 @@ import { zeroUuid } from '../../../../src/protocol/schema.ts';
 import { requestFor } from '../handlers/anyRequest.ts';
 import { createBatch, TestCluster } from '../testCluster.ts';
 
-/** They are asked by everybody, or look at rights themselves. */
+/** These APIs are open to all clients or check permissions in their handlers. */
 const apisWithoutRequiredAcls = [
   'Fetch',
   'Metadata',
@@ -40,10 +40,10 @@ const apisWithoutRequiredAcls = [
 
 const authorizationError = /"(errorCode|partitionErrorCode)":(29|30|31|53)\b/;
 
-describe('a client without rights', () => {
+describe('client without permissions', () => {
   for (const { api, ...handler } of clientHandlers.values()) {
     if (apisWithoutRequiredAcls.includes(api.name)) continue;
-    it(`is refused by ${api.name} in every version, and the handler hears nothing of it`, () => {
+    it(`is rejected by ${api.name} in every version before the handler runs`, () => {
       for (let apiVersion = api.minVersion; apiVersion <= api.maxVersion; apiVersion++) {
         const responses: unknown[] = [];
         const context = { apiVersion, permissions: { allows: () => false, allowsAny: () => false } };
@@ -61,7 +61,7 @@ describe('a client without rights', () => {
   }
 });
 
-describe('a client with few rights', () => {
+describe('client with limited permissions', () => {
   const test = TestCluster.started({
     authorizer: { superUsers: ['User:CN=admin'], allowsWithoutAcl: false },
   });
@@ -78,7 +78,7 @@ describe('a client with few rights', () => {
     const { results } = admin.request(createAclsApi, { creations: [creation] });
     assert.deepEqual(results, [{ errorCode: 0, errorMessage: null }]);
     const filter = { ...matchAll, resourceNameFilter: resourceName, operation };
-    test.until('every broker knows it', () =>
+    test.until('every broker has the ACL', () =>
       test.running.every(({ image }) => image.acls.matching(filter).length > 0),
     );
   }
@@ -95,7 +95,7 @@ describe('a client with few rights', () => {
     allow(3, 'open');
   });
 
-  it('sees its own topics, and hears of no others', () => {
+  it('sees only authorized topics', () => {
     const names = ({ topics }: { readonly topics: readonly { readonly name: string | null }[] }) =>
       topics.map(({ name }) => name);
     assert.deepEqual(names(anna.request(metadataApi, { topics: null })), ['open']);
@@ -117,7 +117,7 @@ describe('a client with few rights', () => {
     );
   });
 
-  it('is told what it may do', () => {
+  it('receives its authorized operations', () => {
     const query = (client: typeof anna) => {
       const { topics } = client.request(metadataApi, {
         topics: null,
@@ -132,7 +132,7 @@ describe('a client with few rights', () => {
     assert.deepEqual([getClusterOperations(anna), getClusterOperations(admin)], [0, 0b1_1111_1010_0000]);
   });
 
-  it('writes to what it may write to, in one request with what it may not', () => {
+  it('writes only to the authorized topics of a request', () => {
     allow(4, 'open');
     const partitionData = [{ index: 0, records: createBatch(['x'], test.now) }];
     const topicData = ['open', 'secret'].map((name) => ({ name, topicId: zeroUuid, partitionData }));
@@ -152,7 +152,7 @@ describe('a client with few rights', () => {
     assert.equal(test.replica(1, 'secret').log.logEndOffset, 0);
   });
 
-  it('reads no longer what it may read no longer, in a session that goes on', () => {
+  it('loses read access in an existing fetch session when it is denied', () => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
     const topics = [{ topic: 'open', topicId: zeroUuid, partitions }];
     const body = { maxWaitMs: 0, minBytes: 1, isolationLevel: 0, forgottenTopicsData: [] };
@@ -174,11 +174,11 @@ describe('a client with few rights', () => {
         },
       ],
     });
-    test.until('the leader knows it', () => test.cluster.broker(1)?.image.acls.size === 3);
+    test.until('the leader has the ACL', () => test.cluster.broker(1)?.image.acls.size === 3);
     assert.deepEqual(getErrorCodes(fetch(first.sessionId, 1, [])), [29]);
   });
 
-  it('deletes nothing, and is an idempotent producer as soon as it may write to any topic', () => {
+  it('cannot delete topics, but gets a producer ID if it may write to any topic', () => {
     const topics = [{ name: 'secret', topicId: zeroUuid }];
     assert.equal(anna.request(deleteTopicsApi, { topics, timeoutMs: 1000 }).responses[0]?.errorCode, 29);
     const query = (client: typeof anna) =>
@@ -186,7 +186,7 @@ describe('a client with few rights', () => {
     assert.deepEqual([query(anna), query(test.client(1))], [0, 31]);
   });
 
-  it('sees no ACLs, and none of the groups of others', () => {
+  it('cannot list ACLs or unauthorized groups', () => {
     assert.equal(anna.request(describeAclsApi, matchAll).errorCode, 31);
     assert.equal(admin.request(describeAclsApi, matchAll).resources.length, 1);
     assert.deepEqual(anna.request(listGroupsApi, {}).groups, []);

@@ -1,4 +1,4 @@
-/** Which quota holds for a client, how long it waits, and what becomes of its connection meanwhile. */
+/** Tests quota resolution, throttle times and the muting of throttled connections. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { alterQuotas } from '../../../../src/broker/security/alterQuotas.ts';
@@ -19,7 +19,7 @@ const key = 'producer_byte_rate';
 const anna = { user: 'anna', clientId: 'app' };
 const configs = new BrokerConfigs({});
 
-/** `user=anna client-id=*`, where `*` stands for the default. */
+/** Parses an entity such as `user=anna client-id=*`, where `*` is the default entity. */
 function entity(text: string): QuotaEntity {
   return text.split(' ').map((part) => {
     const [entityType = '', name = ''] = part.split('=');
@@ -36,7 +36,7 @@ function quotas(values: Readonly<Record<string, number>>, rate: string = key): Q
 }
 
 describe('quotas', () => {
-  it('hold from the most particular to the default', () => {
+  it('resolves from the most specific entity to the default', () => {
     const order = [
       'user=anna client-id=app',
       'client-id=* user=anna',
@@ -55,7 +55,7 @@ describe('quotas', () => {
     assert.equal(all.findLimit(key, anna), undefined);
   });
 
-  it('let a client wait until its rate is right again', () => {
+  it('throttles a client until its rate is within the quota', () => {
     const manager = new ClientQuotaManager(quotas({ 'user=anna': 1_000 }), configs);
     const record = (bytes: number, now: number, clientId = 'a') =>
       manager.recordProduce({ user: 'anna', clientId }, bytes, now);
@@ -66,7 +66,7 @@ describe('quotas', () => {
     assert.equal(manager.recordProduce({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
   });
 
-  it('let nobody wait longer than an answer can say', () => {
+  it('caps the throttle time at the int32 maximum', () => {
     const test = TestCluster.started({ nodes: 1 });
     const client = test.client(1);
     test.createTopic('orders', [[1]], { 'max.message.bytes': '10000000' });
@@ -82,7 +82,7 @@ describe('quotas', () => {
     assert.equal(client.request(produceApi, body, 12).throttleTimeMs, 2 ** 31 - 1);
   });
 
-  it('forget clients that have gone', () => {
+  it('stops tracking inactive clients', () => {
     const manager = new ClientQuotaManager(quotas({ 'client-id=*': 1_000 }), configs);
     for (let second = 0; second < 100; second += 1) {
       manager.recordProduce({ user: 'anna', clientId: `client-${second}` }, 1, second * 1_000);
@@ -101,7 +101,7 @@ describe('quotas', () => {
     ['a fractional byte rate', 'user=anna', { key, value: 0.5 }, 42],
     ['a rate of zero', 'user=anna', { key, value: 0 }, 42],
   ] as const) {
-    it(`of ${what} are ${errorCode === 0 ? 'set' : 'refused'}`, () => {
+    it(`${errorCode === 0 ? 'accepts' : 'rejects'} ${what}`, () => {
       const entries = [{ entity: entity(text), ops: [{ ...op, remove: false }] }];
       const { records, response } = alterQuotas(new TestState(), { entries, validateOnly: false });
       assert.deepEqual(
@@ -111,7 +111,7 @@ describe('quotas', () => {
     });
   }
 
-  it('are told in the answer, and then the connection is not served for as long', () => {
+  it('reports the throttle time and mutes the connection for that long', () => {
     const test = TestCluster.started({ nodes: 1 });
     test.createTopic('orders', [[1]]);
     const client = test.client(1);
@@ -140,7 +140,7 @@ describe('quotas', () => {
     assert.notEqual(next.response, undefined);
   });
 
-  it('keep back what a fetch would bring too much of, until the wait is over', () => {
+  it('returns empty Fetch responses while the client is throttled', () => {
     const test = TestCluster.started({ nodes: 1 });
     test.createTopic('orders', [[1]]);
     for (let batch = 0; batch < 2; batch += 1) test.produce(1, 'orders', ['x'.repeat(6_000)]);
@@ -161,7 +161,7 @@ describe('quotas', () => {
     const second = fetch(1);
     assert.deepEqual([second.responses, second.sessionId], [[], 0]);
     assert.ok(second.throttleTimeMs > 1_000 && second.throttleTimeMs < 4_000, `${second.throttleTimeMs} ms`);
-    // As Kafka has it, the first messages count for eleven seconds, so that one wait may follow another.
+    // As in Kafka, the first records count for eleven seconds, so the client can be throttled more than once.
     let next = second;
     for (const startMs = test.now; next.throttleTimeMs > 0; next = fetch(1)) {
       test.advance(next.throttleTimeMs);
@@ -170,21 +170,21 @@ describe('quotas', () => {
     assert.equal(next.responses.length, 1);
   });
 
-  it('bring a batch that is larger than all that may come at once', () => {
+  it('allows a batch that is larger than the maximum burst', () => {
     const manager = new ClientQuotaManager(quotas({ 'user=anna': 10 }, 'consumer_byte_rate'), configs);
     assert.equal(manager.maxBurstBytes(anna), 100);
     assert.equal(manager.recordFetch(anna, 1_000, 0), 0);
     assert.equal(manager.recordFetch(anna, 1, 0), 90_100);
   });
 
-  it('of requests are in percent of a thread, and let nobody wait for more than a sample', () => {
+  it('measures request quotas in percent of a thread, and throttles for at most one sample window', () => {
     const manager = new ClientQuotaManager(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
     assert.equal(manager.recordRequestTime(anna, 100, 0), 0, 'a burst of ten seconds is allowed');
     assert.equal(manager.recordRequestTime(anna, 5, 0), 500);
     assert.equal(manager.recordRequestTime(anna, 500, 2), 1_000);
   });
 
-  it('of requests count the work of each', () => {
+  it('counts the processing time of each request', () => {
     const test = TestCluster.started({ nodes: 1, processorMs: steppingClock(30) });
     const client = test.client(1);
     setQuota(test, client, 'client-id=test', 'request_percentage', 1);
@@ -197,7 +197,7 @@ describe('quotas', () => {
     assert.equal(throttleTimes.at(-1), 1_000);
   });
 
-  it('of connections refuse those that are too many from one address', () => {
+  it('limits the connection rate per IP address', () => {
     const quotaStore = new Quotas();
     const [ip, baseRecord] = ['connection_creation_rate', { key: 'connection_creation_rate', remove: false }];
     quotaStore.replay({ ...baseRecord, entity: entity('ip=*'), value: 1 });
@@ -209,7 +209,7 @@ describe('quotas', () => {
     assert.equal(manager.recordConnection('127.0.0.1', 11_000), 0);
   });
 
-  it('of changes let a request through whole while there are tokens, and then none (KIP-599)', () => {
+  it('admits a whole mutation while tokens remain, and then throttles (KIP-599)', () => {
     const quota = new MutationQuotas(quotas({ 'user=anna': 1 }, 'controller_mutation_rate'), configs);
     quota.forRequest(anna, true, 0).take(21);
     const throttled = quota.forRequest(anna, true, 5_000);
@@ -222,7 +222,7 @@ describe('quotas', () => {
     assert.equal(quota.forRequest({ user: 'bert', clientId: 'app' }, true, 0), noMutationQuota);
   });
 
-  it('of changes hold whichever broker is asked', () => {
+  it('applies mutation quotas to forwarded requests', () => {
     const test = TestCluster.started({ nodes: 3 });
     const client = test.client(1 + (test.controllerId % 3));
     setQuota(test, client, 'client-id=test', 'controller_mutation_rate', 1);
@@ -253,7 +253,7 @@ function setQuota(
   test.advance(100);
 }
 
-/** A clock that goes on by so many milliseconds whenever it is read. */
+/** Returns a clock that advances by `ms` on every read. */
 function steppingClock(ms: number): () => number {
   let now = 0;
   return () => {

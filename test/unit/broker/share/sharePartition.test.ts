@@ -10,7 +10,7 @@ const limits = { maxDeliveryCount: 5, lockDurationMs: 30_000, maxRecordLocks: 2_
 const [gap, accept, release, reject, renew] = [0, 1, 2, 3, 4] as const;
 const [available, acknowledged, archived] = [0, 2, 4] as const;
 
-/** A partition whose log has batches of `size` records, and a clock. */
+/** A share partition with a manual clock, over a log whose batches have `size` records. */
 class SharePartitionHarness {
   now = 0;
   readonly #size: number;
@@ -27,7 +27,7 @@ class SharePartitionHarness {
     this.#end += count;
   }
 
-  /** `0-4 x1`: from, to, and how often they were delivered. */
+  /** Acquires records and formats them as `0-4 x1`: the offset range and the delivery count. */
   acquire(
     memberId: string,
     { maxRecords = 500, isRecordLimit = false, aborted = -1, from = 0, more: limitOverrides = {} } = {},
@@ -75,7 +75,7 @@ function getErrorCode(run: () => unknown): number {
   return errorCodes.NONE;
 }
 
-describe('a share partition', () => {
+describe('SharePartition', () => {
   it('gives each record to one member', () => {
     const harness = new SharePartitionHarness({ size: 4, end: 12 });
     assert.equal(harness.acquire('a', { maxRecords: 1 }), '0-3 x1');
@@ -84,7 +84,7 @@ describe('a share partition', () => {
     assert.equal(harness.acquire('b'), '');
   });
 
-  it('is through with what is accepted, rejected or not there, once that is written', () => {
+  it('advances past accepted, rejected and gap records after the state is written', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     const change = harness.acknowledge('a', 0, 3, accept, reject, gap, accept);
@@ -103,7 +103,7 @@ describe('a share partition', () => {
     assert.equal(harness.share.startOffset, 4);
   });
 
-  it('offers what is released to others, but only once that is written', () => {
+  it('redelivers released records only after the state is written', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     const change = harness.acknowledge('a', 2, 3, release);
@@ -112,7 +112,7 @@ describe('a share partition', () => {
     assert.equal(harness.acquire('b'), '2-3 x2');
   });
 
-  it('leaves a member what it had when the change could not be written', () => {
+  it('keeps records acquired if the state write fails', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     harness.completeWrite(harness.acknowledge('a', 0, 9, accept), false);
@@ -121,7 +121,7 @@ describe('a share partition', () => {
     assert.equal(harness.share.startOffset, 10);
   });
 
-  it('takes records from a member that has them for too long, unless it renews its lock', () => {
+  it('expires acquisition locks unless the member renews them', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     harness.now = 20_000;
@@ -140,7 +140,7 @@ describe('a share partition', () => {
     );
   });
 
-  it('a change that could not be written in time is no reason to keep a lock', () => {
+  it('releases an expired lock when the pending state write fails', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     const change = harness.acknowledge('a', 0, 9, accept);
@@ -150,7 +150,7 @@ describe('a share partition', () => {
     assert.equal(harness.acquire('b'), '0-9 x2');
   });
 
-  it('gives what has come back several times out in smaller groups, in the end one by one, and then no more', () => {
+  it('redelivers repeatedly released records in shrinking batches, and archives them at the delivery limit', () => {
     const harness = new SharePartitionHarness({ end: 8 });
     const seen: string[] = [];
     for (let round = 0; round < 6; round += 1) {
@@ -163,7 +163,7 @@ describe('a share partition', () => {
     assert.equal(harness.share.startOffset, 2);
   });
 
-  it('has no more under way than it may, but what comes back may always go', () => {
+  it('limits in-flight records, but always allows redelivery', () => {
     const harness = new SharePartitionHarness({ end: 100 });
     const limitOverrides = { maxRecordLocks: 10 };
     assert.equal(harness.acquire('a', { more: limitOverrides }), '0-9 x1');
@@ -173,7 +173,7 @@ describe('a share partition', () => {
     assert.equal(harness.acquire('b', { more: limitOverrides }), '4-5 x2');
   });
 
-  it('passes over aborted transactions, and over what compaction has removed', () => {
+  it('skips aborted transactions and compacted offsets', () => {
     const harness = new SharePartitionHarness({ size: 2, end: 10 });
     assert.equal(harness.acquire('a', { aborted: 2 }), '0-1 x1, 4-9 x1');
     harness.completeWrite(harness.share.release('a', limits));
@@ -182,7 +182,7 @@ describe('a share partition', () => {
     assert.equal(harness.share.startOffset, 10);
   });
 
-  it('goes on after what was deleted', () => {
+  it('continues after deleted records', () => {
     const harness = new SharePartitionHarness();
     harness.acquire('a');
     harness.share.advanceStartOffset(4);
@@ -193,7 +193,7 @@ describe('a share partition', () => {
     assert.equal(harness.acquire('a', { maxRecords: 1 }), '20-20 x1');
   });
 
-  it('knows from what was written what others had: nobody has said that it is done', () => {
+  it('restores delivery states and counts from the persisted state', () => {
     const stateBatches = [
       { firstOffset: 2, lastOffset: 3, deliveryState: acknowledged, deliveryCount: 1 },
       { firstOffset: 6, lastOffset: 6, deliveryState: available, deliveryCount: 4 },
@@ -230,7 +230,7 @@ describe('a share partition', () => {
     ],
   ];
   for (const [what, code, run] of rejections) {
-    it(`refuses words about ${what}`, () =>
+    it(`rejects an acknowledgement of ${what}`, () =>
       assert.equal(
         getErrorCode(() => run(new SharePartitionHarness())),
         code,
@@ -238,7 +238,7 @@ describe('a share partition', () => {
   }
 
   for (const seed of [1, 2, 3, 4, 5]) {
-    it(`forgets nothing and gives nothing twice, whatever members do and whoever leads (${seed})`, () => {
+    it(`loses no record and never redelivers an accepted one under random operations (seed ${seed})`, () => {
       const random = seededRandom(seed);
       const pick = (count: number): number => Math.floor(random() * count);
       let state: ShareState = {

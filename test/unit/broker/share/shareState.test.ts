@@ -1,7 +1,4 @@
-/**
- * What leaders write about a share group, in whichever order it arrives, and what members say while a leader
- * still reads it.
- */
+/** Tests out-of-order share state updates, and acknowledgements that arrive while the state is loading. */
 import assert from 'node:assert/strict';
 import {
   LeaderSharePartition,
@@ -19,15 +16,15 @@ const initialState: ShareState = {
   stateBatches: [],
 };
 
-describe('the state of a share group', () => {
-  it('forgets a word about records that the group is through with, however late it comes', () => {
+describe('share state', () => {
+  it('ignores a late update for records below the start offset', () => {
     const released = { firstOffset: 4, lastOffset: 5, deliveryState: 0, deliveryCount: 1 };
     const later = applyStateUpdate(initialState, { ...initialState, startOffset: 32 });
     const state = applyStateUpdate(later, { ...initialState, stateBatches: [released] });
     assert.deepEqual([state.startOffset, state.stateBatches], [32, []]);
   });
 
-  it('takes no word about records before it is read', () => {
+  it('rejects acknowledgements before the state is loaded', () => {
     const host = { timers: { now: 0 }, getConfigs: () => ({}) } as unknown as LeaderSharePartitionHost;
     const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LeaderSharePartition>[2];
     const sharePartition = new LeaderSharePartition(host, 'billing', partition, () => {});

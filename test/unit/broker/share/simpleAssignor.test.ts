@@ -20,15 +20,15 @@ function assign(all: readonly Subscriber[]): readonly string[][] {
   return Array.from(simpleAssignor(all).values(), (share) => [...share].sort());
 }
 
-describe('the simple assignor', () => {
-  it('gives each partition to one member where there are enough', () => {
+describe('simpleAssignor', () => {
+  it('gives each partition to one member if there are enough partitions', () => {
     assert.deepEqual(assign(subscribers(2, [topic('a', 4)])), [
       ['a:0', 'a:2'],
       ['a:1', 'a:3'],
     ]);
   });
 
-  it('lets members share where there are fewer partitions than members', () => {
+  it('shares partitions if there are more members than partitions', () => {
     for (const [members, partitions] of [
       [3, 1],
       [3, 2],
@@ -44,14 +44,14 @@ describe('the simple assignor', () => {
     }
   });
 
-  it('moves as few as possible when a member comes', () => {
+  it('moves as few partitions as possible when a member joins', () => {
     const before = [['a:0', 'a:1', 'a:2', 'a:3']];
     const [first = [], second = []] = assign(subscribers(2, [topic('a', 4)], before));
     assert.deepEqual(first, ['a:0', 'a:1']);
     assert.deepEqual(second, ['a:2', 'a:3']);
   });
 
-  it('gives nobody what it does not read', () => {
+  it('assigns only subscribed topics', () => {
     const [readersOfA, readersOfB] = [subscribers(1, [topic('a', 2)]), subscribers(2, [topic('b', 1)])];
     assert.deepEqual(assign([...readersOfA, ...readersOfB.slice(1)]), [['a:0', 'a:1'], ['b:0']]);
   });

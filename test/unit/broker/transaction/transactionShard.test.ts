@@ -1,6 +1,4 @@
-/**
- * What a transaction's coordinator does when the log does not take the end of one that has lasted too long.
- */
+/** Tests what the transaction coordinator does if it cannot write the abort of a timed-out transaction. */
 import assert from 'node:assert/strict';
 import { MetadataImage } from '../../../../src/broker/controller/metadataImage.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
@@ -11,7 +9,7 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 describe('TransactionShard', () => {
   let timers: Timers;
   let shard: TransactionShard;
-  /** The answers to what is on its way to the log. */
+  /** The callbacks of pending appends. */
   let pendingAppends: ((error: number) => void)[];
 
   beforeEach(() => {
@@ -38,13 +36,13 @@ describe('TransactionShard', () => {
     pendingAppends.shift()?.(error);
   }
 
-  it('leaves the transaction to the next coordinator', () => {
+  it('does not retry the abort after it is unloaded', () => {
     shard.onUnloaded();
     completeAppend(errorCodes.NOT_LEADER_OR_FOLLOWER);
     assert.equal(timers.nextDeadline(), undefined);
   });
 
-  it('tries again, and not without a pause', () => {
+  it('retries the abort after a backoff', () => {
     completeAppend(errorCodes.NOT_ENOUGH_REPLICAS);
     timers.advanceTo(110);
     assert.equal(pendingAppends.length, 0);
