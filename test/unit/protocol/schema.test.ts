@@ -129,7 +129,7 @@ describe('tagged fields', () => {
   });
 
   it('are rejected if their declared size is wrong', () => {
-    assertProtocolError(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|long/);
+    assertProtocolError(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|declared size/);
     assertProtocolError(
       () => decodeMessage(example, 3, unhex('01 01 0503000300')),
       /does not match its declared size/,
@@ -192,8 +192,11 @@ describe('types', () => {
     assert.equal(hex(encodeMessage(limits, 0, {})), '7fffffffffffffff');
     assert.equal(decodeMessage(limits, 0, unhex('7fffffffffffffff')).upTo, Number.POSITIVE_INFINITY);
     const offsets = declare(struct({ offset: int64() }));
-    assertProtocolError(() => encodeMessage(offsets, 0, { offset: Number.POSITIVE_INFINITY }), /exactly/);
-    assertProtocolError(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /exactly/);
+    assertProtocolError(
+      () => encodeMessage(offsets, 0, { offset: Number.POSITIVE_INFINITY }),
+      /not a safe integer/,
+    );
+    assertProtocolError(() => decodeMessage(offsets, 0, unhex('7fffffffffffffff')), /not a safe integer/);
   });
 
   it('reject missing and mistyped fields at compile time', () => {

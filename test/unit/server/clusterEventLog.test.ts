@@ -64,7 +64,7 @@ describe('ClusterLog', () => {
     test.cluster.stopNode(second);
     test.until('it has stopped', () => test.cluster.nodeState(second) === 'stopped');
     test.until('another leads', () => test.replica(third, 't', 5).role === 'leader');
-    assert.match(look().join('\n'), new RegExp(`previous leader: broker ${second}, which stops`));
+    assert.match(look().join('\n'), new RegExp(`previous leader: broker ${second}, which is shutting down`));
   });
 
   it('names the controller before', () => {

@@ -58,7 +58,7 @@ describe('files of Protobuf', () => {
     assert.ok(readLinkedFile(text, []).registry.getMessage('A'));
     const other = { name: 'b.proto', text: `${proto3}import "a.proto";` };
     assert.deepEqual(problemsOf('import "b.proto"; import "a.proto";', [other]), [
-      '"a.proto": There is no file a.proto.',
+      '"a.proto": The file a.proto was not found.',
     ]);
     assert.throws(() => readLinkedFile(`${text} message B { shop.Rule rule = 1; }`, []), {
       name: 'SchemaError',
@@ -189,8 +189,8 @@ describe('problems of a .proto file', () => {
       { name: 'b.proto', text: 'import "a.proto";' },
     ];
     assert.match(problemsOf('import "a.proto";', references).join(), /is part of an import cycle/);
-    assert.match(problemsOf('message A { '.repeat(100_000)).join(), /at most 100 levels/);
-    assert.match(problemsOf(`option (a) = ${'{'.repeat(100_000)}`).join(), /at most 100 levels/);
+    assert.match(problemsOf('message A { '.repeat(100_000)).join(), /At most 100 levels/);
+    assert.match(problemsOf(`option (a) = ${'{'.repeat(100_000)}`).join(), /At most 100 levels/);
   });
 });
 
