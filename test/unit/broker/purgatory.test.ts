@@ -20,19 +20,19 @@ function createPurgatory() {
     },
     expire: () => completed.push(`${name} expired`),
   });
-  return { timers, purgatory, answers: completed, ready, operation };
+  return { timers, purgatory, completed, ready, operation };
 }
 
 describe('Purgatory', () => {
   it('does not watch an operation that completes immediately', () => {
-    const { purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { purgatory, completed, ready, operation } = createPurgatory();
     ready.add('a');
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     assert.deepEqual([completed, purgatory.watchedKeys], [['a'], 0]);
   });
 
   it('retries when a watched key is touched, then removes the keys and the deadline', () => {
-    const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { timers, purgatory, completed, ready, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x', 'y'], 10);
     purgatory.touch('x');
     ready.add('a');
@@ -45,7 +45,7 @@ describe('Purgatory', () => {
   });
 
   it('completes operations in order of arrival', () => {
-    const { purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { purgatory, completed, ready, operation } = createPurgatory();
     for (const name of ['a', 'b', 'c']) {
       purgatory.tryCompleteElseWatch(operation(name), ['x'], 10);
       ready.add(name);
@@ -55,7 +55,7 @@ describe('Purgatory', () => {
   });
 
   it('retries once at the end of a batch of touches', () => {
-    const { purgatory, answers: completed, operation } = createPurgatory();
+    const { purgatory, completed, operation } = createPurgatory();
     let tries = 0;
     const counted = {
       tryComplete: () => {
@@ -77,7 +77,7 @@ describe('Purgatory', () => {
   });
 
   it('expires an operation at its deadline, and never without one', () => {
-    const { timers, purgatory, answers: completed, operation } = createPurgatory();
+    const { timers, purgatory, completed, operation } = createPurgatory();
     purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     purgatory.tryCompleteElseWatch(operation('b'), ['x'], Number.POSITIVE_INFINITY);
     timers.advanceTo(9);
@@ -87,7 +87,7 @@ describe('Purgatory', () => {
   });
 
   it('drops a cancelled operation without completing it', () => {
-    const { timers, purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { timers, purgatory, completed, ready, operation } = createPurgatory();
     const cancel = purgatory.tryCompleteElseWatch(operation('a'), ['x'], 10);
     cancel();
     cancel();
@@ -98,7 +98,7 @@ describe('Purgatory', () => {
   });
 
   it('completes an operation once if its completion touches its own key', () => {
-    const { purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { purgatory, completed, ready, operation } = createPurgatory();
     const touch = (): void => purgatory.touch('x');
     purgatory.tryCompleteElseWatch(operation('a', touch), ['x'], 10);
     purgatory.tryCompleteElseWatch(operation('b', touch), ['x'], 10);
@@ -109,7 +109,7 @@ describe('Purgatory', () => {
   });
 
   it('keeps an operation that a completion adds to the same key', () => {
-    const { purgatory, answers: completed, ready, operation } = createPurgatory();
+    const { purgatory, completed, ready, operation } = createPurgatory();
     const add = (): void => {
       purgatory.tryCompleteElseWatch(operation('later'), ['x'], 10);
     };

@@ -20,7 +20,7 @@ const member = (brokerId: number, brokerEpoch = brokerId - 1) => ({ brokerId, br
 
 describe('AlterPartition', () => {
   it('updates the ISR and partition epoch, but not the leader or leader epoch', () => {
-    const { state, ask: alter } = createState();
+    const { state, alter } = createState();
     const { records, result } = alter({ isr: [member(1), member(2), member(3)] });
     assertError(result?.errorCode, 'NONE');
     assert.deepEqual(
@@ -48,7 +48,7 @@ describe('AlterPartition', () => {
   ];
   for (const [what, overrides, error] of rejections) {
     it(`rejects ${what}: ${error}`, () => {
-      assertError(createState().ask(overrides).result?.errorCode, error);
+      assertError(createState().alter(overrides).result?.errorCode, error);
     });
   }
 
@@ -57,14 +57,14 @@ describe('AlterPartition', () => {
     ['is in controlled shutdown', { fenced: false, inControlledShutdown: true }],
   ] as const) {
     it(`rejects a replica that ${what}: INELIGIBLE_REPLICA`, () => {
-      const { state, ask: alter } = createState();
+      const { state, alter } = createState();
       state.replay(registration(3, { brokerEpoch: 2, ...change }));
       assertError(alter({ isr: [member(1), member(3)] }).result?.errorCode, 'INELIGIBLE_REPLICA');
     });
   }
 
   it('lets an uncleanly elected leader expand the ISR only once it has recovered', () => {
-    const { state, ask: alter } = createState({ isr: [1], leaderRecoveryState: 1 });
+    const { state, alter } = createState({ isr: [1], leaderRecoveryState: 1 });
     const both = [member(1), member(2)];
     assertError(alter({ isr: both, leaderRecoveryState: 1 }).result?.errorCode, 'INVALID_REQUEST');
     assert.deepEqual(alter({ isr: [member(1)], leaderRecoveryState: 1 }).result?.leaderRecoveryState, 1);
@@ -76,7 +76,7 @@ describe('AlterPartition', () => {
 
   it('completes a reassignment and returns NEW_LEADER_ELECTED to a removed leader', () => {
     const moving = { replicas: [3, 1], isr: [1], addingReplicas: [3], removingReplicas: [1] };
-    const { state, ask: alter } = createState(moving);
+    const { state, alter } = createState(moving);
     const { records, result } = alter({ isr: [member(1), member(3)] });
     assertError(result?.errorCode, 'NEW_LEADER_ELECTED');
     state.replay(...records);
@@ -85,7 +85,7 @@ describe('AlterPartition', () => {
   });
 
   it('moves removed replicas to the ELR when the ISR falls below the minimum', () => {
-    const { state, ask: alter } = createState();
+    const { state, alter } = createState();
     const value = { resourceType: 2, resourceName: 'orders', name: 'min.insync.replicas', value: '2' };
     state.replay({ type: 'Config', value });
     state.replay(...alter({ isr: [member(1)] }).records);
@@ -93,7 +93,7 @@ describe('AlterPartition', () => {
   });
 
   it('skips the epoch check for a member without a broker epoch', () => {
-    assertError(createState().ask({ isr: [member(1, -1), member(2, -1)] }).result?.errorCode, 'NONE');
+    assertError(createState().alter({ isr: [member(1, -1), member(2, -1)] }).result?.errorCode, 'NONE');
   });
 
   for (const [what, overrides] of [
@@ -101,14 +101,14 @@ describe('AlterPartition', () => {
     ['a broker that is not registered', { brokerId: 9, brokerEpoch: 9 }],
   ] as const) {
     it(`rejects the whole request from ${what}`, () => {
-      const { response, records } = createState().ask(overrides);
+      const { response, records } = createState().alter(overrides);
       assertError(response.errorCode, 'STALE_BROKER_EPOCH');
       assert.deepEqual([response.topics, records], [[], []]);
     });
   }
 
   it('writes a NoOp record for a rejection, so that only the active controller can reject a change', () => {
-    const { records } = createState().ask({ isr: [member(1), member(2, 0)] });
+    const { records } = createState().alter({ isr: [member(1), member(2, 0)] });
     assert.deepEqual(
       records.map(({ type }) => type),
       ['NoOp'],
@@ -154,5 +154,5 @@ function createState(change: Parameters<TestState['topic']>[1][number] = {}) {
     assert.ok(response.errorCode !== errorCodes.NONE || response.topics.length === 1);
     return { records, response, result: response.topics[0]?.partitions[0] };
   };
-  return { state, ask: alter };
+  return { state, alter };
 }
