@@ -72,17 +72,17 @@ const rules: Readonly<Record<FindingCode, SarifRule>> = {
   'never-read': {
     name: 'TopicNeverRead',
     shortDescription: 'Topic is never read.',
-    help: 'The code publishes to this topic, but none of it reads it. Set "unusedTopics" to false if other programs do.',
+    help: 'The code publishes to this topic, but never reads it. Set "unusedTopics" to false if other programs do.',
   },
   'never-written': {
     name: 'TopicNeverPublishedTo',
     shortDescription: 'Topic is never published to.',
-    help: 'The code reads this topic, but none of it publishes to it. Set "unusedTopics" to false if other programs do.',
+    help: 'The code reads this topic, but never publishes to it. Set "unusedTopics" to false if other programs do.',
   },
   'other-default': {
     name: 'DifferentDefault',
     shortDescription: 'Default topic name differs from the configuration.',
-    help: 'Use the name from the configuration as the default, so that a missing setting does not lead to another topic.',
+    help: 'Use the name from the configuration as the default, so that the same topic is used if the setting is missing.',
   },
   'derived-name': {
     name: 'DerivedName',

@@ -186,11 +186,11 @@ function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
 const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
   collision: ([, other]) => `collides with ${other}`,
   'missing-segment': ([, segments]) => `lacks ${segments}`,
-  'segment-order': () => 'has its segments in another order',
+  'segment-order': () => 'segments in the wrong order',
   'near-duplicate': ([, other]) => `almost the same as ${other}`,
   'never-read': () => 'never read',
   'never-written': () => 'never published to',
-  'other-default': ([, other, file]) => `a default that is ${other} in ${file}`,
+  'other-default': ([, other, file]) => `default differs from ${other} in ${file}`,
   'several-versions': ([other]) => `also in use: ${other}`,
 };
 

@@ -62,7 +62,7 @@ describe('files of Protobuf', () => {
     ]);
     assert.throws(() => readLinkedFile(`${text} message B { shop.Rule rule = 1; }`, []), {
       name: 'SchemaError',
-      message: /^Line 2: There is no type shop\.Rule .*Missing: shop\/rules\.proto\.$/,
+      message: /^Line 2: The type shop\.Rule is not defined .*Missing: shop\/rules\.proto\.$/,
     });
   });
 
