@@ -38,9 +38,9 @@ function describeEffect(api: string, effect: Fault['effect'], strings: Dashboard
   switch (effect.kind) {
     case 'error':
       return fillPlaceholders(strings.faultError, api, effect.error);
-    case 'cut':
+    case 'disconnect':
       return fillPlaceholders(strings.faultDisconnect, api);
-    case 'lostAnswer':
+    case 'dropResponse':
       return fillPlaceholders(strings.faultDropResponse, api);
     case 'delay':
       return fillPlaceholders(strings.faultDelayed, api, effect.delayMs);

@@ -232,8 +232,8 @@ export class Connection {
     respond: Respond,
   ): void {
     const { timers } = this.#host.broker;
-    if (fault.kind === 'cut') this.#disconnect(`an injected fault interrupted ${api}`);
-    else if (fault.kind === 'lostAnswer')
+    if (fault.kind === 'disconnect') this.#disconnect(`an injected fault interrupted ${api}`);
+    else if (fault.kind === 'dropResponse')
       execute(() => this.#disconnect(`an injected fault dropped the response to ${api}`));
     else {
       const timer = timers.schedule(timers.now + fault.delayMs, () => execute(respond));

@@ -35,9 +35,9 @@ export type FaultEffect =
   /** The request is not executed and fails immediately with this Kafka error. */
   | { readonly kind: 'error'; readonly error: ErrorName }
   /** The request is not executed and the connection is closed. */
-  | { readonly kind: 'cut' }
+  | { readonly kind: 'disconnect' }
   /** The request is executed, but the connection is closed instead of sending the response. */
-  | { readonly kind: 'lostAnswer' }
+  | { readonly kind: 'dropResponse' }
   /** The request is executed `delayMs` after it arrives. */
   | { readonly kind: 'delay'; readonly delayMs: number };
 

@@ -71,7 +71,7 @@ export interface SaslOptions {
   };
 }
 
-/** A fault for client requests. Set exactly one of `error`, `cut`, `lostAnswer` and `delayMs`. */
+/** A fault for client requests. Set exactly one of `error`, `disconnect`, `dropResponse` and `delayMs`. */
 export interface Fault {
   readonly api:
     | 'Produce'
@@ -90,8 +90,12 @@ export interface Fault {
   /** Responds with this Kafka error, such as NOT_LEADER_OR_FOLLOWER, without processing the request. */
   readonly error?: string;
   /** Closes the connection without processing the request. */
-  readonly cut?: boolean;
+  readonly disconnect?: boolean;
   /** Processes the request, and then closes the connection instead of responding. */
+  readonly dropResponse?: boolean;
+  /** An older name for `disconnect`. */
+  readonly cut?: boolean;
+  /** An older name for `dropResponse`. */
   readonly lostAnswer?: boolean;
   /** Processes the request after this delay. */
   readonly delayMs?: number;

@@ -176,15 +176,16 @@ function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeSt
 }
 
 /** @throws TypeError unless the fault specifies exactly one effect */
-function toFaultEffect({ error, cut, lostAnswer, delayMs }: Fault): FaultEffect {
+function toFaultEffect(fault: Fault): FaultEffect {
+  const { error, delayMs, disconnect = fault.cut, dropResponse = fault.lostAnswer } = fault;
   const effects: FaultEffect[] = [
     ...(error === undefined ? [] : [{ kind: 'error', error: error as never } as const]),
-    ...(cut === true ? [{ kind: 'cut' } as const] : []),
-    ...(lostAnswer === true ? [{ kind: 'lostAnswer' } as const] : []),
+    ...(disconnect === true ? [{ kind: 'disconnect' } as const] : []),
+    ...(dropResponse === true ? [{ kind: 'dropResponse' } as const] : []),
     ...(delayMs === undefined ? [] : [{ kind: 'delay', delayMs } as const]),
   ];
   const [effect, ...otherEffects] = effects;
   if (effect === undefined || otherEffects.length > 0)
-    throw new TypeError('A fault needs one of error, cut, lostAnswer and delayMs.');
+    throw new TypeError('A fault needs one of error, disconnect, dropResponse and delayMs.');
   return effect;
 }

@@ -14,8 +14,8 @@ export const controlCommandHelp = `  kill N       stop broker N without a clean 
   isolate N    disconnect broker N from the other brokers; clients can still connect
   slow N [ms]  delay each message between broker N and the others; default: ${defaultDelayMs} ms
   fault N API WHAT [times]
-               make client requests to broker N fail. WHAT is an error name, cut (close the connection),
-               lost-answer (process the request, drop the response) or delay=MS. Default: until heal
+               make client requests to broker N fail. WHAT is an error name, disconnect (close the connection),
+               drop-response (process the request, drop the response) or delay=MS. Default: until heal
   heal [N]     undo isolate, slow and fault on broker N, or on all brokers
   advance TIME move the clock forward, for example by 7d or 45s, to expire sessions, transactions and messages
   status       show the port and state of each broker, and memory use in bytes

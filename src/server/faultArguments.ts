@@ -8,7 +8,7 @@ import { type ErrorName, errorCodes } from '../protocol/errors.ts';
 import { validateFault } from './faultValidation.ts';
 import { UsageError } from './usageError.ts';
 
-const effectHint = 'an error name, cut, lost-answer, or delay=MS';
+const effectHint = 'an error name, disconnect, drop-response, or delay=MS';
 
 /** @throws UsageError if the arguments are invalid; the message lists the valid ones */
 export function parseFault([apiArg, effectArg, times]: readonly string[]): Fault {
@@ -24,8 +24,8 @@ export function formatFault({ api, effect, times }: Fault): string {
 }
 
 function parseEffect(word: string): FaultEffect {
-  if (word === 'cut') return { kind: 'cut' };
-  if (word === 'lost-answer') return { kind: 'lostAnswer' };
+  if (word === 'disconnect' || word === 'cut') return { kind: 'disconnect' };
+  if (word === 'drop-response' || word === 'lost-answer') return { kind: 'dropResponse' };
   const delay = /^delay=(\d+)$/.exec(word)?.[1];
   if (delay !== undefined) return { kind: 'delay', delayMs: Number(delay) };
   const error = word.toUpperCase();
@@ -37,11 +37,12 @@ function isErrorName(word: string): word is ErrorName {
   return Object.hasOwn(errorCodes, word);
 }
 
+/** Uses the older names `cut` and `lost-answer`, because scripts parse this output. */
 function formatEffect(effect: FaultEffect): string {
   switch (effect.kind) {
-    case 'cut':
+    case 'disconnect':
       return 'cut';
-    case 'lostAnswer':
+    case 'dropResponse':
       return 'lost-answer';
     case 'delay':
       return `delay=${effect.delayMs}`;

@@ -24,7 +24,7 @@ export function validateFault({ api, effect, times }: Fault): void {
   if (effect.kind === 'delay') validateDelay(effect.delayMs);
   if (effect.kind !== 'error') return;
   if (!supportsErrorFault(api)) {
-    throw new RangeError(`${api} responses cannot return an error. Use cut, lost-answer, or delay.`);
+    throw new RangeError(`${api} responses cannot return an error. Use disconnect, drop-response, or delay.`);
   }
   if (effect.error === 'NONE' || !Object.hasOwn(errorCodes, effect.error)) {
     throw new RangeError(`Unknown Kafka error: ${effect.error}.`);

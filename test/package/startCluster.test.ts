@@ -131,6 +131,12 @@ describe('startCluster', () => {
     await cluster.fault({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS' });
     await cluster.heal();
     await send();
+    for (const effect of ['disconnect', 'cut', 'dropResponse', 'lostAnswer']) {
+      await cluster.fault({ api: 'Produce', [effect]: true, times: 1 });
+      await assert.rejects(send(), /Closed connection/, effect);
+      await cluster.heal();
+      await send();
+    }
     await producer.disconnect();
     await assert.rejects(cluster.fault({ api: 'Produce' }), TypeError);
     await assert.rejects(cluster.fault({ api: 'Produce', error: 'NOT_AN_ERROR' }), /NOT_AN_ERROR/);

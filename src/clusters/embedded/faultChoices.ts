@@ -96,12 +96,12 @@ export function apiChoices(
 export function effectChoices(api: FaultyApi, l10n: Localizer): readonly EffectChoice[] {
   const connectionEffects: readonly EffectChoice[] = [
     {
-      effect: { kind: 'lostAnswer' },
+      effect: { kind: 'dropResponse' },
       label: l10n.t('Drop the response'),
       description: l10n.t('the request is processed, but the client gets no response'),
     },
     {
-      effect: { kind: 'cut' },
+      effect: { kind: 'disconnect' },
       label: l10n.t('Close the connection'),
       description: l10n.t('the request is not processed; the client reconnects and retries'),
     },
@@ -133,9 +133,9 @@ function describeEffect(effect: FaultEffect, l10n: Localizer): string {
   switch (effect.kind) {
     case 'error':
       return effect.error;
-    case 'cut':
+    case 'disconnect':
       return l10n.t('connection closed');
-    case 'lostAnswer':
+    case 'dropResponse':
       return l10n.t('response dropped');
     case 'delay':
       return l10n.t('delayed {0} ms', effect.delayMs);

@@ -148,11 +148,11 @@ describe('Connection', () => {
 
     it('closes the connection before or after handling the request', () => {
       const test = new ConnectionHarness();
-      test.fault = { kind: 'cut' };
+      test.fault = { kind: 'disconnect' };
       test.connection.receive(test.request(1));
       assert.deepEqual([test.started, test.closeReason], [[], 'an injected fault interrupted Heartbeat']);
       const other = new ConnectionHarness();
-      other.fault = { kind: 'lostAnswer' };
+      other.fault = { kind: 'dropResponse' };
       other.connection.receive(other.request(1, 'a'));
       assert.deepEqual([other.started, other.closeReason], [['a'], undefined]);
       other.respondNext();

@@ -6,19 +6,19 @@ import { faultableApis, RequestFaults, supportsErrorFault } from '../../../src/b
 describe('RequestFaults', () => {
   it('applies a fault the given number of times, or until it is cleared', () => {
     const faults = new RequestFaults();
-    faults.inject({ api: 'Produce', effect: { kind: 'cut' }, times: 2 });
-    faults.inject({ api: 'Fetch', effect: { kind: 'lostAnswer' } });
+    faults.inject({ api: 'Produce', effect: { kind: 'disconnect' }, times: 2 });
+    faults.inject({ api: 'Fetch', effect: { kind: 'dropResponse' } });
     assert.equal(faults.take('Metadata'), undefined);
     assert.deepEqual(
       [1, 2, 3].map(() => faults.take('Produce')?.kind),
-      ['cut', 'cut', undefined],
+      ['disconnect', 'disconnect', undefined],
     );
     assert.deepEqual(
       faults.list.map(({ api }) => api),
       ['Fetch'],
     );
-    faults.inject({ api: 'Fetch', effect: { kind: 'cut' } });
-    assert.equal(faults.take('Fetch')?.kind, 'cut', 'the latest fault replaces the previous one');
+    faults.inject({ api: 'Fetch', effect: { kind: 'disconnect' } });
+    assert.equal(faults.take('Fetch')?.kind, 'disconnect', 'the latest fault replaces the previous one');
     faults.clear();
     assert.equal(faults.take('Fetch'), undefined);
   });

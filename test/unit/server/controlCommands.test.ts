@@ -54,8 +54,23 @@ describe('steering', () => {
       'fault on 1: Produce NOT_ENOUGH_REPLICAS 3\n',
     ],
     [
+      'fault 2 Fetch drop-response',
+      'fault 2 {"api":"Fetch","effect":{"kind":"dropResponse"}}',
+      'fault on 2: Fetch lost-answer\n',
+    ],
+    [
+      'fault 2 Fetch disconnect',
+      'fault 2 {"api":"Fetch","effect":{"kind":"disconnect"}}',
+      'fault on 2: Fetch cut\n',
+    ],
+    [
+      'fault 2 Fetch cut',
+      'fault 2 {"api":"Fetch","effect":{"kind":"disconnect"}}',
+      'fault on 2: Fetch cut\n',
+    ],
+    [
       'fault 2 Fetch lost-answer',
-      'fault 2 {"api":"Fetch","effect":{"kind":"lostAnswer"}}',
+      'fault 2 {"api":"Fetch","effect":{"kind":"dropResponse"}}',
       'fault on 2: Fetch lost-answer\n',
     ],
     [
@@ -105,7 +120,7 @@ describe('steering', () => {
       ['slow 2 500 ms', /^slow 2: unexpected arguments: ms$/],
       ['fault 2', /^missing API\. Use one of: Produce, Fetch,/],
       ['fault 2 Vote cut', /missing API\./],
-      ['fault 2 Produce', /Use an error name, cut, lost-answer, or delay=MS/],
+      ['fault 2 Produce', /Use an error name, disconnect, drop-response, or delay=MS/],
       ['fault 2 Produce hiccup', /^unknown fault hiccup\. Use an error name/],
       ['fault 2 Produce none', /^Unknown Kafka error: NONE\.$/],
       ['fault 2 Produce delay=0', /The delay must be a whole number from 1 to/],

@@ -32,7 +32,10 @@ describe('fault choices', () => {
   });
 
   it('describes an active fault in one line', () => {
-    assert.equal(describeFault({ api: 'Fetch', effect: { kind: 'cut' } }, l10n), 'Fetch: connection closed');
+    assert.equal(
+      describeFault({ api: 'Fetch', effect: { kind: 'disconnect' } }, l10n),
+      'Fetch: connection closed',
+    );
     const error = { kind: 'error', error: 'NOT_COORDINATOR' } as const;
     assert.equal(
       describeFault({ api: 'Heartbeat', effect: error, times: 2 }, l10n),

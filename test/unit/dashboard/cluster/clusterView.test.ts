@@ -60,7 +60,7 @@ describe('broker cards', () => {
 
   it('includes faults and request rates only for the embedded cluster', () => {
     const { cluster } = createSnapshot();
-    const faults = [{ api: 'Produce', effect: { kind: 'cut' } }] as const;
+    const faults = [{ api: 'Produce', effect: { kind: 'disconnect' } }] as const;
     const embeddedInfo = {
       nodes: nodes.map((node) => (node.nodeId === 3 ? { ...node, faults } : node)),
       requestsPerSecond: (index: number) => index * 1.5,

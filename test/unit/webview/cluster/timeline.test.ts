@@ -102,8 +102,8 @@ describe('timeline', () => {
     );
     for (const [effect, times, expected] of [
       [{ kind: 'error', error: 'NOT_COORDINATOR' }, undefined, 'JoinGroup returns NOT_COORDINATOR'],
-      [{ kind: 'cut' }, 3, 'connection closed on JoinGroup, 3 times'],
-      [{ kind: 'lostAnswer' }, undefined, 'response to JoinGroup dropped'],
+      [{ kind: 'disconnect' }, 3, 'connection closed on JoinGroup, 3 times'],
+      [{ kind: 'dropResponse' }, undefined, 'response to JoinGroup dropped'],
       [{ kind: 'delay', delayMs: 50 }, undefined, 'JoinGroup delayed by 50 ms'],
     ] as const) {
       const fault = { api: 'JoinGroup', effect, ...(times === undefined ? {} : { times }) } as const;
