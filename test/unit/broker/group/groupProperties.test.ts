@@ -60,7 +60,7 @@ interface Client {
 }
 
 interface PendingRequest {
-  readonly response: { readonly all: readonly unknown[]; readonly isThere: boolean };
+  readonly response: { readonly responses: readonly unknown[]; readonly hasResponse: boolean };
   readonly startMs: number;
 }
 
@@ -126,14 +126,14 @@ class GroupSimulation {
   /** Checks the invariants. */
   check(): void {
     for (const { response, startMs } of this.#waiting) {
-      assert.ok(response.all.length <= 1, 'a request gets one response');
+      assert.ok(response.responses.length <= 1, 'a request gets one response');
       const limit = Math.max(rebalanceTimeoutMs, 3_000);
       assert.ok(
-        response.isThere || this.harness.now - startMs <= limit,
+        response.hasResponse || this.harness.now - startMs <= limit,
         'a request waits no longer than a rebalance',
       );
     }
-    this.#waiting = this.#waiting.filter(({ response }) => !response.isThere);
+    this.#waiting = this.#waiting.filter(({ response }) => !response.hasResponse);
     this.#checkGenerations();
     const { groupState } = this.harness.describe();
     const isSettled = groupState === 'Stable' || groupState === 'Empty';
@@ -151,7 +151,7 @@ class GroupSimulation {
     this.harness.shard.onUnloaded();
     this.harness.fail(errorCodes.NOT_COORDINATOR);
     for (const { response } of this.#waiting)
-      assert.equal(response.all.length, 1, 'every request has a response');
+      assert.equal(response.responses.length, 1, 'every request has a response');
     assert.equal(this.harness.timers.nextDeadline(), undefined);
   }
 
