@@ -41,7 +41,7 @@ const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<type
     assert.ok(one?.block.kind === 'producer' && others.length === 0, text);
     return sentBy(planProducer(one.block, countingFunctions()), text);
   },
-  'a .kafka block in a file of Windows': (message) => {
+  'a .kafka block with CRLF line endings': (message) => {
     const text = writeProducerText(toProducerText({ ...message, topic: 'orders' })).replaceAll('\n', '\r\n');
     const [one] = parseKafkaFile(text).blocks;
     assert.ok(one?.block.kind === 'producer', text);

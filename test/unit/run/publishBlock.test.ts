@@ -35,7 +35,7 @@ async function run(text: string, options: RunOptions = {}) {
   const records: RecordToSend[] = [];
   const service: PublishContext['service'] = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
-    metadata: () => assert.fail('Publishing does not need it.'),
+    metadata: () => assert.fail('Publishing must not request metadata.'),
     produce:
       options.produce ??
       (async (batch) =>
@@ -59,9 +59,11 @@ async function run(text: string, options: RunOptions = {}) {
   const file = parseKafkaFile(text);
   const variables = createRunVariables({ functions: countingFunctions(), environment, ...options });
   const published: BlockPublishResult[] = [];
-  for (const at of file.blocks) {
-    assert.ok(at.block.kind === 'producer');
-    published.push(await publishBlock(at.block, createBlockScope(file, at, variables), context, options));
+  for (const located of file.blocks) {
+    assert.ok(located.block.kind === 'producer');
+    published.push(
+      await publishBlock(located.block, createBlockScope(file, located, variables), context, options),
+    );
   }
   const texts = (side: 'key' | 'value') =>
     records.map((one) => one[side] && Buffer.from(one[side]).toString());

@@ -132,7 +132,7 @@ describe('a change of a JSON Schema', () => {
     ],
   ];
   for (const [what, older, newer, expected] of cases) {
-    it(what, () => {
+    it(`checks a schema that ${what}`, () => {
       assert.match(
         findIncompatibilities(source(newer), source(older))
           .map(({ message }) => message)

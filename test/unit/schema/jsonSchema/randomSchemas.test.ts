@@ -12,10 +12,11 @@ const runs = { seed: 18, numRuns: 200 };
 const name = fc.constantFrom('a', 'b', 'ab');
 const names = fc.uniqueArray(name, { maxLength: 2 });
 const scalar = fc.constantFrom<unknown>(null, true, 0, 1, 2, 1.5, -1, '', 'a', 'ab', '😀');
-const few = <T>(of: fc.Arbitrary<T>) => fc.array(of, { minLength: 1, maxLength: 3 });
-const named = <T>(of: fc.Arbitrary<T>) => fc.dictionary(name, of, { maxKeys: 3, noNullPrototype: true });
-const under = (keywords: string, of: fc.Arbitrary<unknown>) =>
-  fc.tuple(fc.constantFrom(...keywords.split(' ')), of);
+const few = <T>(items: fc.Arbitrary<T>) => fc.array(items, { minLength: 1, maxLength: 3 });
+const named = <T>(items: fc.Arbitrary<T>) =>
+  fc.dictionary(name, items, { maxKeys: 3, noNullPrototype: true });
+const under = (keywords: string, items: fc.Arbitrary<unknown>) =>
+  fc.tuple(fc.constantFrom(...keywords.split(' ')), items);
 
 function value(depth: number): fc.Arbitrary<unknown> {
   return depth === 0 ? scalar : fc.oneof(scalar, few(value(depth - 1)), named(value(depth - 1)));
@@ -49,24 +50,24 @@ function schema(depth: number): fc.Arbitrary<object> {
   return few(keyword).map(Object.fromEntries);
 }
 
-function sourceOf(of: object): SchemaSource {
-  return { kind: 'JSON', text: JSON.stringify(of), references: [] };
+function sourceOf(jsonSchema: object): SchemaSource {
+  return { kind: 'JSON', text: JSON.stringify(jsonSchema), references: [] };
 }
 
 describe('random JSON Schemas', () => {
   const values = fc.sample(value(2), { seed: 18, numRuns: 60 });
-  const accepted = (of: object): unknown[] => {
-    const read = readSchema(sourceOf(of));
+  const accepted = (jsonSchema: object): unknown[] => {
+    const read = readSchema(sourceOf(jsonSchema));
     return values.filter((one) => read.encode(JSON.stringify(one)).problems === undefined);
   };
 
   it('accept the values that Ajv accepts', () => {
     const options = { strict: false, meta: false, validateSchema: false, allErrors: true };
     fc.assert(
-      fc.property(schema(2), (of) => {
-        const validate = new Ajv2020(options).compile(of);
+      fc.property(schema(2), (jsonSchema) => {
+        const validate = new Ajv2020(options).compile(jsonSchema);
         assert.deepEqual(
-          accepted(of),
+          accepted(jsonSchema),
           values.filter((one) => validate(one)),
         );
       }),
