@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { readRanges } from '../../../src/cli/readRanges.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
-import { anyMessage, bytesOfMessage } from '../../unit/messages/randomMessages.ts';
+import { anyMessage, toComparable } from '../../unit/messages/randomMessages.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 import { pipe, start } from './terminal.ts';
@@ -53,7 +53,7 @@ async function readStored(client: ClusterService, topic: string): Promise<readon
   const take = (records: readonly StoredRecord[]): boolean => {
     for (const record of records) {
       const { partition, timestamp, key } = record;
-      const message = { timestamp, bytes: bytesOfMessage(record) };
+      const message = { timestamp, bytes: toComparable(record) };
       messages.push({ partition, key: key === null ? 'null' : Buffer.from(key).toString('hex'), message });
     }
     return true;

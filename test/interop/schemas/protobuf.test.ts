@@ -18,7 +18,7 @@ import { readProtoFile } from '../../../src/schema/protobuf/readFile.ts';
 import { registryFiles } from '../../../src/schema/protobuf/registryFiles.ts';
 import { validateProtoFile } from '../../../src/schema/protobuf/validate.ts';
 import { seededRandom } from '../../simulation/seededRandom.ts';
-import { everything, randomBytes } from '../../unit/schema/protobuf/randomMessage.ts';
+import { allFieldTypesProto, randomBytes } from '../../unit/schema/protobuf/randomMessage.ts';
 import { linesOf, run } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
@@ -35,7 +35,7 @@ describe("Protobuf before Google's own", function () {
     const interpreter = await pythonForSchemas();
     const program = join(pythonFolder, 'protobuf_schemas.py');
     python = (input = '', ...args) => run(interpreter, [program, ...args], { input });
-    writeFileSync(join(folder, 'everything.proto'), everything);
+    writeFileSync(join(folder, 'everything.proto'), allFieldTypesProto);
     const said = await python('', 'describe', descriptors, folder);
     paths = linesOf(said).map((line) => line.split('\t') as [string, string]);
     for (const file of fromBinary(FileDescriptorSetSchema, readFileSync(descriptors)).file) {
@@ -63,8 +63,8 @@ describe("Protobuf before Google's own", function () {
 
   it('writes the same JSON, which Python reads as the same message', async () => {
     const name = 'shop.Everything';
-    const schema = readProtobuf(everything, [], name);
-    const desc = readLinkedFile(everything, []).registry.getMessage(name);
+    const schema = readProtobuf(allFieldTypesProto, [], name);
+    const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage(name);
     assert.ok(desc);
     const random = seededRandom(11);
     const messages = Array.from({ length: 200 }, () => randomBytes(desc, random));

@@ -21,18 +21,18 @@ const order = record(20_149, {
 const tombstone = record(1, { key: null, value: null });
 const binary = record(2, { value: new Uint8Array([0, 1, 0xff]) });
 
-function passes(
-  one: StoredRecord,
+function matches(
+  message: StoredRecord,
   text: string,
   mode: RecordsFilter['mode'] = 'text',
   matchCase = false,
 ): boolean {
   const compiled = compileFilter({ text, mode, matchCase });
   assert.ok('test' in compiled, JSON.stringify(compiled));
-  return compiled.test === undefined || compiled.test(one) === true;
+  return compiled.test === undefined || compiled.test(message) === true;
 }
 
-function errorOf(text: string, mode: RecordsFilter['mode']): FilterError {
+function compileError(text: string, mode: RecordsFilter['mode']): FilterError {
   const compiled = compileFilter({ text, mode, matchCase: false });
   assert.ok('error' in compiled, `${text} compiles`);
   return compiled.error;
@@ -41,22 +41,22 @@ function errorOf(text: string, mode: RecordsFilter['mode']): FilterError {
 describe('a filter of messages', () => {
   it('finds text in key, value, and names and values of headers, in any case unless told', () => {
     for (const text of ['ORDER-88', '"gold"', 'TRACEID', '4BF9', ' ']) {
-      assert.equal(passes(order, text), true, text);
+      assert.equal(matches(order, text), true, text);
     }
-    assert.equal(passes(order, 'order', 'text', true), true);
-    assert.equal(passes(order, 'ORDER', 'text', true), false);
-    assert.equal(passes(order, 'silver'), false);
-    assert.equal(passes(tombstone, 'order'), false);
-    assert.equal(passes(binary, 'order-2'), true);
+    assert.equal(matches(order, 'order', 'text', true), true);
+    assert.equal(matches(order, 'ORDER', 'text', true), false);
+    assert.equal(matches(order, 'silver'), false);
+    assert.equal(matches(tombstone, 'order'), false);
+    assert.equal(matches(binary, 'order-2'), true);
   });
 
   it('finds regular expressions, and one that would backtrack for ever takes no time', () => {
-    assert.equal(passes(order, 'order-8+3', 'regex'), true);
-    assert.equal(passes(order, '^GOLD$', 'regex'), false);
-    assert.equal(passes(order, 'ORDER-\\d', 'regex', true), false);
+    assert.equal(matches(order, 'order-8+3', 'regex'), true);
+    assert.equal(matches(order, '^GOLD$', 'regex'), false);
+    assert.equal(matches(order, 'ORDER-\\d', 'regex', true), false);
     const long = record(3, { value: `${'a'.repeat(100_000)}!` });
-    assert.equal(passes(long, '^(a+)+$', 'regex'), false);
-    assert.deepEqual(errorOf('(a', 'regex'), { kind: 'regex', detail: 'missing closing ): `(a`' });
+    assert.equal(matches(long, '^(a+)+$', 'regex'), false);
+    assert.deepEqual(compileError('(a', 'regex'), { kind: 'regex', detail: 'missing closing ): `(a`' });
   });
 
   for (const [expression, expected] of Object.entries({
@@ -73,25 +73,25 @@ describe('a filter of messages', () => {
     'timestamp > timestamp("2026-11-22T00:00:00Z")': true,
     'size > 100': true,
   })) {
-    it(`works out ${expression}`, () => assert.equal(passes(order, expression, 'expression'), expected));
+    it(`works out ${expression}`, () => assert.equal(matches(order, expression, 'expression'), expected));
   }
 
   it('knows tombstones, and takes what is no JSON as text', () => {
-    assert.equal(passes(tombstone, 'tombstone && value == null && key == null', 'expression'), true);
-    assert.equal(passes(record(4, { value: 'plain' }), 'value.contains("lai")', 'expression'), true);
+    assert.equal(matches(tombstone, 'tombstone && value == null && key == null', 'expression'), true);
+    assert.equal(matches(record(4, { value: 'plain' }), 'value.contains("lai")', 'expression'), true);
   });
 
   it('says what is wrong with an expression', () => {
-    assert.deepEqual(errorOf('offset +', 'expression'), {
+    assert.deepEqual(compileError('offset +', 'expression'), {
       kind: 'expression',
       detail: 'Unexpected token: EOF',
     });
-    assert.deepEqual(errorOf('amount > 1', 'expression'), {
+    assert.deepEqual(compileError('amount > 1', 'expression'), {
       kind: 'expression',
       detail: 'Unknown variable: amount',
     });
-    assert.deepEqual(errorOf('size', 'expression'), { kind: 'result', detail: 'int' });
-    assert.equal(errorOf('cel.bind(x, value, x == 1)', 'expression').kind, 'expression');
+    assert.deepEqual(compileError('size', 'expression'), { kind: 'result', detail: 'int' });
+    assert.equal(compileError('cel.bind(x, value, x == 1)', 'expression').kind, 'expression');
   });
 
   it('cannot reach out of an expression, nor take the time of a loop in a loop', () => {
@@ -104,7 +104,7 @@ describe('a filter of messages', () => {
       'value.items.exists(a, a.tags.map(t, value).exists(b, b.all(c, true)))',
     ]) {
       assert.match(
-        errorOf(text, 'expression').detail,
+        compileError(text, 'expression').detail,
         /\(\) inside another loop must use the variable of that loop/,
       );
     }
@@ -112,6 +112,6 @@ describe('a filter of messages', () => {
 
   it('matches patterns in linear time in expressions, too', () => {
     const long = record(3, { key: `${'a'.repeat(50_000)}!` });
-    assert.equal(passes(long, 'key.matches("^(a+)+$")', 'expression'), false);
+    assert.equal(matches(long, 'key.matches("^(a+)+$")', 'expression'), false);
   });
 });

@@ -5,9 +5,9 @@ import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 const text = (bytes: Uint8Array | null | undefined) => bytes && Buffer.from(bytes).toString();
 
 function read(line: string) {
-  const found = readJsonLine(line);
-  assert.ok('message' in found, JSON.stringify(found));
-  return found.message;
+  const parsed = readJsonLine(line);
+  assert.ok('message' in parsed, JSON.stringify(parsed));
+  return parsed.message;
 }
 
 describe('a message as a line of JSON', () => {
@@ -60,7 +60,7 @@ describe('a message as a line of JSON', () => {
   });
 
   it('says why a line is no message', () => {
-    const refused: readonly (readonly [string, RegExp])[] = [
+    const invalidLines: readonly (readonly [string, RegExp])[] = [
       ['{"value":', /not valid JSON/],
       ['[1]', /not an object/],
       ['{"key":"a"}', /"value" is missing/],
@@ -71,8 +71,8 @@ describe('a message as a line of JSON', () => {
       ['{"value":{"base64":"AA="}}', /base64/],
       ['{"value":"\\ud800"}', /surrogate/],
     ];
-    for (const [line, why] of refused) {
-      assert.match(JSON.stringify(readJsonLine(line)).replaceAll('\\"', '"'), why, line);
+    for (const [line, expectedMessage] of invalidLines) {
+      assert.match(JSON.stringify(readJsonLine(line)).replaceAll('\\"', '"'), expectedMessage, line);
     }
   });
 });

@@ -12,8 +12,8 @@ describe('messages as lines of JSON', () => {
     fc.assert(
       fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
         const lines = new JsonLinesWriter();
-        for (const one of messages) lines.add(one);
-        assert.equal(lines.take().toString(), messages.map((one) => `${writeJsonLine(one)}\n`).join(''));
+        for (const entry of messages) lines.add(entry);
+        assert.equal(lines.take().toString(), messages.map((entry) => `${writeJsonLine(entry)}\n`).join(''));
       }),
       { numRuns: 2_000 },
     );
@@ -21,9 +21,9 @@ describe('messages as lines of JSON', () => {
 
   it('have every character as it is, also where a long value is written in parts', () => {
     const lines = new JsonLinesWriter();
-    const odd = '\x80\x9f\xa0\u2027\u2028\u2029\u202a주🎉"\\\x7f\x1b\t';
+    const specialCharacters = '\x80\x9f\xa0\u2027\u2028\u2029\u202a주🎉"\\\x7f\x1b\t';
     for (let length = 16_380; length < 16_390; length++) {
-      const value = Buffer.from(`${'a'.repeat(length)}${odd.repeat(3)}`);
+      const value = Buffer.from(`${'a'.repeat(length)}${specialCharacters.repeat(3)}`);
       lines.add({ ...message, value });
       assert.equal(lines.take().toString(), `${writeJsonLine({ ...message, value })}\n`);
     }

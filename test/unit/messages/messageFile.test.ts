@@ -4,10 +4,10 @@ import { parseMessageFile, splitJsonLines } from '../../../src/messages/messageF
 
 /** `line key=value`, or `line` and why it is refused. */
 function read(...lines: readonly string[]): readonly string[] {
-  return [...parseMessageFile(lines.join('\n'))].map((found) => {
-    if ('parseError' in found) return `${found.line} ${found.parseError.template}`;
-    const { key, value } = found.message;
-    return `${found.line} ${key === undefined ? 'none' : Buffer.from(key)}=${value === null ? 'null' : Buffer.from(value)}`;
+  return [...parseMessageFile(lines.join('\n'))].map((parsed) => {
+    if ('parseError' in parsed) return `${parsed.line} ${parsed.parseError.template}`;
+    const { key, value } = parsed.message;
+    return `${parsed.line} ${key === undefined ? 'none' : Buffer.from(key)}=${value === null ? 'null' : Buffer.from(value)}`;
   });
 }
 
@@ -43,12 +43,12 @@ describe('a file of messages', () => {
 
   it('is known by its lines, where they could be one message or many', () => {
     assert.deepEqual(splitJsonLines('{"a":1}\r\n\r\n{"a":2}\r\n'), ['{"a":1}', '{"a":2}']);
-    for (const one of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
-      assert.equal(splitJsonLines(one), undefined);
+    for (const text of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
+      assert.equal(splitJsonLines(text), undefined);
   });
 
   it('is refused with the line and the reason', () => {
-    const refused: readonly (readonly [readonly string[], RegExp])[] = [
+    const invalidFiles: readonly (readonly [readonly string[], RegExp])[] = [
       [['{"value":"1"}', '{"value":'], /^2 This is not valid JSON/],
       [['{"value":"1"}', '{"key":"1"}'], /^2 "value" is missing/],
       [['{"a":1}', 'b'], /^2 This is not valid JSON/],
@@ -60,6 +60,7 @@ describe('a file of messages', () => {
       [['key,value,headers', 'a,b,c'], /^2 This is not valid JSON/],
       [['hello', 'world'], /^1 A CSV file needs/],
     ];
-    for (const [lines, why] of refused) assert.match(read(...lines).at(-1) ?? '', why);
+    for (const [lines, expectedMessage] of invalidFiles)
+      assert.match(read(...lines).at(-1) ?? '', expectedMessage);
   });
 });

@@ -50,9 +50,9 @@ describe('a message as it is changed and sent again', () => {
     assert.equal(text.key, "{{'{{$timestamp}}'}}");
     const planned = planProducerText({ ...text, value: `${text.value} {{$timestamp}}` }, countingFunctions());
     assert.ok('plan' in planned);
-    const read = renderRecord(planned.plan, 1, 7, countingFunctions());
-    assert.ok('value' in read);
-    assert.equal(String(read.value.value), 'Hello {{person.firstName}}, {{name}} 7');
+    const rendered = renderRecord(planned.plan, 1, 7, countingFunctions());
+    assert.ok('value' in rendered);
+    assert.equal(String(rendered.value.value), 'Hello {{person.firstName}}, {{name}} 7');
   });
 
   it('has a line for each header that others cannot tell', () => {

@@ -5,7 +5,7 @@ import type { RecordHeader } from '../../../src/messages/message.ts';
 const encoder = new TextEncoder();
 
 /** Texts that some form could take for something else. */
-const traps = [
+const trickyTexts = [
   '',
   ' ',
   ' a ',
@@ -65,14 +65,14 @@ const traps = [
 ]; // prettier-ignore
 
 const bytes = fc.oneof(
-  fc.constantFrom(...traps).map((text) => encoder.encode(text)),
-  fc.array(fc.constantFrom(...traps), { maxLength: 3 }).map((texts) => encoder.encode(texts.join(''))),
+  fc.constantFrom(...trickyTexts).map((text) => encoder.encode(text)),
+  fc.array(fc.constantFrom(...trickyTexts), { maxLength: 3 }).map((texts) => encoder.encode(texts.join(''))),
   fc.uint8Array({ maxLength: 40 }),
   fc.string({ unit: 'binary' }).map((text) => encoder.encode(text)),
 );
 
 const headerName = fc.oneof(
-  fc.constantFrom('a', 'b', ...traps),
+  fc.constantFrom('a', 'b', ...trickyTexts),
   fc.string({ unit: 'binary' }).filter((text) => !/\p{Surrogate}/u.test(text)),
 );
 
@@ -94,18 +94,18 @@ export const anyMessage: fc.Arbitrary<RandomMessage> = fc.record({
   headers: fc.array(fc.record({ key: headerName, value: fc.option(bytes) }), { maxLength: 4 }),
 });
 
-interface Sent {
+interface MessageContent {
   readonly key?: Uint8Array | null | undefined;
   readonly value: Uint8Array | null;
   readonly headers?: readonly RecordHeader[] | undefined;
 }
 
 /** What must be the same on the other side, as something that is compared and read. */
-export function bytesOfMessage({ key, value, headers = [] }: Sent): unknown {
+export function toComparable({ key, value, headers = [] }: MessageContent): unknown {
   const hex = (part: Uint8Array | null | undefined) => part && Buffer.from(part).toString('hex');
   return {
     key: hex(key ?? null),
     value: hex(value),
-    headers: headers.map((one) => [one.key, hex(one.value)]),
+    headers: headers.map((header) => [header.key, hex(header.value)]),
   };
 }

@@ -8,42 +8,44 @@ function record(partition: number, offset: number, timestamp: number): StoredRec
   return { partition, offset, timestamp, size: 10 } as unknown as StoredRecord;
 }
 
-const placeOf = ({ partition, offset }: StoredRecord): string => `${partition}:${offset}`;
+const formatPosition = ({ partition, offset }: StoredRecord): string => `${partition}:${offset}`;
 
 /** Pieces of partitions, as brokers answer. */
-const pieces = fc.array(
+const fetchResponses = fc.array(
   fc.record({ partition: fc.nat({ max: 3 }), times: fc.array(fc.nat({ max: 50 }), { maxLength: 5 }) }),
 );
 
 describe('a merge of partitions', () => {
   it('gives all there is, each partition in its order, and never an older one behind a newer one', () => {
     fc.assert(
-      fc.property(pieces, (answers) => {
+      fc.property(fetchResponses, (responses) => {
         const merge = new TimeMerge([0, 1, 2, 3]);
         const counts = [0, 0, 0, 0];
         const latest = [0, 0, 0, 0];
         /** What a message counts for: its time, or that of a later one before it in its partition. */
-        const ages = new Map<string, number>();
+        const effectiveTimes = new Map<string, number>();
         const taken: StoredRecord[] = [];
-        for (const { partition, times } of answers) {
+        for (const { partition, times } of responses) {
           const records = times.map((time) => {
             latest[partition] = Math.max(latest[partition] ?? 0, time);
-            const made = record(partition, counts[partition] ?? 0, time);
-            counts[partition] = made.offset + 1;
-            ages.set(placeOf(made), latest[partition]);
-            return made;
+            const created = record(partition, counts[partition] ?? 0, time);
+            counts[partition] = created.offset + 1;
+            effectiveTimes.set(formatPosition(created), latest[partition]);
+            return created;
           });
           merge.add(records);
           taken.push(...merge.take());
         }
         for (const partition of counts.keys()) merge.end(partition);
         taken.push(...merge.take());
-        assert.equal(taken.length, ages.size);
+        assert.equal(taken.length, effectiveTimes.size);
         for (const partition of counts.keys()) {
-          const offsets = taken.filter((one) => one.partition === partition).map(({ offset }) => offset);
+          const offsets = taken
+            .filter((merged) => merged.partition === partition)
+            .map(({ offset }) => offset);
           assert.deepEqual(offsets, [...offsets.keys()]);
         }
-        const order = taken.map((one) => ages.get(placeOf(one)) ?? 0);
+        const order = taken.map((merged) => effectiveTimes.get(formatPosition(merged)) ?? 0);
         assert.deepEqual(
           order,
           order.toSorted((a, b) => a - b),
@@ -59,7 +61,7 @@ describe('a merge of partitions', () => {
         merge.add([0, 1].map((offset) => record(partition, offset, 5)));
       merge.end(0);
       merge.end(1);
-      return merge.take().map(placeOf);
+      return merge.take().map(formatPosition);
     });
     assert.deepEqual(orders, [
       ['0:0', '0:1', '1:0', '1:1'],
@@ -74,6 +76,6 @@ describe('a merge of partitions', () => {
     assert.equal(merge.blockedBytes(1), 0);
     merge.end(1);
     assert.equal(merge.blockedBytes(0), 0);
-    assert.deepEqual(merge.take().map(placeOf), ['0:0', '0:1']);
+    assert.deepEqual(merge.take().map(formatPosition), ['0:0', '0:1']);
   });
 });

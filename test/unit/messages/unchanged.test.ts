@@ -21,76 +21,77 @@ import { parseMessageFile } from '../../../src/messages/messageFile.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
-import { anyMessage, bytesOfMessage, type RandomMessage } from './randomMessages.ts';
+import { anyMessage, type RandomMessage, toComparable } from './randomMessages.ts';
 
-const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<typeof bytesOfMessage>[0]>> = {
+const roundTrips: Readonly<Record<string, (message: RandomMessage) => Parameters<typeof toComparable>[0]>> = {
   'a JSON line': (message) => {
     const line = writeJsonLine(message);
     assert.doesNotMatch(line, /[\r\n\x85\u2028\u2029]/);
-    const read = readJsonLine(line);
-    assert.ok('message' in read, JSON.stringify(read));
-    assert.equal(read.message.timestamp, message.timestamp);
-    return read.message;
+    const result = readJsonLine(line);
+    assert.ok('message' in result, JSON.stringify(result));
+    assert.equal(result.message.timestamp, message.timestamp);
+    return result.message;
   },
-  'a file of JSON Lines': (message) => inFile(message, `${writeJsonLine(message)}\n`),
-  'a JSON array': (message) => inFile(message, `[\n${formatRecordJson(stored(message))}\n]\n`),
-  'a CSV row': (message) => inFile(message, `\uFEFF${csvHeader}\r\n${writeCsvRow(stored(message))}\r\n`),
+  'a file of JSON Lines': (message) => readFromFile(message, `${writeJsonLine(message)}\n`),
+  'a JSON array': (message) => readFromFile(message, `[\n${formatRecordJson(stored(message))}\n]\n`),
+  'a CSV row': (message) =>
+    readFromFile(message, `\uFEFF${csvHeader}\r\n${writeCsvRow(stored(message))}\r\n`),
   'a .kafka block': (message) => {
     const text = writeProducerText(toProducerText({ ...message, topic: 'orders' }));
-    const [one, ...others] = parseKafkaFile(text).blocks;
-    assert.ok(one?.block.kind === 'producer' && others.length === 0, text);
-    return sentBy(planProducer(one.block, countingFunctions()), text);
+    const [located, ...others] = parseKafkaFile(text).blocks;
+    assert.ok(located?.block.kind === 'producer' && others.length === 0, text);
+    return renderPlan(planProducer(located.block, countingFunctions()), text);
   },
   'a .kafka block with CRLF line endings': (message) => {
     const text = writeProducerText(toProducerText({ ...message, topic: 'orders' })).replaceAll('\n', '\r\n');
-    const [one] = parseKafkaFile(text).blocks;
-    assert.ok(one?.block.kind === 'producer', text);
-    return sentBy(planProducer(one.block, countingFunctions()), text);
+    const [located] = parseKafkaFile(text).blocks;
+    assert.ok(located?.block.kind === 'producer', text);
+    return renderPlan(planProducer(located.block, countingFunctions()), text);
   },
   'a block in the Publish form': (message) => {
     const text = writeProducerText(toProducerText({ ...message, topic: 'orders' }));
     const form = readProducerText(text);
     assert.ok(form !== undefined);
-    return sentBy(planProducerText(form, countingFunctions()), text);
+    return renderPlan(planProducerText(form, countingFunctions()), text);
   },
   'the Publish form': (message) => {
     const form = toProducerText({ ...message, topic: 'orders' });
-    return sentBy(planProducerText(form, countingFunctions()), JSON.stringify(form));
+    return renderPlan(planProducerText(form, countingFunctions()), JSON.stringify(form));
   },
 };
 
 /** As an export is read back: from bytes, whatever they look like. */
-function inFile({ partition, timestamp }: RandomMessage, text: string) {
+function readFromFile({ partition, timestamp }: RandomMessage, text: string) {
   const decoded = decodeText(Buffer.from(text));
   assert.equal(decoded?.encoding, 'utf8', text);
-  const [read, ...others] = parseMessageFile(decoded.text);
+  const [result, ...others] = parseMessageFile(decoded.text);
   assert.ok(
-    read !== undefined && 'message' in read && others.length === 0,
-    `${text}\n${JSON.stringify(read)}`,
+    result !== undefined && 'message' in result && others.length === 0,
+    `${text}\n${JSON.stringify(result)}`,
   );
-  assert.deepEqual([read.message.partition, read.message.timestamp], [partition, timestamp]);
-  return read.message;
+  assert.deepEqual([result.message.partition, result.message.timestamp], [partition, timestamp]);
+  return result.message;
 }
 
 function stored(message: RandomMessage): StoredRecord {
   return { ...record(message.offset), ...message };
 }
 
-function sentBy(planned: { readonly plan: ProducerPlan } | object, text: string) {
+function renderPlan(planned: { readonly plan: ProducerPlan } | object, text: string) {
   assert.ok('plan' in planned, `${text}\n${JSON.stringify(planned)}`);
-  const read = renderRecord(planned.plan, 1, 0, countingFunctions());
-  assert.ok('value' in read, JSON.stringify(read));
-  return read.value;
+  const result = renderRecord(planned.plan, 1, 0, countingFunctions());
+  assert.ok('value' in result, JSON.stringify(result));
+  return result.value;
 }
 
 describe('a message stays as it is', () => {
-  const fresh = Number(process.env.EDDY_SEED ?? 1_000);
-  for (const [form, throughIt] of Object.entries(forms)) {
-    for (const seed of [4711, fresh]) {
+  const extraSeed = Number(process.env.EDDY_SEED ?? 1_000);
+  for (const [form, roundTrip] of Object.entries(roundTrips)) {
+    for (const seed of [4711, extraSeed]) {
       it(`as ${form}, seed ${seed}`, () => {
         fc.assert(
           fc.property(anyMessage, (message) => {
-            assert.deepEqual(bytesOfMessage(throughIt(message)), bytesOfMessage(message));
+            assert.deepEqual(toComparable(roundTrip(message)), toComparable(message));
           }),
           { numRuns: 1000, seed },
         );

@@ -84,18 +84,18 @@ describe('reading', () => {
   });
 
   it('says in its head what it does to the group', () => {
-    const head = (...lines: readonly string[]) =>
+    const heading = (...lines: readonly string[]) =>
       describeConsumer(plan(...lines), 'Embedded', englishLocalizer);
     assert.equal(
-      head('CONSUMER g', 'topic: t'),
+      heading('CONSUMER g', 'topic: t'),
       'Reading t on Embedded, all partitions, starting at latest. Joined group "g". Reading resumes at its committed offsets.',
     );
     assert.match(
-      head('CONSUMER g', 'topic: t', 'from: 3'),
+      heading('CONSUMER g', 'topic: t', 'from: 3'),
       /starting at offset 3\. .*does not join group "g"/,
     );
     assert.match(
-      head('CONSUMER', 'topic: t', 'partitions: 0,2'),
+      heading('CONSUMER', 'topic: t', 'partitions: 0,2'),
       /Reading t on Embedded, partitions 0, 2, starting at latest\./,
     );
   });

@@ -7,26 +7,32 @@ import { parseEnvironments, selectEnvironment } from '../../../src/run/environme
 import { variablesLens } from '../../../src/ui/editor/fileVariables.ts';
 
 const parse = (text: string) => parseEnvironments(text, 'e.json', englishLocalizer);
-const all = parse('{"$schema":"x","$shared":{"n":1.50,"token":"test"},"Prod":{"token":{"secret":true}}}');
+const environments = parse(
+  '{"$schema":"x","$shared":{"n":1.50,"token":"test"},"Prod":{"token":{"secret":true}}}',
+);
 
 describe('environments', () => {
   it('lay the set of a cluster over the shared one', () => {
-    assert.deepEqual(selectEnvironment(all, 'other', 'prod'), {
+    assert.deepEqual(selectEnvironment(environments, 'other', 'prod'), {
       name: 'Prod',
       values: new Map([['n', '1.50']]),
       secrets: ['token'],
     });
-    const { name, values } = selectEnvironment(all, 'other');
-    assert.deepEqual([name, values.get('token'), all.problems], [undefined, 'test', []]);
+    const { name, values } = selectEnvironment(environments, 'other');
+    assert.deepEqual([name, values.get('token'), environments.problems], [undefined, 'test', []]);
   });
 
-  for (const mistake of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
-    it(`name the line of ${mistake}`, () =>
-      assert.match(parse(`{\n${mistake}}`).problems.join(), /^e.json:2: /));
+  for (const invalidEntry of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
+    it(`name the line of ${invalidEntry}`, () =>
+      assert.match(parse(`{\n${invalidEntry}}`).problems.join(), /^e.json:2: /));
   }
 
   it('stand above a file that has variables', () => {
-    const environment = { ...all, ...selectEnvironment(all, 'prod'), cluster: { id: '1', name: 'prod' } };
+    const environment = {
+      ...environments,
+      ...selectEnvironment(environments, 'prod'),
+      cluster: { id: '1', name: 'prod' },
+    };
     const title = (text: string) =>
       variablesLens(parseKafkaFile(text), '', environment, englishLocalizer)[0]?.title;
     assert.equal(

@@ -14,29 +14,29 @@ import { TopicWatch } from '../../../src/run/expectations/topicWatch.ts';
 import { MatchCounter } from '../../../src/run/expecting/matchCounter.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
 
-function conditionsOf(expression: string) {
+function compile(expression: string) {
   const compiled = compileConditions(expression);
   assert.ok('conditions' in compiled, expression);
   return compiled.conditions;
 }
 
-function message(value: unknown, more: Partial<StoredRecord> = {}): StoredRecord {
+function message(value: unknown, overrides: Partial<StoredRecord> = {}): StoredRecord {
   return {
     partition: 0,
     offset: 0,
     key: null,
     headers: [],
     value: Buffer.from(JSON.stringify(value)),
-    ...more,
+    ...overrides,
   } as StoredRecord;
 }
 
-function tallyOf(
+function countMatches(
   expression: string,
   count: number | undefined,
   ...records: readonly StoredRecord[]
 ): MatchCounter {
-  const tally = new MatchCounter(conditionsOf(expression), { count, withinMs: 500 });
+  const tally = new MatchCounter(compile(expression), { count, withinMs: 500 });
   for (const record of records) tally.add(record);
   return tally;
 }
@@ -52,7 +52,7 @@ describe('the conditions of an expression', () => {
   ]) {
     it(`are ${parts.length} in ${parts.join(' && ')}`, () => {
       assert.deepEqual(
-        conditionsOf(parts.join(' && ')).map(({ text }) => text),
+        compile(parts.join(' && ')).map(({ text }) => text),
         parts,
       );
     });
@@ -75,7 +75,7 @@ describe('a variable without quotes in a condition', () => {
 describe('a tally', () => {
   it('shows the nearest message and only the part that is false', () => {
     const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];
-    const tally = tallyOf('value.id == 7 && value.status == "PAID"', undefined, ...records);
+    const tally = countMatches('value.id == 7 && value.status == "PAID"', undefined, ...records);
     assert.deepEqual(tally.report('orders', englishLocalizer).split('\n'), [
       'No message matched within 0.5s.',
       'Messages read from orders: 3, matching: 0.',
@@ -87,53 +87,53 @@ describe('a tally', () => {
   });
 
   it('is met by exactly its count, and decided only by one more', () => {
-    const tallies = [1, 2, 3].map((length) =>
-      tallyOf('value == 1', 2, ...Array.from({ length }, () => message(1))),
+    const counters = [1, 2, 3].map((length) =>
+      countMatches('value == 1', 2, ...Array.from({ length }, () => message(1))),
     );
     assert.deepEqual(
-      tallies.map(({ isMet }) => isMet),
+      counters.map(({ isMet }) => isMet),
       [false, true, false],
     );
     assert.deepEqual(
-      tallies.map(({ isDecided }) => isDecided),
+      counters.map(({ isDecided }) => isDecided),
       [false, false, true],
     );
   });
 
-  for (const [what, expression, record] of [
+  for (const [description, expression, record] of [
     ['has another type', 'value.amount < 0', message({ amount: '-1' })],
     ['was not decoded', 'has(value.error)', message('', { decoded: { value: { reason: 'No registry.' } } })],
     ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
   ] as const) {
-    it(`does not say "none" of a message that ${what}, unless another condition rules it out`, () => {
+    it(`does not say "none" of a message that ${description}, unless another condition rules it out`, () => {
       assert.match(
-        tallyOf(expression, 0, record).report('orders', englishLocalizer),
+        countMatches(expression, 0, record).report('orders', englishLocalizer),
         /^The count is unknown/,
       );
-      assert.ok(tallyOf(`${expression} && key == "other"`, 0, record).isMet);
+      assert.ok(countMatches(`${expression} && key == "other"`, 0, record).isMet);
     });
   }
 });
 
 describe('a watch of a topic', () => {
-  const place = { topic: 'orders', partition: 0 };
-  const endingAt = (offset: number) => ({ items: [{ ...place, offset }], failures: [] });
+  const topicPartition = { topic: 'orders', partition: 0 };
+  const endingAt = (offset: number) => ({ items: [{ ...topicPartition, offset }], failures: [] });
 
   async function watch(
     read: (handlers: ReadHandlers) => unknown,
     ends: object = endingAt(5),
   ): Promise<MatchCounter> {
     const service = {
-      metadata: async () => ({ topics: [{ name: 'orders', partitions: [place] }] }),
+      metadata: async () => ({ topics: [{ name: 'orders', partitions: [topicPartition] }] }),
       admin: { offsetsForTimes: async () => ends },
       read: async (_: unknown, handlers: ReadHandlers) => ({
         done: new Promise(setImmediate).then(() => read(handlers)),
         close: async () => {},
       }),
     } as unknown as ClusterService;
-    const tally = tallyOf('true', 0);
+    const tally = countMatches('true', 0);
     const { signal } = new AbortController();
-    const starts = [{ ...place, offset: 4 }];
+    const starts = [{ ...topicPartition, offset: 4 }];
     await new TopicWatch({
       service,
       topic: 'orders',
@@ -150,7 +150,7 @@ describe('a watch of a topic', () => {
 
   it('reads what is there when its time is over', async () => {
     assert.equal((await watch(({ onRecords }) => onRecords([message(1)]))).isMet, false);
-    assert.equal((await watch(({ onEnd }) => onEnd?.(place))).isMet, true);
+    assert.equal((await watch(({ onEnd }) => onEnd?.(topicPartition))).isMet, true);
   });
 
   it('fails when the reading ends early', async () => {
@@ -164,14 +164,14 @@ describe('a watch of a topic', () => {
     it(`fails after ${name}`, async () => {
       const read = ({ onError, onEnd }: ReadHandlers) => [
         onError(brokerError(errorCodes[name])),
-        onEnd?.(place),
+        onEnd?.(topicPartition),
       ];
       await assert.rejects(watch(read), { name });
     });
   }
 
   it('fails when a partition has no leader, or has become shorter', async () => {
-    const failures = [{ ...place, error: brokerError(errorCodes.LEADER_NOT_AVAILABLE) }];
+    const failures = [{ ...topicPartition, error: brokerError(errorCodes.LEADER_NOT_AVAILABLE) }];
     await assert.rejects(
       watch(() => {}, { items: [], failures }),
       { name: 'LEADER_NOT_AVAILABLE' },

@@ -44,13 +44,13 @@ describe('a consumed record', () => {
   });
 
   it('has its time in UTC when that is chosen, and none when it has none', () => {
-    const first = (timestamp: number, utc: boolean) =>
+    const firstLine = (timestamp: number, utc: boolean) =>
       formatRecord({ ...record, timestamp }, { ...formats, utc }, englishLocalizer).split('\n')[0];
     assert.equal(
-      first(Date.UTC(2026, 10, 2, 9, 5), true),
+      firstLine(Date.UTC(2026, 10, 2, 9, 5), true),
       'partition 2  offset 41  2026-11-02 09:05:00.000 UTC',
     );
-    assert.equal(first(-1, false), 'partition 2  offset 41  no timestamp');
+    assert.equal(firstLine(-1, false), 'partition 2  offset 41  no timestamp');
   });
 
   it('leaves out what is not there, and names a tombstone', () => {
@@ -86,9 +86,9 @@ describe('a consumed record', () => {
 });
 
 describe('sent records', () => {
-  const sent = (...places: readonly (readonly [number, number])[]) =>
+  const sent = (...positions: readonly (readonly [number, number])[]) =>
     summarizeSent(
-      places.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
+      positions.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
       englishLocalizer,
     );
 

@@ -21,7 +21,7 @@ import { createRunVariables, type VariableSources } from '../../../src/run/varia
 import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 
-const head = 'PRODUCER\ntopic: t\n';
+const blockHeader = 'PRODUCER\ntopic: t\n';
 const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };
 let folder: string;
 
@@ -39,10 +39,10 @@ async function run(text: string, options: RunOptions = {}) {
     produce:
       options.produce ??
       (async (batch) =>
-        batch.map((one) => ({
-          topic: one.topic,
+        batch.map((item) => ({
+          topic: item.topic,
           partition: 0,
-          offset: records.push(one) - 1,
+          offset: records.push(item) - 1,
           inSync: 1,
           replicas: 1,
         }))),
@@ -66,15 +66,15 @@ async function run(text: string, options: RunOptions = {}) {
     );
   }
   const texts = (side: 'key' | 'value') =>
-    records.map((one) => one[side] && Buffer.from(one[side]).toString());
-  const failure = published.flatMap((one) => one.failure?.message ?? []).join('\n');
+    records.map((item) => item[side] && Buffer.from(item[side]).toString());
+  const failure = published.flatMap((item) => item.failure?.message ?? []).join('\n');
   return { records, keys: texts('key'), values: texts('value'), published, failure };
 }
 
 /** The head of a block that reads such a file. */
 function fromFile(name: string, content: string | Buffer): string {
   writeFileSync(join(folder, name), content);
-  return `${head}-- @messages: ${name}\n`;
+  return `${blockHeader}-- @messages: ${name}\n`;
 }
 
 describe('publishing a block', () => {
@@ -84,13 +84,13 @@ describe('publishing a block', () => {
   after(() => rmSync(folder, { recursive: true }));
 
   it('takes a variable from --var, the block, the file and the environment, in this order', async () => {
-    const text = `-- @var a = file/{{a}}\n${head}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${head}{{a}}\n###\n${head}{{a}}`;
+    const text = `-- @var a = file/{{a}}\n${blockHeader}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${blockHeader}{{a}}\n###\n${blockHeader}{{a}}`;
     assert.deepEqual((await run(text)).values, ['inside', 'above', 'file/environment']);
     assert.deepEqual((await run(text, { overrides: new Map([['a', 'x']]) })).values, ['x', 'x', 'x']);
   });
 
   it('gives a variable one value in a run, and a function one in each message', async () => {
-    const block = `${head}key: {{id}}\n{{string.uuid}}\n###\n`;
+    const block = `${blockHeader}key: {{id}}\n{{string.uuid}}\n###\n`;
     const { keys, values } = await run(`-- @var id = {{string.uuid}}\n${block}${block}`, { count: 2 });
     assert.deepEqual([new Set(keys).size, new Set(values).size], [1, 4]);
   });
@@ -105,33 +105,36 @@ describe('publishing a block', () => {
 
   it('keeps JSON valid whatever a value holds, and reads no template in it', async () => {
     const unit = fastCheck.constantFrom('"', '\\', '\n', "'", '{{a}}', '$&', '가');
-    const holds = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
-      const { keys, values } = await run(`${head}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
+    const property = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
+      const { keys, values } = await run(`${blockHeader}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
         processEnvironment: { X },
       });
       assert.deepEqual([keys[0], JSON.parse(values[0] ?? '').a], [X, `"${X}`]);
     });
-    await fastCheck.assert(holds, { seed: 19, numRuns: 50 });
+    await fastCheck.assert(property, { seed: 19, numRuns: 50 });
   });
 
   for (const text of ['{{Name}} {{이름}}', 'a {{string.uuid', '{"a":"{{string.uuid","b":{"c":1}}']) {
-    it(`sends ${text} as text`, async () => assert.deepEqual((await run(head + text)).values, [text]));
+    it(`sends ${text} as text`, async () => assert.deepEqual((await run(blockHeader + text)).values, [text]));
   }
 
-  const refused: readonly (readonly [string, RegExp])[] = [
-    [`${head}{{nope}}`, /Variable "nope" is not defined/],
-    [`-- @var b = {{b}}\n${head}{{b}}`, /Variable "b" is not defined/],
-    [`-- @var b = 12,5\n${head}{"total": {{b}}}`, /"b" is "12,5", which is not valid JSON/],
-    [`${head}{{env.HOME}}`, /Restricted Mode/],
-    [`${head}{{token}}`, /Secret "token" has no value/],
+  const invalidBlocks: readonly (readonly [string, RegExp])[] = [
+    [`${blockHeader}{{nope}}`, /Variable "nope" is not defined/],
+    [`-- @var b = {{b}}\n${blockHeader}{{b}}`, /Variable "b" is not defined/],
+    [`-- @var b = 12,5\n${blockHeader}{"total": {{b}}}`, /"b" is "12,5", which is not valid JSON/],
+    [`${blockHeader}{{env.HOME}}`, /Restricted Mode/],
+    [`${blockHeader}{{token}}`, /Secret "token" has no value/],
     ['-- @var b = {{token}}\nPRODUCER\ntopic: {{b}}\nv', /Secret "token" would be visible/],
     ['PRODUCER me\ntopic: t\n{{me.key}}', /Run that block first/],
-    [`-- @cluster: prod\n${head}v\n###\n${head}-- @cluster:\nv`, /for cluster "prod"/],
-    [`${head}-- @messages: array\n{}`, /must be a JSON array/],
-    [`${head}-- @messages: none.csv`, /none.csv does not exist/],
-    [`${head}key: {{row.id}}\n-- @messages: lines\n{"id":1}\n{"ib":2}`, /^Message 2 of 2: .*Fields: ib/],
+    [`-- @cluster: prod\n${blockHeader}v\n###\n${blockHeader}-- @cluster:\nv`, /for cluster "prod"/],
+    [`${blockHeader}-- @messages: array\n{}`, /must be a JSON array/],
+    [`${blockHeader}-- @messages: none.csv`, /none.csv does not exist/],
+    [
+      `${blockHeader}key: {{row.id}}\n-- @messages: lines\n{"id":1}\n{"ib":2}`,
+      /^Message 2 of 2: .*Fields: ib/,
+    ],
   ];
-  for (const [text, reason] of refused) {
+  for (const [text, reason] of invalidBlocks) {
     it(`sends nothing for ${JSON.stringify(text)}`, async () => {
       const { failure, records } = await run(text);
       assert.match(failure, reason);
@@ -141,7 +144,7 @@ describe('publishing a block', () => {
 
   it('sends a secret, and neither lists nor reports it', async () => {
     const token = `hunter"${'2'.repeat(200)}`;
-    const text = `${head}headers: a={{token}}\n-- @timestamp: 0\n["{{token}}"]\n###\n${head}value-format: long\n{{token}}`;
+    const text = `${blockHeader}headers: a={{token}}\n-- @timestamp: 0\n["{{token}}"]\n###\n${blockHeader}value-format: long\n{{token}}`;
     const {
       values,
       published: [first],
@@ -161,7 +164,9 @@ describe('publishing a block', () => {
     'array\n[{"id":1},\n{"id":{{n}}}]',
   ]) {
     it(`makes a message of each of ${JSON.stringify(rows)}`, async () => {
-      const { keys, values } = await run(`-- @var n = 2\n${head}key: {{row.id}}\n-- @messages: ${rows}`);
+      const { keys, values } = await run(
+        `-- @var n = 2\n${blockHeader}key: {{row.id}}\n-- @messages: ${rows}`,
+      );
       assert.deepEqual([...keys, ...values], ['1', '2', '{"id":1}', '{"id":2}']);
     });
   }
@@ -181,14 +186,14 @@ describe('publishing a block', () => {
     });
   }
 
-  const broken: readonly (readonly [string, string, RegExp])[] = [
+  const invalidFiles: readonly (readonly [string, string, RegExp])[] = [
     ['cells.csv', '\na,b\n1,2\n1,2,3', /^cells.csv:4: Cells in this row: 3/],
     ['quote.csv', 'a\n"1', /^quote.csv:2: A quoted cell/],
     ['twice.csv', 'a,a\n1,2', /Two columns/],
     ['empty.csv', 'a,b\n', /has no rows/],
     ['cut.jsonl', '{}\n{"a":', /^cut.jsonl:2: /],
   ];
-  for (const [name, content, reason] of broken) {
+  for (const [name, content, reason] of invalidFiles) {
     it(`refuses ${name}`, async () => assert.match((await run(fromFile(name, content))).failure, reason));
   }
 
@@ -214,7 +219,7 @@ describe('publishing a block', () => {
       undefined,
       at(8),
     ]);
-    const { published } = await run(`${head}-- @messages: lines\na\nb\nc`, {
+    const { published } = await run(`${blockHeader}-- @messages: lines\na\nb\nc`, {
       produce: () => Promise.reject(error),
     });
     const [result] = published;
@@ -232,7 +237,7 @@ describe('publishing a block', () => {
     const {
       published: [first],
       records,
-    } = await run(`${head}v`, options);
+    } = await run(`${blockHeader}v`, options);
     assert.ok(first?.failure?.isCancelled);
     assert.deepEqual([records.length, first.sent.length, first.messages.length], [500, 500, 200]);
     assert.deepEqual(messagesStartFor(first.sent, 5), { partition: 0, offset: 0 });

@@ -11,7 +11,7 @@ const actions = listActions(
 const source = { name: 'a.kafka', path: '/a.kafka' };
 
 /** The titles at which it stops, when each stop is answered by this command. */
-async function stops(
+async function collectStops(
   command: string,
   lines: readonly number[],
   path = source.path,
@@ -21,9 +21,9 @@ async function stops(
   const send = (message: object): void => {
     if (!('event' in message) || message.event !== 'stopped') return;
     seen.push(title);
-    setImmediate(() => stepper.handle({ seq: 3, command }));
+    setImmediate(() => adapter.handle({ seq: 3, command }));
   };
-  const stepper = new RunDebugAdapter({
+  const adapter = new RunDebugAdapter({
     source,
     actions,
     l10n: englishLocalizer,
@@ -31,26 +31,26 @@ async function stops(
     cancel: () => seen.push('cancelled'),
   });
   const breakpoints = lines.map((line) => ({ line }));
-  stepper.handle({ seq: 1, command: 'setBreakpoints', arguments: { source: { path }, breakpoints } });
-  stepper.handle({ seq: 2, command: 'configurationDone' });
-  await stepper.configured;
+  adapter.handle({ seq: 1, command: 'setBreakpoints', arguments: { source: { path }, breakpoints } });
+  adapter.handle({ seq: 2, command: 'configurationDone' });
+  await adapter.configured;
   for (const action of actions) {
     ({ title } = action);
-    await stepper.before(action);
+    await adapter.before(action);
   }
   return seen;
 }
 
 describe('the stepper', () => {
   it('steps from the first action when the file has no breakpoint', async () => {
-    assert.deepEqual(await stops('next', [3], '/other.kafka'), ['kill 2', 'a', 'kill 2 (2)']);
+    assert.deepEqual(await collectStops('next', [3], '/other.kafka'), ['kill 2', 'a', 'kill 2 (2)']);
   });
 
   it('runs to the block that has a breakpoint', async () => {
-    assert.deepEqual(await stops('continue', [3]), ['a']);
+    assert.deepEqual(await collectStops('continue', [3]), ['a']);
   });
 
   it('cancels the run when the session is stopped', async () => {
-    assert.deepEqual(await stops('disconnect', [1, 5]), ['kill 2', 'cancelled']);
+    assert.deepEqual(await collectStops('disconnect', [1, 5]), ['kill 2', 'cancelled']);
   });
 });

@@ -6,16 +6,16 @@ import { type Schema, SchemaError } from '../../../src/schema/schema.ts';
 import { randomAvro } from './randomAvro.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(' ', ''), 'hex');
-const schemaOf = (schema: unknown): Schema => readAvro(JSON.stringify(schema), []);
+const toSchema = (schema: unknown): Schema => readAvro(JSON.stringify(schema), []);
 
-function encoded(schema: Schema, json: string): string {
+function encodeToHex(schema: Schema, json: string): string {
   const result = schema.encode(json);
   assert.ok('bytes' in result, JSON.stringify(result.problems));
   return Buffer.from(result.bytes).toString('hex');
 }
 
 /** Each problem as the text that it marks, and its message. */
-function problemsOf(schema: Schema, json: string): readonly string[] {
+function encodingProblems(schema: Schema, json: string): readonly string[] {
   const { problems } = schema.encode(json);
   return (problems ?? []).map(({ start, end, message }) => `${json.slice(start, end)} | ${message}`);
 }
@@ -50,7 +50,7 @@ const order = {
 };
 
 /** To make a random schema smaller takes minutes: the first that fails is shown. */
-const once = { seed: 18, endOnFailure: true };
+const noShrinking = { seed: 18, endOnFailure: true };
 
 describe('Avro', () => {
   it('shows what confluent-kafka for Python has written, and writes the same bytes', () => {
@@ -64,12 +64,12 @@ describe('Avro', () => {
         `"at":"2026-01-02T03:04:05.678Z","day":"2026-01-02","raw":"\\u0000ÿ","tags":{"n":4611686018427387904},` +
         `"ref":"12345678-1234-5678-1234-567812345678","note":"hi"}`,
     );
-    assert.equal(encoded(schema, json), bytes.replace(/\s/g, ''));
+    assert.equal(encodeToHex(schema, json), bytes.replace(/\s/g, ''));
     assert.equal(schema.name, 'shop.Order');
   });
 
   it('shows floats with the digits that they need', () => {
-    const show = (type: string, bytes: string): string => schemaOf(type).decode(hex(bytes));
+    const show = (type: string, bytes: string): string => toSchema(type).decode(hex(bytes));
     assert.equal(show('float', 'cdcccc3d'), '0.1');
     assert.equal(show('float', '00000080'), '-0.0');
     assert.equal(show('float', '01000000'), '1.4013e-45');
@@ -77,7 +77,7 @@ describe('Avro', () => {
   });
 
   it('wraps a value of a union only where it would be taken for another branch', () => {
-    const show = (union: unknown, bytes: string): string => schemaOf(union).decode(hex(bytes));
+    const show = (union: unknown, bytes: string): string => toSchema(union).decode(hex(bytes));
     assert.equal(show(['null', 'long'], '02 0a'), '5');
     assert.equal(show(['int', 'long'], '02 0a'), '{"long":5}');
     assert.equal(show(['int', 'long'], '02 8080808020'), '4294967296');
@@ -100,37 +100,40 @@ describe('Avro', () => {
         default: '\u0001',
       },
     ];
-    const schema = schemaOf({ type: 'record', name: 'shop.R', fields });
-    assert.equal(encoded(schema, '{"a": 1}'), '02020201');
-    assert.equal(encoded(schema, '{"a": {"long": 1}, "b": 0.01}'), '02020201');
-    assert.equal(encoded(schema, '{"a": {"shop.Card": {"number": "x"}}}'), '0402780201');
-    assert.equal(encoded(schema, '{"a": {"Card": {"number": "x"}}}'), '0402780201');
-    assert.equal(encoded(schema, '{"b": "-1.28", "a": null}'), '000280');
+    const schema = toSchema({ type: 'record', name: 'shop.R', fields });
+    assert.equal(encodeToHex(schema, '{"a": 1}'), '02020201');
+    assert.equal(encodeToHex(schema, '{"a": {"long": 1}, "b": 0.01}'), '02020201');
+    assert.equal(encodeToHex(schema, '{"a": {"shop.Card": {"number": "x"}}}'), '0402780201');
+    assert.equal(encodeToHex(schema, '{"a": {"Card": {"number": "x"}}}'), '0402780201');
+    assert.equal(encodeToHex(schema, '{"b": "-1.28", "a": null}'), '000280');
   });
 
   it('takes times as people write them', () => {
-    const times = (type: string, logicalType: string, json: string): string => {
-      const schema = schemaOf({ type, logicalType });
-      return schema.decode(hex(encoded(schema, json)));
+    const roundTrip = (type: string, logicalType: string, json: string): string => {
+      const schema = toSchema({ type, logicalType });
+      return schema.decode(hex(encodeToHex(schema, json)));
     };
-    assert.equal(times('long', 'timestamp-millis', '"2026-01-01T14:00+02:00"'), '"2026-01-01T12:00:00.000Z"');
     assert.equal(
-      times('long', 'timestamp-micros', '"1969-12-31 23:59:59.9Z"'),
+      roundTrip('long', 'timestamp-millis', '"2026-01-01T14:00+02:00"'),
+      '"2026-01-01T12:00:00.000Z"',
+    );
+    assert.equal(
+      roundTrip('long', 'timestamp-micros', '"1969-12-31 23:59:59.9Z"'),
       '"1969-12-31T23:59:59.900000Z"',
     );
-    assert.equal(times('long', 'local-timestamp-nanos', '1'), '"1970-01-01T00:00:00.000000001"');
-    assert.equal(times('int', 'time-millis', '"08:30"'), '"08:30:00.000"');
-    assert.equal(times('int', 'time-millis', '-1'), '-1');
-    assert.equal(times('int', 'date', '2147483647'), '2147483647');
-    assert.equal(times('long', 'date', '5'), '5');
-    const moment = schemaOf({ type: 'long', logicalType: 'timestamp-millis' });
-    for (const wrong of [
+    assert.equal(roundTrip('long', 'local-timestamp-nanos', '1'), '"1970-01-01T00:00:00.000000001"');
+    assert.equal(roundTrip('int', 'time-millis', '"08:30"'), '"08:30:00.000"');
+    assert.equal(roundTrip('int', 'time-millis', '-1'), '-1');
+    assert.equal(roundTrip('int', 'date', '2147483647'), '2147483647');
+    assert.equal(roundTrip('long', 'date', '5'), '5');
+    const timestampSchema = toSchema({ type: 'long', logicalType: 'timestamp-millis' });
+    for (const invalid of [
       '2026-01-01T12:00:00',
       '2026-01-01',
       '2026-01-01T12:00:00.1234Z',
       '2026-01-01T24:00:00Z',
     ]) {
-      assert.equal(problemsOf(moment, JSON.stringify(wrong)).length, 1, wrong);
+      assert.equal(encodingProblems(timestampSchema, JSON.stringify(invalid)).length, 1, invalid);
     }
   });
 
@@ -138,7 +141,7 @@ describe('Avro', () => {
     const schema = readAvro(JSON.stringify(order), [customer]);
     const json =
       '{"id": "7", "customer": {"nam": "Ann"}, "payment": {"amount": true}, "price": "12,5", "at": "2026-02-30T00:00:00Z", "day": 1, "raw": "€", "tags": {"a": 1.5}, "ref": "x", "note": 5}';
-    assert.deepEqual(problemsOf(schema, json), [
+    assert.deepEqual(encodingProblems(schema, json), [
       '"7" | Expected a whole number of at most 64 bits.',
       '{ | The field "name" is missing, and it has no default.',
       '"nam" | shop.people.Customer has no field "nam". Use name.',
@@ -150,10 +153,11 @@ describe('Avro', () => {
       '"x" | Expected a UUID.',
       '5 | Expected null or string.',
     ]);
-    assert.deepEqual(problemsOf(schema, '{"id": 1'), ['1 | Invalid JSON: expected a comma or }.']);
-    assert.deepEqual(problemsOf(schemaOf({ type: 'enum', name: 'K', symbols: ['CAT', 'DOG'] }), '"COW"'), [
-      '"COW" | Expected "CAT" or "DOG".',
-    ]);
+    assert.deepEqual(encodingProblems(schema, '{"id": 1'), ['1 | Invalid JSON: expected a comma or }.']);
+    assert.deepEqual(
+      encodingProblems(toSchema({ type: 'enum', name: 'K', symbols: ['CAT', 'DOG'] }), '"COW"'),
+      ['"COW" | Expected "CAT" or "DOG".'],
+    );
   });
 
   it('gives an example that is valid', () => {
@@ -165,17 +169,17 @@ describe('Avro', () => {
         { name: 'all', type: { type: 'array', items: 'Tree' } },
       ],
     };
-    assert.deepEqual(JSON.parse(schemaOf(tree).example()), { left: null, all: [] });
+    assert.deepEqual(JSON.parse(toSchema(tree).example()), { left: null, all: [] });
     const schema = readAvro(JSON.stringify(order), [customer]);
-    assert.deepEqual(problemsOf(schema, schema.example()), []);
-    const endless = schemaOf({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A' }] });
-    assert.throws(() => endless.example(), /would be infinitely recursive/);
+    assert.deepEqual(encodingProblems(schema, schema.example()), []);
+    const recursive = toSchema({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A' }] });
+    assert.throws(() => recursive.example(), /would be infinitely recursive/);
     fc.assert(
       fc.property(fc.gen(), (random) => {
         const any = readAvro(randomAvro(random).schema, []);
-        assert.deepEqual(problemsOf(any, any.example()), []);
+        assert.deepEqual(encodingProblems(any, any.example()), []);
       }),
-      { ...once, numRuns: 200 },
+      { ...noShrinking, numRuns: 200 },
     );
   });
 
@@ -186,22 +190,22 @@ describe('Avro', () => {
         const schema = readAvro(text, []);
         const json = schema.decode(bytes);
         JSON.parse(json);
-        assert.equal(encoded(schema, json), Buffer.from(bytes).toString('hex'), `${text} ${json}`);
+        assert.equal(encodeToHex(schema, json), Buffer.from(bytes).toString('hex'), `${text} ${json}`);
       }),
-      { ...once, numRuns: 1000 },
+      { ...noShrinking, numRuns: 1000 },
     );
   });
 
   it('ends cut and damaged bytes with a reason', () => {
     assert.throws(
-      () => schemaOf(order.fields[3]?.type).decode(hex('0a 01')),
+      () => toSchema(order.fields[3]?.type).decode(hex('0a 01')),
       new SchemaError('Avro: the value ends 4 bytes too early.'),
     );
     fc.assert(
-      fc.property(fc.gen(), fc.nat(), fc.nat(255), (random, place, byte) => {
+      fc.property(fc.gen(), fc.nat(), fc.nat(255), (random, position, byte) => {
         const { schema: text, bytes } = randomAvro(random);
         const schema = readAvro(text, []);
-        const at = place % (bytes.length + 1);
+        const at = position % (bytes.length + 1);
         if (at < bytes.length) assert.throws(() => schema.decode(bytes.subarray(0, at)), SchemaError);
         const damaged = Buffer.concat([bytes.subarray(0, at), Buffer.from([byte]), bytes.subarray(at + 1)]);
         try {
@@ -210,28 +214,34 @@ describe('Avro', () => {
           assert.ok(error instanceof SchemaError, String(error));
         }
       }),
-      { ...once, numRuns: 500 },
+      { ...noShrinking, numRuns: 500 },
     );
   });
 
   it('refuses schemas that are none, and names the place', () => {
-    const refused = (schema: unknown, reason: RegExp): void => {
+    const assertRejected = (schema: unknown, reason: RegExp): void => {
       assert.throws(
-        () => schemaOf(schema),
+        () => toSchema(schema),
         (error) => error instanceof SchemaError && reason.test(error.message),
         String(reason),
       );
     };
     const record = (...fields: readonly unknown[]): unknown => ({ type: 'record', name: 'a.R', fields });
-    refused(record({ name: 'price', type: 'strng' }), /a\.R, price: unknown type "strng"/);
-    refused(record({ name: 'a', type: 'int' }, { name: 'a', type: 'int' }), /the field a appears twice/);
-    refused([card, { type: 'array', items: { ...card, fields: [] } }], /Card has two different definitions/);
-    assert.equal(schemaOf([card, { type: 'array', items: card }]).decode(hex('02 00')), '[]');
-    refused(['int', ['long']], /a union directly contains another union/);
-    refused(['int', 'int'], /a union contains int twice/);
-    refused({ type: 'array' }, /"items" is missing/);
-    refused({ type: 'fixed', name: 'F', size: -1 }, /"size" must be a whole number/);
-    refused(7, /expected a type: a name/);
+    assertRejected(record({ name: 'price', type: 'strng' }), /a\.R, price: unknown type "strng"/);
+    assertRejected(
+      record({ name: 'a', type: 'int' }, { name: 'a', type: 'int' }),
+      /the field a appears twice/,
+    );
+    assertRejected(
+      [card, { type: 'array', items: { ...card, fields: [] } }],
+      /Card has two different definitions/,
+    );
+    assert.equal(toSchema([card, { type: 'array', items: card }]).decode(hex('02 00')), '[]');
+    assertRejected(['int', ['long']], /a union directly contains another union/);
+    assertRejected(['int', 'int'], /a union contains int twice/);
+    assertRejected({ type: 'array' }, /"items" is missing/);
+    assertRejected({ type: 'fixed', name: 'F', size: -1 }, /"size" must be a whole number/);
+    assertRejected(7, /expected a type: a name/);
     assert.throws(() => readAvro('{"type"', []), /Invalid JSON: expected a colon/);
   });
 
@@ -252,19 +262,25 @@ describe('Avro', () => {
       'null',
     ];
     fc.assert(
-      fc.property(fc.gen(), fc.json(), fc.nat(), fc.constantFrom(...parts), (random, value, place, part) => {
-        const pieces = randomAvro(random).schema.split(/(?<=[[\]{}:,])|(?=[[\]{}:,])/);
-        const damaged = pieces.with(place % pieces.length, part).join('');
-        try {
-          const schema = readAvro(damaged, []);
-          const result = schema.encode(value);
-          assert.ok('bytes' in result || result.problems.length > 0);
-          schema.example();
-        } catch (error) {
-          assert.ok(error instanceof SchemaError, `${damaged} ${String(error)}`);
-        }
-      }),
-      { ...once, numRuns: 1000 },
+      fc.property(
+        fc.gen(),
+        fc.json(),
+        fc.nat(),
+        fc.constantFrom(...parts),
+        (random, value, position, part) => {
+          const pieces = randomAvro(random).schema.split(/(?<=[[\]{}:,])|(?=[[\]{}:,])/);
+          const damaged = pieces.with(position % pieces.length, part).join('');
+          try {
+            const schema = readAvro(damaged, []);
+            const result = schema.encode(value);
+            assert.ok('bytes' in result || result.problems.length > 0);
+            schema.example();
+          } catch (error) {
+            assert.ok(error instanceof SchemaError, `${damaged} ${String(error)}`);
+          }
+        },
+      ),
+      { ...noShrinking, numRuns: 1000 },
     );
   });
 
@@ -283,12 +299,16 @@ describe('Avro', () => {
   });
 
   it('meets a limit in hostile schemas and values', () => {
-    const nulls = schemaOf({ type: 'array', items: 'null' });
+    const nulls = toSchema({ type: 'array', items: 'null' });
     assert.throws(() => nulls.decode(hex('feffffff1f 00')), /more than 1000000 items/);
-    const endless = schemaOf({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A', default: {} }] });
-    assert.throws(() => endless.decode(hex('')), /more than 100 levels/);
-    assert.match(problemsOf(endless, '{}').join(), /too many nested defaults/);
-    assert.throws(() => endless.example(), SchemaError);
+    const recursive = toSchema({
+      type: 'record',
+      name: 'A',
+      fields: [{ name: 'a', type: 'A', default: {} }],
+    });
+    assert.throws(() => recursive.decode(hex('')), /more than 100 levels/);
+    assert.match(encodingProblems(recursive, '{}').join(), /too many nested defaults/);
+    assert.throws(() => recursive.example(), SchemaError);
 
     // Each record holds the one before twice: two to the power of 90 values from no bytes at all.
     const doubled = Array.from({ length: 90 }, (_, index) => {
@@ -296,10 +316,10 @@ describe('Avro', () => {
       const fields = ['a', 'b'].map((name) => ({ name, type, default: index === 0 ? null : {} }));
       return { name: `f${index}`, type: { type: 'record', name: `R${index}`, fields } };
     });
-    const huge = schemaOf({ type: 'record', name: 'Huge', fields: doubled });
+    const huge = toSchema({ type: 'record', name: 'Huge', fields: doubled });
     assert.throws(() => huge.decode(hex('')), /more than 2000000 values/);
 
-    const { decode } = schemaOf({
+    const { decode } = toSchema({
       type: 'record',
       name: '__proto__',
       fields: [{ name: '__proto__', type: 'int' }],
@@ -320,9 +340,9 @@ describe('Avro', () => {
     };
     const depth = 40;
     const json = `${'{"next":'.repeat(depth)}null${',"last":1}'.repeat(depth)}`;
-    const schema = schemaOf([a, 'B']);
-    const bytes = encoded(schema, json);
+    const schema = toSchema([a, 'B']);
+    const bytes = encodeToHex(schema, json);
     assert.equal(schema.decode(hex(bytes)), json);
-    assert.notDeepEqual(problemsOf(schema, json.replace('null', '7')), []);
+    assert.notDeepEqual(encodingProblems(schema, json.replace('null', '7')), []);
   });
 });

@@ -7,7 +7,7 @@ import { findAvroIncompatibilities } from '../../../src/schema/avro/compatibilit
 import { parseAvroSchema } from '../../../src/schema/avro/parseSchema.ts';
 import { SchemaError } from '../../../src/schema/schema.ts';
 
-function found(reader: unknown, writer: unknown): readonly string[] {
+function incompatibilities(reader: unknown, writer: unknown): readonly string[] {
   const [readerType, writerType] = [reader, writer].map((schema) =>
     parseAvroSchema(JSON.stringify(schema), []),
   );
@@ -22,41 +22,47 @@ const id = { name: 'id', type: 'int' };
 
 describe('compatibility of Avro schemas', () => {
   it('lets fields go, come with a default, and grow', () => {
-    assert.deepEqual(found(order(id), order(id, { name: 'note', type: 'string' })), []);
-    assert.deepEqual(found(order(id, { name: 'note', type: 'string', default: '' }), order(id)), []);
-    assert.deepEqual(found(order({ ...id, type: 'long' }), order(id)), []);
-    assert.deepEqual(found(order({ ...id, type: ['null', 'int'] }), order(id)), []);
-    assert.deepEqual(found(order({ name: 'number', aliases: ['id'], type: 'int' }), order(id)), []);
+    assert.deepEqual(incompatibilities(order(id), order(id, { name: 'note', type: 'string' })), []);
+    assert.deepEqual(
+      incompatibilities(order(id, { name: 'note', type: 'string', default: '' }), order(id)),
+      [],
+    );
+    assert.deepEqual(incompatibilities(order({ ...id, type: 'long' }), order(id)), []);
+    assert.deepEqual(incompatibilities(order({ ...id, type: ['null', 'int'] }), order(id)), []);
+    assert.deepEqual(
+      incompatibilities(order({ name: 'number', aliases: ['id'], type: 'int' }), order(id)),
+      [],
+    );
   });
 
   it('names what cannot be read, and its place', () => {
-    assert.deepEqual(found(order(id, { name: 'note', type: 'string' }), order(id)), [
+    assert.deepEqual(incompatibilities(order(id, { name: 'note', type: 'string' }), order(id)), [
       'READER_FIELD_MISSING_DEFAULT_VALUE /fields/1 The field "note" has no default, and the writer does not have it.',
     ]);
-    assert.deepEqual(found(order(id), order({ ...id, type: ['null', 'long'] })), [
+    assert.deepEqual(incompatibilities(order(id), order({ ...id, type: ['null', 'long'] })), [
       'TYPE_MISMATCH /fields/0/type/0 null cannot be read as int.',
       'TYPE_MISMATCH /fields/0/type/1 long cannot be read as int.',
     ]);
-    assert.deepEqual(found(['null', 'string'], ['null', 'int']), [
+    assert.deepEqual(incompatibilities(['null', 'string'], ['null', 'int']), [
       'MISSING_UNION_BRANCH /1 The union has no branch that can read int.',
     ]);
     const kind = (...symbols: readonly string[]): unknown => ({ type: 'enum', name: 'Kind', symbols });
-    assert.deepEqual(found(kind('A'), kind('A', 'B')), [
+    assert.deepEqual(incompatibilities(kind('A'), kind('A', 'B')), [
       'MISSING_ENUM_SYMBOLS /symbols Kind has no default and lacks the symbols B.',
     ]);
     const fixed = { type: 'fixed', name: 'F', size: 2 };
-    assert.deepEqual(found({ ...fixed, name: 'G', size: 3 }, fixed), [
+    assert.deepEqual(incompatibilities({ ...fixed, name: 'G', size: 3 }, fixed), [
       'NAME_MISMATCH /name F was renamed to G without an alias.',
       'FIXED_SIZE_MISMATCH /size G has 3 bytes, but 2 were written.',
     ]);
-    assert.deepEqual(found('string', 'int'), ['TYPE_MISMATCH / int cannot be read as string.']);
+    assert.deepEqual(incompatibilities('string', 'int'), ['TYPE_MISMATCH / int cannot be read as string.']);
   });
 
   it('ends with types that contain themselves, or each other many times', () => {
     const tree = (type: string): unknown =>
       order({ name: 'next', type: ['null', 'Order'] }, { name: 'value', type });
-    assert.deepEqual(found(tree('long'), tree('int')), []);
-    assert.equal(found(tree('int'), tree('long')).length, 1);
+    assert.deepEqual(incompatibilities(tree('long'), tree('int')), []);
+    assert.equal(incompatibilities(tree('int'), tree('long')).length, 1);
 
     const chain = (length: number, prefix: string): unknown[] =>
       Array.from({ length }, (_, index) => {
@@ -68,10 +74,10 @@ describe('compatibility of Avro schemas', () => {
           default: {},
         };
       });
-    assert.deepEqual(found(order(...chain(500, 'f')), order(...chain(500, 'f'))), []);
+    assert.deepEqual(incompatibilities(order(...chain(500, 'f')), order(...chain(500, 'f'))), []);
     const [reader, writer] = ['f', 'g'].map((prefix) =>
       order(...chain(500, prefix), { name: 'last', type: 'R499' }),
     );
-    assert.throws(() => found(reader, writer), SchemaError);
+    assert.throws(() => incompatibilities(reader, writer), SchemaError);
   });
 });

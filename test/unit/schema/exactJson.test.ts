@@ -17,7 +17,7 @@ function read(text: string): JsonNode {
   return node;
 }
 
-function problemOf(text: string): string {
+function parseProblem(text: string): string {
   const { problem } = parseJson(text);
   assert.ok(problem, text);
   return `${problem.start}-${problem.end} ${problem.message}`;
@@ -39,11 +39,11 @@ describe('exact JSON', () => {
   it('knows where each value stands', () => {
     const text = ' {"a": [1, "two"], "b" : null}';
     const node = read(text);
-    const shown = (part: JsonNode | undefined): string => text.slice(part?.start, part?.end);
+    const sourceText = (part: JsonNode | undefined): string => text.slice(part?.start, part?.end);
     const list = getMember(node, 'a');
-    assert.equal(shown(list), '[1, "two"]');
-    assert.deepEqual(list?.type === 'array' && list.items.map(shown), ['1', '"two"']);
-    assert.equal(shown(getMember(node, 'b')), 'null');
+    assert.equal(sourceText(list), '[1, "two"]');
+    assert.deepEqual(list?.type === 'array' && list.items.map(sourceText), ['1', '"two"']);
+    assert.equal(sourceText(getMember(node, 'b')), 'null');
   });
 
   it('keeps the order of names, and __proto__ as a name like any other', () => {
@@ -76,7 +76,7 @@ describe('exact JSON', () => {
         try {
           expected = JSON.parse(text);
         } catch {
-          assert.match(problemOf(text), /^\d+-\d+ Invalid JSON: /);
+          assert.match(parseProblem(text), /^\d+-\d+ Invalid JSON: /);
           return;
         }
         assert.deepEqual(JSON.parse(printJson(read(text))), expected);
@@ -86,16 +86,16 @@ describe('exact JSON', () => {
   });
 
   it('says what is expected, and where', () => {
-    assert.equal(problemOf('{"a": 1 "b"}'), '8-9 Invalid JSON: expected a comma or }.');
-    assert.equal(problemOf('{"a": tru}').slice(0, 4), '6-9 ');
-    assert.equal(problemOf('{a: 1}'), '1-2 Invalid JSON: expected a name in double quotes.');
-    assert.equal(problemOf('[1, 2'), '4-5 Invalid JSON: expected a comma or ].');
-    assert.equal(problemOf('["ab\n"]'), '1-4 Invalid JSON: expected a double quote that ends the text.');
-    assert.equal(problemOf('').slice(0, 4), '0-0 ');
+    assert.equal(parseProblem('{"a": 1 "b"}'), '8-9 Invalid JSON: expected a comma or }.');
+    assert.equal(parseProblem('{"a": tru}').slice(0, 4), '6-9 ');
+    assert.equal(parseProblem('{a: 1}'), '1-2 Invalid JSON: expected a name in double quotes.');
+    assert.equal(parseProblem('[1, 2'), '4-5 Invalid JSON: expected a comma or ].');
+    assert.equal(parseProblem('["ab\n"]'), '1-4 Invalid JSON: expected a double quote that ends the text.');
+    assert.equal(parseProblem('').slice(0, 4), '0-0 ');
   });
 
   it('ends hostile text with a reason', () => {
-    assert.match(problemOf('['.repeat(100_000)), /at most 100 levels/);
-    assert.match(problemOf('9'.repeat(100_000)), /at most 1000 digits/);
+    assert.match(parseProblem('['.repeat(100_000)), /at most 100 levels/);
+    assert.match(parseProblem('9'.repeat(100_000)), /at most 1000 digits/);
   });
 });

@@ -12,13 +12,16 @@ const json = (type: string) => source('JSON', JSON.stringify({ properties: { id:
 describe('schemas of any kind', () => {
   for (const make of [avro, proto, json]) {
     it(`have problems and incompatibilities at their places in ${make.name}`, () => {
-      const wrong = make('strnig');
-      const [problem] = kinds.findSchemaProblems(wrong);
-      assert.match(wrong.text.slice(problem?.start, problem?.end), /^"?strnig"?$/);
+      const invalid = make('strnig');
+      const [problem] = kinds.findSchemaProblems(invalid);
+      assert.match(invalid.text.slice(problem?.start, problem?.end), /^"?strnig"?$/);
       const reader = make('string');
-      const [found] = kinds.findIncompatibilities(reader, make(make === json ? 'number' : 'double'));
-      assert.match(reader.text.slice(found?.range?.start, found?.range?.end), /^"?id"?$/);
-      assert.match(found?.message ?? '', /\bid\b/);
+      const [incompatibility] = kinds.findIncompatibilities(
+        reader,
+        make(make === json ? 'number' : 'double'),
+      );
+      assert.match(reader.text.slice(incompatibility?.range?.start, incompatibility?.range?.end), /^"?id"?$/);
+      assert.match(incompatibility?.message ?? '', /\bid\b/);
     });
   }
 

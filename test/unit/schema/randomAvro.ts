@@ -10,10 +10,10 @@ export interface RandomAvro {
 
 type Write = (writer: AvroWriter) => void;
 /** A schema's JSON, and a writer of random values of it. */
-type Part = readonly [schema: unknown, write: Write];
+type GeneratedType = readonly [schema: unknown, write: Write];
 
 export function randomAvro(random: GeneratorValue): RandomAvro {
-  const [schema, write] = new Maker(random).record(4);
+  const [schema, write] = new SchemaGenerator(random).record(4);
   const writer = new AvroWriter();
   write(writer);
   return { schema: JSON.stringify(schema), bytes: writer.toBytes() };
@@ -26,16 +26,16 @@ const anyLong = fc.oneof(
 const anyInt = fc.oneof(fc.integer(), fc.integer({ min: -70, max: 70 }));
 const anyText = fc.string({ unit: 'binary', maxLength: 5 });
 
-class Maker {
+class SchemaGenerator {
   readonly #random: GeneratorValue;
-  #names = 0;
+  #nameCount = 0;
 
   constructor(random: GeneratorValue) {
     this.#random = random;
   }
 
-  record(depth: number): Part {
-    const parts = Array.from({ length: this.#below(4) }, () => this.#any(depth - 1));
+  record(depth: number): GeneratedType {
+    const parts = Array.from({ length: this.#randomInt(4) }, () => this.#any(depth - 1));
     const fields = parts.map(([type], index) => ({ name: `f${index}`, type }));
     const name = this.#name();
     return [
@@ -46,8 +46,8 @@ class Maker {
     ];
   }
 
-  #any(depth: number): Part {
-    const kind = depth <= 0 ? 0 : this.#below(8);
+  #any(depth: number): GeneratedType {
+    const kind = depth <= 0 ? 0 : this.#randomInt(8);
     if (kind === 1) return this.record(depth);
     if (kind === 2) return this.#union(depth);
     if (kind > 4) return this.#logical();
@@ -56,7 +56,7 @@ class Maker {
     const writeAll =
       (isMap: boolean): Write =>
       (writer) => {
-        const count = this.#below(4);
+        const count = this.#randomInt(4);
         if (count > 0) writer.long(count);
         for (let index = 0; index < count; index++) {
           if (isMap) writer.bytes(Buffer.from(['10', '2', '__proto__', 'string'][index] ?? ''));
@@ -69,59 +69,59 @@ class Maker {
       : [{ type: 'map', values: items }, writeAll(true)];
   }
 
-  #union(depth: number): Part {
-    const all = Array.from({ length: 1 + this.#below(5) }, () => this.#any(depth - 1));
-    const kindOf = ([schema]: Part): string => {
+  #union(depth: number): GeneratedType {
+    const all = Array.from({ length: 1 + this.#randomInt(5) }, () => this.#any(depth - 1));
+    const branchKey = ([schema]: GeneratedType): string => {
       const { type, name } = Object(schema) as { type?: string; name?: string };
       return Array.isArray(schema) ? 'union' : (name ?? type ?? String(schema));
     };
-    const kinds = all.map(kindOf);
+    const kinds = all.map(branchKey);
     const parts = all.filter(
-      (part, index) => kindOf(part) !== 'union' && kinds.indexOf(kindOf(part)) === index,
+      (part, index) => branchKey(part) !== 'union' && kinds.indexOf(branchKey(part)) === index,
     );
     if (parts.length === 0) return this.#primitive();
     return [
       parts.map(([schema]) => schema),
       (writer) => {
-        const index = this.#below(parts.length);
+        const index = this.#randomInt(parts.length);
         writer.long(index);
         parts[index]?.[1](writer);
       },
     ];
   }
 
-  #primitive(): Part {
-    const some = <T>(arbitrary: fc.Arbitrary<T>): T => this.#random(() => arbitrary);
-    const parts: readonly Part[] = [
+  #primitive(): GeneratedType {
+    const sample = <T>(arbitrary: fc.Arbitrary<T>): T => this.#random(() => arbitrary);
+    const parts: readonly GeneratedType[] = [
       ['null', () => {}],
-      ['boolean', (writer) => writer.byte(this.#below(2))],
-      ['int', (writer) => writer.long(some(anyInt))],
-      ['long', (writer) => writer.long(some(anyLong))],
-      ['float', (writer) => writer.float(some(fc.float()))],
-      ['double', (writer) => writer.double(some(fc.double()))],
-      ['bytes', (writer) => writer.bytes(Buffer.from(some(fc.uint8Array({ maxLength: 5 }))))],
-      ['string', (writer) => writer.bytes(Buffer.from(some(anyText)))],
+      ['boolean', (writer) => writer.byte(this.#randomInt(2))],
+      ['int', (writer) => writer.long(sample(anyInt))],
+      ['long', (writer) => writer.long(sample(anyLong))],
+      ['float', (writer) => writer.float(sample(fc.float()))],
+      ['double', (writer) => writer.double(sample(fc.double()))],
+      ['bytes', (writer) => writer.bytes(Buffer.from(sample(fc.uint8Array({ maxLength: 5 }))))],
+      ['string', (writer) => writer.bytes(Buffer.from(sample(anyText)))],
     ];
-    return parts[this.#below(parts.length)] as Part;
+    return parts[this.#randomInt(parts.length)] as GeneratedType;
   }
 
-  #logical(): Part {
-    const some = <T>(arbitrary: fc.Arbitrary<T>): T => this.#random(() => arbitrary);
-    const decimal = (): bigint => some(fc.bigInt({ min: -(10n ** 12n) + 1n, max: 10n ** 12n - 1n }));
-    const long = (logicalType: string): Part => [
+  #logical(): GeneratedType {
+    const sample = <T>(arbitrary: fc.Arbitrary<T>): T => this.#random(() => arbitrary);
+    const decimal = (): bigint => sample(fc.bigInt({ min: -(10n ** 12n) + 1n, max: 10n ** 12n - 1n }));
+    const long = (logicalType: string): GeneratedType => [
       { type: 'long', logicalType },
-      (writer) => writer.long(some(anyLong)),
+      (writer) => writer.long(sample(anyLong)),
     ];
-    const int = (logicalType: string): Part => [
+    const int = (logicalType: string): GeneratedType => [
       { type: 'int', logicalType },
-      (writer) => writer.long(some(anyInt)),
+      (writer) => writer.long(sample(anyInt)),
     ];
-    const parts: readonly Part[] = [
+    const parts: readonly GeneratedType[] = [
       int('date'),
       int('time-millis'),
       long('time-micros'),
-      ...['timestamp', 'local-timestamp'].flatMap((moment) =>
-        ['millis', 'micros', 'nanos'].map((unit) => long(`${moment}-${unit}`)),
+      ...['timestamp', 'local-timestamp'].flatMap((prefix) =>
+        ['millis', 'micros', 'nanos'].map((unit) => long(`${prefix}-${unit}`)),
       ),
       [
         { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 3 },
@@ -133,21 +133,21 @@ class Maker {
       ],
       [
         { type: 'fixed', name: this.#name(), size: 16, logicalType: 'uuid' },
-        (writer) => writer.fixed(Buffer.from(some(fc.uint8Array({ minLength: 16, maxLength: 16 })))),
+        (writer) => writer.fixed(Buffer.from(sample(fc.uint8Array({ minLength: 16, maxLength: 16 })))),
       ],
       [
         { type: 'enum', name: this.#name(), symbols: ['A', 'B', 'null'] },
-        (writer) => writer.long(this.#below(3)),
+        (writer) => writer.long(this.#randomInt(3)),
       ],
     ];
-    return parts[this.#below(parts.length)] as Part;
+    return parts[this.#randomInt(parts.length)] as GeneratedType;
   }
 
   #name(): string {
-    return `${['', 'shop.', 'a.b.'][this.#below(3)]}N${this.#names++}`;
+    return `${['', 'shop.', 'a.b.'][this.#randomInt(3)]}N${this.#nameCount++}`;
   }
 
-  #below(end: number): number {
+  #randomInt(end: number): number {
     return this.#random(fc.nat, { max: end - 1 });
   }
 }

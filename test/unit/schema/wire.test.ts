@@ -20,7 +20,7 @@ const header = (key: string, value: string | Uint8Array): RecordHeader => ({
 });
 
 /** The schema's name, and the body in hex. */
-function shown(frame: SchemaFrame | undefined): string {
+function describeFrame(frame: SchemaFrame | undefined): string {
   if (frame === undefined) return 'none';
   const { schema, body, compressed, json } = frame;
   const id = 'id' in schema ? schema.id : 'guid' in schema ? schema.guid : schema.uuid;
@@ -32,16 +32,16 @@ const guid = '19a82f2a-cb11-987a-a2ea-03d66ca520c1';
 
 describe('frames', () => {
   it('of Confluent in the value', () => {
-    assert.equal(shown(readFrame('value', hex('00 00000007 0a'), [])), 'id 7 0a');
-    assert.equal(shown(readFrame('key', hex('00 7fffffff'), [])), 'id 2147483647 ');
+    assert.equal(describeFrame(readFrame('value', hex('00 00000007 0a'), [])), 'id 7 0a');
+    assert.equal(describeFrame(readFrame('key', hex('00 7fffffff'), [])), 'id 2147483647 ');
   });
 
   it('of Confluent in a header, for its own side only', () => {
     const headers = [header('__value_schema_id', hex(`01${guid.replaceAll('-', '')}`))];
-    assert.equal(shown(readFrame('value', hex('0a'), headers)), `guid ${guid} 0a`);
-    assert.equal(shown(readFrame('key', hex('0a'), headers)), 'none');
+    assert.equal(describeFrame(readFrame('value', hex('0a'), headers)), `guid ${guid} 0a`);
+    assert.equal(describeFrame(readFrame('key', hex('0a'), headers)), 'none');
     assert.equal(
-      shown(readFrame('value', hex('0a'), [header('__value_schema_id', hex('00 00000007'))])),
+      describeFrame(readFrame('value', hex('0a'), [header('__value_schema_id', hex('00 00000007'))])),
       'id 7 0a',
     );
   });
@@ -51,50 +51,51 @@ describe('frames', () => {
       header('apicurio.value.contentId', hex('000000000000002a')),
       header('apicurio.value.encoding', 'BINARY'),
     ];
-    assert.equal(shown(readFrame('value', hex('0a'), headers)), 'contentId 42 0a');
+    assert.equal(describeFrame(readFrame('value', hex('0a'), headers)), 'contentId 42 0a');
     const json = [
       header('apicurio.key.globalId', hex('0000000000000003')),
       header('apicurio.key.encoding', 'JSON'),
     ];
-    assert.equal(shown(readFrame('key', hex('7b7d'), json)), 'globalId 3 7b7d json');
-    assert.equal(shown(readFrame('value', hex('00 0000000000000005 0a'), [], 8)), 'id 5 0a');
+    assert.equal(describeFrame(readFrame('key', hex('7b7d'), json)), 'globalId 3 7b7d json');
+    assert.equal(describeFrame(readFrame('value', hex('00 0000000000000005 0a'), [], 8)), 'id 5 0a');
   });
 
   it('of Azure, whose old form looks like Confluent id 48 to 102', () => {
     const id = '0a1b2c3d4e5f60718293a4b5c6d7e8f9';
     const headers = [header('content-type', `avro/binary+${id}`)];
-    assert.equal(shown(readFrame('value', hex('0a'), headers)), `azure ${id} 0a`);
-    assert.equal(shown(readFrame('key', hex('0a'), headers)), 'none');
+    assert.equal(describeFrame(readFrame('value', hex('0a'), headers)), `azure ${id} 0a`);
+    assert.equal(describeFrame(readFrame('key', hex('0a'), headers)), 'none');
     const old = Buffer.concat([Buffer.alloc(4), Buffer.from(id), hex('0a')]);
-    assert.equal(shown(readFrame('value', old, [])), `azure ${id} 0a`);
-    assert.equal(shown(readFrame('value', old.subarray(0, 35), [])).slice(0, 6), 'id 48 ');
+    assert.equal(describeFrame(readFrame('value', old, [])), `azure ${id} 0a`);
+    assert.equal(describeFrame(readFrame('value', old.subarray(0, 35), [])).slice(0, 6), 'id 48 ');
   });
 
   it('of AWS Glue', () => {
     const uuid = guid.replaceAll('-', '');
-    assert.equal(shown(readFrame('value', hex(`0300${uuid}0a`), [])), `glue ${guid} 0a`);
-    assert.equal(shown(readFrame('value', hex(`0305${uuid}0a`), [])), `glue ${guid} 0a compressed`);
+    assert.equal(describeFrame(readFrame('value', hex(`0300${uuid}0a`), [])), `glue ${guid} 0a`);
+    assert.equal(describeFrame(readFrame('value', hex(`0305${uuid}0a`), [])), `glue ${guid} 0a compressed`);
   });
 
   it('are not seen in other bytes', () => {
     const others = ['', '00', '0000000000', '00ffffffff0a', '000000000000000000', '7b7d', '0300', '030112'];
-    for (const bytes of others) assert.equal(shown(readFrame('value', hex(bytes), [])), 'none', bytes);
+    for (const bytes of others)
+      assert.equal(describeFrame(readFrame('value', hex(bytes), [])), 'none', bytes);
     const empty = [{ key: '__value_schema_id', value: null }, header('apicurio.value.contentId', 'a')];
-    assert.equal(shown(readFrame('value', hex('0a'), empty)), 'none');
+    assert.equal(describeFrame(readFrame('value', hex('0a'), empty)), 'none');
   });
 
   it('of Protobuf name the message', () => {
-    const indexesOf = (bytes: string): unknown => {
+    const readIndexes = (bytes: string): unknown => {
       const frame = readFrame('value', hex(`0000000007${bytes}`), []);
-      const read = frame && readMessageIndexes(frame);
-      return read && [read.indexes, Buffer.from(read.body).toString('hex')];
+      const parsed = frame && readMessageIndexes(frame);
+      return parsed && [parsed.indexes, Buffer.from(parsed.body).toString('hex')];
     };
-    assert.deepEqual(indexesOf('00 0a'), [[0], '0a']);
-    assert.deepEqual(indexesOf('04 00 02 0a'), [[0, 1], '0a']);
-    assert.deepEqual(indexesOf('02 ac02 0a'), [[150], '0a']);
-    assert.deepEqual(indexesOf('060200000a016e'), [[1, 0, 0], '0a016e']);
+    assert.deepEqual(readIndexes('00 0a'), [[0], '0a']);
+    assert.deepEqual(readIndexes('04 00 02 0a'), [[0, 1], '0a']);
+    assert.deepEqual(readIndexes('02 ac02 0a'), [[150], '0a']);
+    assert.deepEqual(readIndexes('060200000a016e'), [[1, 0, 0], '0a016e']);
     for (const bad of ['', '04 00', '01', '02 01', 'ffffffffff01', '80'])
-      assert.equal(indexesOf(bad), undefined, bad);
+      assert.equal(readIndexes(bad), undefined, bad);
   });
 
   it('of Protobuf name it in the header', () => {
@@ -111,9 +112,9 @@ describe('frames', () => {
         // 32 hex digits after a small id are Azure's
         if (frame?.schema.type === 'azure') return;
         assert.deepEqual(frame?.schema, { type: 'id', id });
-        const read = path === undefined ? frame : readMessageIndexes(frame);
-        assert.deepEqual([...(read?.body ?? [])], [...body]);
-        if (read && 'indexes' in read) assert.deepEqual(read.indexes, path);
+        const parsed = path === undefined ? frame : readMessageIndexes(frame);
+        assert.deepEqual([...(parsed?.body ?? [])], [...body]);
+        if (parsed && 'indexes' in parsed) assert.deepEqual(parsed.indexes, path);
       }),
       { seed: 18 },
     );

@@ -10,18 +10,22 @@ function source(schema: object | string, references: Readonly<Record<string, obj
   return {
     kind: 'JSON',
     text: typeof schema === 'string' ? schema : JSON.stringify(schema),
-    references: Object.entries(references).map(([name, one]) => ({ name, text: JSON.stringify(one) })),
+    references: Object.entries(references).map(([name, referenced]) => ({
+      name,
+      text: JSON.stringify(referenced),
+    })),
   };
 }
 
 function problems(schema: object | string, value: string, references = {}): string {
-  const found = readSchema(source(schema, references)).encode(value).problems ?? [];
-  return found.map(({ start, end, message }) => `${value.slice(start, end)} ${message}`).join('\n');
+  const reported = readSchema(source(schema, references)).encode(value).problems ?? [];
+  return reported.map(({ start, end, message }) => `${value.slice(start, end)} ${message}`).join('\n');
 }
 
 const string = { type: 'string' };
-const open = (properties: object, more = {}) => ({ type: 'object', properties, ...more });
-const closed = (properties: object, more = {}) => open(properties, { additionalProperties: false, ...more });
+const open = (properties: object, keywords = {}) => ({ type: 'object', properties, ...keywords });
+const closed = (properties: object, keywords = {}) =>
+  open(properties, { additionalProperties: false, ...keywords });
 const nullable = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 
 describe('values of a JSON Schema', () => {
@@ -58,10 +62,14 @@ describe('values of a JSON Schema', () => {
     assert.match(problems({ minimum: 1, exclusiveMinimum: true }, '1'), /more than 1/);
     assert.match(problems({ items: [string], additionalItems: false }, '["a", 2]'), /^2 /);
     assert.match(problems({ dependencies: { a: ['b'] } }, '{"a": 1}'), /"b" is missing/);
-    const beside = { $ref: '#/$defs/a', $defs: { a: open({ a: true }) }, unevaluatedProperties: false };
-    assert.equal(problems(beside, '{"a": 1, "b": 2}'), '');
+    const refWithSiblings = {
+      $ref: '#/$defs/a',
+      $defs: { a: open({ a: true }) },
+      unevaluatedProperties: false,
+    };
+    assert.equal(problems(refWithSiblings, '{"a": 1, "b": 2}'), '');
     const $schema = 'https://json-schema.org/draft/2020-12/schema';
-    assert.match(problems({ $schema, ...beside }, '{"a": 1, "b": 2}'), /^"b" /);
+    assert.match(problems({ $schema, ...refWithSiblings }, '{"a": 1, "b": 2}'), /^"b" /);
     assert.match(
       problems({ $schema, allOf: [{ prefixItems: [true] }], unevaluatedItems: false }, '[1, 2]'),
       /^2 /,
@@ -131,8 +139,8 @@ describe('a change of a JSON Schema', () => {
       /"not"/,
     ],
   ];
-  for (const [what, older, newer, expected] of cases) {
-    it(`checks a schema that ${what}`, () => {
+  for (const [change, older, newer, expected] of cases) {
+    it(`checks a schema that ${change}`, () => {
       assert.match(
         findIncompatibilities(source(newer), source(older))
           .map(({ message }) => message)

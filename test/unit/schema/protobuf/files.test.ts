@@ -14,13 +14,13 @@ import { SchemaError, type SchemaReference } from '../../../../src/schema/schema
 const proto3 = 'syntax = "proto3";\n';
 
 /** Each problem with the words that it stands at. */
-function problemsOf(text: string, references: readonly SchemaReference[] = []): string[] {
+function problemsIn(text: string, references: readonly SchemaReference[] = []): string[] {
   return findProtobufProblems(text, references).map(
     ({ start, end, message }) => `${text.slice(start, end)}: ${message}`,
   );
 }
 
-function descriptorOf(text: string, references: readonly SchemaReference[] = []): unknown {
+function toDescriptorJson(text: string, references: readonly SchemaReference[] = []): unknown {
   return toJson(FileDescriptorProtoSchema, readLinkedFile(text, references).file.descriptor);
 }
 
@@ -45,19 +45,19 @@ describe('files of Protobuf', () => {
     ];
     const order = `${proto3}import "all.proto"; import "google/protobuf/timestamp.proto";
       message Order { shared.Money price = 1; google.protobuf.Timestamp at = 2; }`;
-    assert.deepEqual(problemsOf(order, references), []);
+    assert.deepEqual(problemsIn(order, references), []);
     assert.ok(readLinkedFile(order, references).registry.getMessage('shared.Money'));
-    assert.deepEqual(problemsOf(`${proto3}import "all.proto"; message A { Hidden h = 1; }`, references), [
+    assert.deepEqual(problemsIn(`${proto3}import "all.proto"; message A { Hidden h = 1; }`, references), [
       'Hidden: The type Hidden is not defined in this file or its imports.',
     ]);
   });
 
   it('reads a file without an import that only brings options', () => {
     const text = `${proto3}import "shop/rules.proto"; message A { int32 n = 1 [(shop.rule) = {max: 5}]; }`;
-    assert.deepEqual(problemsOf(text), ['"shop/rules.proto": The file shop/rules.proto was not found.']);
+    assert.deepEqual(problemsIn(text), ['"shop/rules.proto": The file shop/rules.proto was not found.']);
     assert.ok(readLinkedFile(text, []).registry.getMessage('A'));
     const other = { name: 'b.proto', text: `${proto3}import "a.proto";` };
-    assert.deepEqual(problemsOf('import "b.proto"; import "a.proto";', [other]), [
+    assert.deepEqual(problemsIn('import "b.proto"; import "a.proto";', [other]), [
       '"a.proto": The file a.proto was not found.',
     ]);
     assert.throws(() => readLinkedFile(`${text} message B { shop.Rule rule = 1; }`, []), {
@@ -70,9 +70,9 @@ describe('files of Protobuf', () => {
     const text = `${proto3}import "confluent/type/decimal.proto"; import "google/type/date.proto"; import "confluent/meta.proto";
       message Paid { confluent.type.Decimal sum = 1 [(confluent.field_meta) = { params: [{ key: "scale", value: "2" }] }];
         google.type.Date on = 2; }`;
-    assert.deepEqual(problemsOf(text), []);
-    const own = { name: 'google/type/date.proto', text: `${proto3}package google.type; message Day {}` };
-    assert.match(problemsOf(text, [own]).join(), /The type google\.type\.Date is not defined/);
+    assert.deepEqual(problemsIn(text), []);
+    const override = { name: 'google/type/date.proto', text: `${proto3}package google.type; message Day {}` };
+    assert.match(problemsIn(text, [override]).join(), /The type google\.type\.Date is not defined/);
   });
 
   it('takes a map that is written out for a map', () => {
@@ -93,7 +93,7 @@ describe('files of Protobuf', () => {
         repeated group Line = 4 { optional int32 n = 1; }
       }
       extend A { optional float ratio = 100 [default = -inf]; }`;
-    const { messageType, extension } = descriptorOf(text) as Record<string, Record<string, unknown>[]>;
+    const { messageType, extension } = toDescriptorJson(text) as Record<string, Record<string, unknown>[]>;
     const fields = messageType?.[0]?.field as { defaultValue?: string; jsonName: string; type: string }[];
     assert.deepEqual(
       fields.map(({ defaultValue, jsonName, type }) => [jsonName, type, defaultValue]),
@@ -121,7 +121,7 @@ describe('files of Protobuf', () => {
     const text = `${proto3}package shop; message Order { map<string, int32> counts = 1; optional int32 n = 2; }`;
     const { descriptor } = readLinkedFile(text, []).file;
     const base64 = base64Encode(toBinary(FileDescriptorProtoSchema, descriptor));
-    assert.deepEqual(descriptorOf(base64), descriptorOf(text));
+    assert.deepEqual(toDescriptorJson(base64), toDescriptorJson(text));
     assert.throws(() => readLinkedFile('abcd', []), SchemaError);
   });
 });
@@ -156,16 +156,20 @@ describe('problems of a .proto file', () => {
     ['message A { int32 a = 1 [packed = 5]; }', 'packed: The option packed cannot have this value.'],
   ];
   for (const [text, ...problems] of cases) {
-    it(text.trim(), () => assert.deepEqual(problemsOf(proto3 + text), problems));
+    it(text.trim(), () => assert.deepEqual(problemsIn(proto3 + text), problems));
   }
 
   it('finds defaults that do not fit', () => {
     const text = `enum E { X = 1; }
       message A { optional E a = 1 [default = Y]; optional int32 b = 2 [default = "x"]; optional bool c = 3 [default = 1];
         optional E d = 4 [default = X]; optional double e = 5 [default = -inf]; optional float f = 6 [default = .5]; }`;
-    const wrong = 'The default value does not match the type of the field.';
-    assert.deepEqual(problemsOf(text), ['E: Y is not a value of this enum.', `b: ${wrong}`, `c: ${wrong}`]);
-    assert.deepEqual(problemsOf(`${proto3}message A { int32 a = 1 [default = 5]; }`), [
+    const mismatch = 'The default value does not match the type of the field.';
+    assert.deepEqual(problemsIn(text), [
+      'E: Y is not a value of this enum.',
+      `b: ${mismatch}`,
+      `c: ${mismatch}`,
+    ]);
+    assert.deepEqual(problemsIn(`${proto3}message A { int32 a = 1 [default = 5]; }`), [
       'a: proto3 does not allow default values.',
     ]);
   });
@@ -188,21 +192,21 @@ describe('problems of a .proto file', () => {
       { name: 'a.proto', text: 'import "b.proto";' },
       { name: 'b.proto', text: 'import "a.proto";' },
     ];
-    assert.match(problemsOf('import "a.proto";', references).join(), /is part of an import cycle/);
-    assert.match(problemsOf('message A { '.repeat(100_000)).join(), /At most 100 levels/);
-    assert.match(problemsOf(`option (a) = ${'{'.repeat(100_000)}`).join(), /At most 100 levels/);
+    assert.match(problemsIn('import "a.proto";', references).join(), /is part of an import cycle/);
+    assert.match(problemsIn('message A { '.repeat(100_000)).join(), /At most 100 levels/);
+    assert.match(problemsIn(`option (a) = ${'{'.repeat(100_000)}`).join(), /At most 100 levels/);
   });
 });
 
 describe('hostile schemas of Protobuf', () => {
   it('are read in a time that grows with their size', () => {
-    const many = (count: number, make: (at: number) => string): string =>
-      Array.from({ length: count }, (_, at) => make(at)).join('');
-    const fields = many(15_000, (at) => `int32 f${at} = ${20_000 + at};`);
-    const reserved = many(15_000, (at) => `reserved ${at + 100_000};`);
-    const oneofs = many(5_000, (at) => `oneof o${at} { int32 g${at} = ${200_000 + at}; }`);
-    assert.deepEqual(problemsOf(`${proto3}message A { ${fields}${reserved}${oneofs} }`), []);
-    assert.match(problemsOf(`package ${'a.'.repeat(200_000)}a;`).join(), /at most 100 parts/);
+    const repeat = (count: number, make: (index: number) => string): string =>
+      Array.from({ length: count }, (_, index) => make(index)).join('');
+    const fields = repeat(15_000, (index) => `int32 f${index} = ${20_000 + index};`);
+    const reserved = repeat(15_000, (index) => `reserved ${index + 100_000};`);
+    const oneofs = repeat(5_000, (index) => `oneof o${index} { int32 g${index} = ${200_000 + index}; }`);
+    assert.deepEqual(problemsIn(`${proto3}message A { ${fields}${reserved}${oneofs} }`), []);
+    assert.match(problemsIn(`package ${'a.'.repeat(200_000)}a;`).join(), /at most 100 parts/);
     const layers = Array.from({ length: 40 }, (_, layer) =>
       [0, 1].map((side) => ({
         name: `${layer}-${side}.proto`,
@@ -210,8 +214,11 @@ describe('hostile schemas of Protobuf', () => {
       })),
     ).flat();
     assert.ok(readLinkedFile('import "39-0.proto"; message A {}', layers).registry.getMessage('A'));
-    const chain = Array.from({ length: 5_000 }, (_, at) => ({ name: `${at}`, text: `import "${at + 1}";` }));
-    assert.match(problemsOf('import "0";', chain).join(), /nested at most 100 levels/);
+    const chain = Array.from({ length: 5_000 }, (_, index) => ({
+      name: `${index}`,
+      text: `import "${index + 1}";`,
+    }));
+    assert.match(problemsIn('import "0";', chain).join(), /nested at most 100 levels/);
   });
 
   it('may use any name', () => {
@@ -225,12 +232,12 @@ describe('hostile schemas of Protobuf', () => {
 
   it('may lead from message to message, but not without end', () => {
     const chain = (length: number): string =>
-      Array.from({ length }, (_, at) => `message M${at} { M${at + 1} next = 1; }`).join('');
+      Array.from({ length }, (_, index) => `message M${index} { M${index + 1} next = 1; }`).join('');
     const schema = readProtobuf(`${proto3}${chain(900)}message M900 {}`);
     assert.ok('bytes' in schema.encode(schema.example()));
-    const endless = `${proto3}${chain(5_000)}message M5000 {}`;
-    assert.throws(() => readProtobuf(endless), /chain of more than 1000 message references/);
-    const linked = readLinkedFile(endless, []);
+    const tooLong = `${proto3}${chain(5_000)}message M5000 {}`;
+    assert.throws(() => readProtobuf(tooLong), /chain of more than 1000 message references/);
+    const linked = readLinkedFile(tooLong, []);
     assert.deepEqual(findProtobufIncompatibilities(linked, linked), []);
   });
 });

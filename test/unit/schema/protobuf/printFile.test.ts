@@ -73,7 +73,7 @@ function print(text: string, style: ProtoStyle): string {
   return printProtoFile(readLinkedFile(text, []).file.descriptor, style);
 }
 
-function descriptorOf(text: string): unknown {
+function toDescriptorJson(text: string): unknown {
   return toJson(FileDescriptorProtoSchema, readLinkedFile(text, []).file.descriptor);
 }
 
@@ -87,7 +87,7 @@ describe('a Protobuf descriptor as text', () => {
     const text = print(proto3, 'registry');
     assert.match(text, /repeated \.shop\.Order\.LinesEntry lines = 1;/);
     assert.match(text, /message LinesEntry \{\n\s+option map_entry = true;/);
-    assert.deepEqual(descriptorOf(text), descriptorOf(proto3));
+    assert.deepEqual(toDescriptorJson(text), toDescriptorJson(proto3));
     const message = 'message A { map<string, int32> counts = 1; message In { int32 n = 1; } }';
     assert.deepEqual(readProtobuf(print(message, 'registry')).forMessage('A.In').indexes, [0, 1]);
     assert.deepEqual(readProtobuf(print(message, 'reader')).forMessage('A.In').indexes, [0, 0]);

@@ -9,7 +9,7 @@ import {
 import { readProtobuf } from '../../../../src/schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError } from '../../../../src/schema/schema.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
-import { everything, randomBytes } from './randomMessage.ts';
+import { allFieldTypesProto, randomBytes } from './randomMessage.ts';
 
 const order = `syntax = "proto3";
 package shop;
@@ -28,7 +28,7 @@ function bytesOf(...bytes: number[]): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-function encoded(schema: Schema, json: string): Uint8Array {
+function encodeToBytes(schema: Schema, json: string): Uint8Array {
   const result = schema.encode(json);
   assert.ok('bytes' in result, JSON.stringify(result.problems));
   return result.bytes;
@@ -36,14 +36,14 @@ function encoded(schema: Schema, json: string): Uint8Array {
 
 describe('Protobuf as JSON', () => {
   it('gives the same bytes back, whatever the values', () => {
-    const schema = readProtobuf(everything);
-    const desc = readLinkedFile(everything, []).registry.getMessage('shop.Everything');
+    const schema = readProtobuf(allFieldTypesProto);
+    const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage('shop.Everything');
     assert.ok(desc);
     const random = seededRandom(7);
     for (let round = 0; round < 50; round++) {
       const bytes = randomBytes(desc, random);
       const json = schema.decode(bytes);
-      assert.ok(Buffer.from(encoded(schema, json)).equals(bytes), `round ${round}: ${json}`);
+      assert.ok(Buffer.from(encodeToBytes(schema, json)).equals(bytes), `round ${round}: ${json}`);
     }
   });
 
@@ -68,14 +68,14 @@ describe('Protobuf as JSON', () => {
       'syntax = "proto3"; import "google/protobuf/timestamp.proto"; message A { google.protobuf.Timestamp at = 1; }',
     );
     const json = '{"at":{"seconds":"1767312000000","nanos":0}}';
-    const bytes = encoded(schema, json);
+    const bytes = encodeToBytes(schema, json);
     assert.equal(schema.decode(bytes), json);
   });
 
   it('has no more digits of a float than it needs', () => {
     const schema = readProtobuf('syntax = "proto3"; message A { repeated float all = 1; }');
     const json = '{"all":[0.1,-0.0,16777216,3.4028234663852886e+38,"NaN"]}';
-    assert.equal(schema.decode(encoded(schema, json)), json);
+    assert.equal(schema.decode(encodeToBytes(schema, json)), json);
     assert.match(schema.encode('{"all":[3.5e38]}').problems?.[0]?.message ?? '', /a number/);
   });
 
@@ -85,9 +85,9 @@ describe('Protobuf as JSON', () => {
     );
     const json =
       '{"all":[{"@type":"x.y/shop.Gone","value":"AQL/"},{"@type":"x.y/google.protobuf.Duration","value":"1s"},{"@type":"x.y/A","all":[]},{}]}';
-    assert.equal(schema.decode(encoded(schema, json)), json);
-    const wrong = '{"all":[{"@type":"x.y/shop.Gone","n":1}]}';
-    assert.match(schema.encode(wrong).problems?.[0]?.message ?? '', /no type shop\.Gone/);
+    assert.equal(schema.decode(encodeToBytes(schema, json)), json);
+    const invalid = '{"all":[{"@type":"x.y/shop.Gone","n":1}]}';
+    assert.match(schema.encode(invalid).problems?.[0]?.message ?? '', /no type shop\.Gone/);
   });
 
   it('reads extensions and required fields of proto2', () => {
@@ -95,18 +95,18 @@ describe('Protobuf as JSON', () => {
       message A { required int32 n = 1; extensions 100 to 200; }
       extend A { optional string note = 100; }`);
     const json = '{"n":1,"[shop.note]":"x"}';
-    const bytes = encoded(schema, json);
+    const bytes = encodeToBytes(schema, json);
     assert.equal(schema.decode(bytes), json);
     assert.equal(schema.unknownFields(bytes), 0);
     assert.deepEqual(schema.encode('{}').problems, [{ start: 0, end: 1, message: 'n is required.' }]);
   });
 
   it('gives a reason for bytes that are cut or damaged, never another error', () => {
-    const schema = readProtobuf(everything);
-    const desc = readLinkedFile(everything, []).registry.getMessage('shop.Everything');
+    const schema = readProtobuf(allFieldTypesProto);
+    const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage('shop.Everything');
     assert.ok(desc);
     const random = seededRandom(8);
-    let refused = 0;
+    let rejected = 0;
     for (let round = 0; round < 100; round++) {
       const bytes = randomBytes(desc, random).slice(0, 2000);
       bytes[Math.floor(random() * bytes.length)] = Math.floor(random() * 256);
@@ -114,10 +114,10 @@ describe('Protobuf as JSON', () => {
         schema.decode(bytes.subarray(0, Math.floor(random() * bytes.length)));
       } catch (error) {
         assert.ok(error instanceof SchemaError, String(error));
-        refused++;
+        rejected++;
       }
     }
-    assert.ok(refused > 10);
+    assert.ok(rejected > 10);
   });
 
   it('refuses a value of endless depth', () => {
@@ -130,11 +130,11 @@ describe('Protobuf as JSON', () => {
   });
 
   it('shows every field in an example, which can be sent', () => {
-    for (const [text, name] of [
-      [everything, 'shop.Everything'],
+    for (const [textSchema, name] of [
+      [allFieldTypesProto, 'shop.Everything'],
       [order, 'shop.Order'],
     ] as const) {
-      const schema = readProtobuf(text, [], name);
+      const schema = readProtobuf(textSchema, [], name);
       assert.equal(schema.encode(schema.example()).problems, undefined);
     }
     const example: unknown = JSON.parse(readProtobuf(order, [], 'shop.Order').example());
@@ -165,47 +165,50 @@ describe('problems of JSON for Protobuf', () => {
   ];
   for (const [json, ...problems] of cases) {
     it(json, () => {
-      const found = schema
+      const reported = schema
         .encode(json)
-        .problems?.map((one) => `${json.slice(one.start, one.end)}: ${one.message}`);
-      assert.deepEqual(found, problems);
+        .problems?.map((problem) => `${json.slice(problem.start, problem.end)}: ${problem.message}`);
+      assert.deepEqual(reported, problems);
     });
   }
 
   it('finds what has no bytes', () => {
-    const texts = readProtobuf(everything);
-    for (const wrong of [
+    const fullSchema = readProtobuf(allFieldTypesProto);
+    for (const invalid of [
       '"stringOne":"\\ud800"',
       '"value":[1e999]',
       '"struct":{"a":{"b":-1e999}}',
       '"at":"2026-13-01T00:00:00Z"',
     ]) {
-      assert.equal(texts.encode(`{${wrong}}`).problems?.length, 1, wrong);
+      assert.equal(fullSchema.encode(`{${invalid}}`).problems?.length, 1, invalid);
     }
   });
 
   it('takes what people write: numbers of 64 bits without quotes, names as in the schema, null for nothing', () => {
     const json = '{"id": 9007199254740993, "state": 1, "card": null, "lines": null}';
-    const bytes = encoded(schema, json);
+    const bytes = encodeToBytes(schema, json);
     assert.equal(schema.decode(bytes), '{"totals":{},"lines":[],"state":"PAID","id":"9007199254740993"}');
   });
 });
 
 describe('the message that a frame names', () => {
-  const text = readProtobuf(order);
+  const textSchema = readProtobuf(order);
   const line = bytesOf(0x0a, 1, 65, 0x10, 2);
 
   it('is counted as the schema is registered, and the other way where that does not fit', () => {
-    assert.equal(text.forIndexes([0], bytesOf()).name, 'shop.Header');
-    assert.equal(text.forIndexes([1], bytesOf()).name, 'shop.Order');
-    assert.equal(text.forIndexes([1, 0], line).name, 'shop.Order.Line');
+    assert.equal(textSchema.forIndexes([0], bytesOf()).name, 'shop.Header');
+    assert.equal(textSchema.forIndexes([1], bytesOf()).name, 'shop.Order');
+    assert.equal(textSchema.forIndexes([1, 0], line).name, 'shop.Order.Line');
     // Python counts the entries of the map first.
-    assert.equal(text.forIndexes([1, 1], line).name, 'shop.Order.Line');
-    assert.throws(() => text.forIndexes([5], line), /message index in the value does not exist .* 5\.$/);
+    assert.equal(textSchema.forIndexes([1, 1], line).name, 'shop.Order.Line');
+    assert.throws(
+      () => textSchema.forIndexes([5], line),
+      /message index in the value does not exist .* 5\.$/,
+    );
   });
 
   it('is written as the schema is registered', () => {
-    assert.deepEqual(text.forMessage('shop.Order.Line').indexes, [1, 0]);
+    assert.deepEqual(textSchema.forMessage('shop.Order.Line').indexes, [1, 0]);
     const descriptor = toBinary(FileDescriptorProtoSchema, readLinkedFile(order, []).file.descriptor);
     const registered = readProtobuf(base64Encode(descriptor));
     assert.deepEqual(registered.forMessage('shop.Order.Line').indexes, [1, 1]);

@@ -20,7 +20,7 @@ const scalars = [
 const wrappers = ['Double', 'Float', 'Int64', 'UInt64', 'Int32', 'UInt32', 'Bool', 'String', 'Bytes'];
 
 /** A schema with every kind of field. */
-export const everything = `syntax = "proto3";
+export const allFieldTypesProto = `syntax = "proto3";
   package shop;
   import "google/protobuf/any.proto";
   import "google/protobuf/duration.proto";
@@ -29,14 +29,14 @@ export const everything = `syntax = "proto3";
   import "google/protobuf/wrappers.proto";
   enum State { OPEN = 0; PAID = 1; LOST = -1; }
   message Everything {
-    ${scalars.map((type, at) => `${type} ${type}_one = ${at + 1};`).join('\n')}
-    ${scalars.map((type, at) => `optional ${type} ${type}_maybe = ${at + 21};`).join('\n')}
-    ${scalars.map((type, at) => `repeated ${type} ${type}_list = ${at + 41};`).join('\n')}
+    ${scalars.map((type, index) => `${type} ${type}_one = ${index + 1};`).join('\n')}
+    ${scalars.map((type, index) => `optional ${type} ${type}_maybe = ${index + 21};`).join('\n')}
+    ${scalars.map((type, index) => `repeated ${type} ${type}_list = ${index + 41};`).join('\n')}
     ${scalars
       .slice(2, 14)
-      .map((type, at) => `map<${type}, State> ${type}_map = ${at + 61};`)
+      .map((type, index) => `map<${type}, State> ${type}_map = ${index + 61};`)
       .join('\n')}
-    ${wrappers.map((type, at) => `google.protobuf.${type}Value ${type}_wrapped = ${at + 81};`).join('\n')}
+    ${wrappers.map((type, index) => `google.protobuf.${type}Value ${type}_wrapped = ${index + 81};`).join('\n')}
     oneof payment { string card = 101; Everything other = 102; State state = 103; google.protobuf.NullValue none = 104; }
     repeated Everything more = 105;
     map<string, Everything> named = 106;
@@ -57,7 +57,7 @@ function randomMessage(desc: DescMessage, random: Random, depth: number): Reflec
   const message = reflect(desc);
   const pick = <T>(values: readonly T[]): T | undefined => values[Math.floor(random() * values.length)];
   const set = (name: string, value: unknown): void => {
-    const field = desc.fields.find((one) => one.name === name);
+    const field = desc.fields.find((candidate) => candidate.name === name);
     if (field !== undefined) message.set(field, value);
   };
   switch (desc.typeName) {
@@ -80,7 +80,7 @@ function randomMessage(desc: DescMessage, random: Random, depth: number): Reflec
     if (field.enum !== undefined) return pick(field.enum.values)?.number;
     // The numbers of JSON, which this type stands for, have no NaN.
     if (isOneof && field.scalar === ScalarType.DOUBLE) return pick([0, -0, 1.5]);
-    return pick(edges(field.scalar ?? ScalarType.INT32));
+    return pick(edgeValues(field.scalar ?? ScalarType.INT32));
   };
   const chosen = isOneof ? [pick(desc.fields.slice(0, depth > 4 ? 4 : undefined))] : desc.fields;
   for (const field of chosen) {
@@ -91,7 +91,7 @@ function randomMessage(desc: DescMessage, random: Random, depth: number): Reflec
     } else if (field.fieldKind === 'map') {
       const map = message.get(field);
       for (let count = Math.floor(random() * 4); count > 0; count--) {
-        map.set(pick(edges(field.mapKey)), value(field));
+        map.set(pick(edgeValues(field.mapKey)), value(field));
       }
     } else {
       message.set(field, value(field));
@@ -100,7 +100,7 @@ function randomMessage(desc: DescMessage, random: Random, depth: number): Reflec
   return message;
 }
 
-function edges(type: ScalarType): readonly unknown[] {
+function edgeValues(type: ScalarType): readonly unknown[] {
   switch (type) {
     case ScalarType.STRING:
       return ['', 'a', '__proto__', '"\\\n\u0000', 'é😀', '10', '9'];
