@@ -38,8 +38,8 @@ function compileError(text: string, mode: RecordsFilter['mode']): FilterError {
   return compiled.error;
 }
 
-describe('a filter of messages', () => {
-  it('finds text in key, value, and names and values of headers, in any case unless told', () => {
+describe('compileFilter', () => {
+  it('searches the key, the value and the headers, ignoring case by default', () => {
     for (const text of ['ORDER-88', '"gold"', 'TRACEID', '4BF9', ' ']) {
       assert.equal(matches(order, text), true, text);
     }
@@ -50,7 +50,7 @@ describe('a filter of messages', () => {
     assert.equal(matches(binary, 'order-2'), true);
   });
 
-  it('finds regular expressions, and one that would backtrack for ever takes no time', () => {
+  it('matches regular expressions without catastrophic backtracking', () => {
     assert.equal(matches(order, 'order-8+3', 'regex'), true);
     assert.equal(matches(order, '^GOLD$', 'regex'), false);
     assert.equal(matches(order, 'ORDER-\\d', 'regex', true), false);
@@ -73,15 +73,15 @@ describe('a filter of messages', () => {
     'timestamp > timestamp("2026-11-22T00:00:00Z")': true,
     'size > 100': true,
   })) {
-    it(`works out ${expression}`, () => assert.equal(matches(order, expression, 'expression'), expected));
+    it(`evaluates ${expression}`, () => assert.equal(matches(order, expression, 'expression'), expected));
   }
 
-  it('knows tombstones, and takes what is no JSON as text', () => {
+  it('supports tombstones and treats a value that is not JSON as text', () => {
     assert.equal(matches(tombstone, 'tombstone && value == null && key == null', 'expression'), true);
     assert.equal(matches(record(4, { value: 'plain' }), 'value.contains("lai")', 'expression'), true);
   });
 
-  it('says what is wrong with an expression', () => {
+  it('reports errors in an expression', () => {
     assert.deepEqual(compileError('offset +', 'expression'), {
       kind: 'expression',
       detail: 'Unexpected token: EOF',
@@ -94,7 +94,7 @@ describe('a filter of messages', () => {
     assert.equal(compileError('cel.bind(x, value, x == 1)', 'expression').kind, 'expression');
   });
 
-  it('cannot reach out of an expression, nor take the time of a loop in a loop', () => {
+  it('prevents access to the host and rejects quadratic nested loops', () => {
     for (const text of ['process.exit(1) == 1', 'value.constructor("return 1")() == 1']) {
       const compiled = compileFilter({ text, mode: 'expression', matchCase: false });
       assert.ok('error' in compiled || compiled.test?.(order) !== true, text);
@@ -110,7 +110,7 @@ describe('a filter of messages', () => {
     }
   });
 
-  it('matches patterns in linear time in expressions, too', () => {
+  it('matches patterns in expressions in linear time', () => {
     const long = record(3, { key: `${'a'.repeat(50_000)}!` });
     assert.equal(matches(long, 'key.matches("^(a+)+$")', 'expression'), false);
   });

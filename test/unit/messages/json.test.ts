@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { parseExactJson } from '../../../src/messages/json.ts';
 
-describe('JSON for expressions', () => {
-  it('keeps the digits of whole numbers wherever they stand', () => {
+describe('parseExactJson', () => {
+  it('parses large integers as bigint at any depth', () => {
     assert.deepEqual(parseExactJson('{"a": [9007199254740993, -12345678901234567890], "b": 5}'), {
       a: [9007199254740993n, -12345678901234567890n],
       b: 5,
@@ -15,7 +15,7 @@ describe('JSON for expressions', () => {
     ]);
   });
 
-  it('leaves digits in texts alone', () => {
+  it('leaves digits inside strings unchanged', () => {
     const text =
       '{"note": "ids: 12345678901234567890, 1", "id": 12345678901234567890, "a": "\\"1234567890123456789"}';
     assert.deepEqual(parseExactJson(text), {
@@ -25,7 +25,7 @@ describe('JSON for expressions', () => {
     });
   });
 
-  it('refuses what is no JSON', () => {
+  it('rejects invalid JSON', () => {
     for (const text of ['', '{"a": 12345678901234567890', 'a: 12345678901234567890, b', '{"constructor"']) {
       assert.throws(() => parseExactJson(text), SyntaxError, text);
     }

@@ -1,4 +1,4 @@
-/** The line that exports, files and the terminal share. */
+/** Tests the JSON line format that exports, imports and the command line share. */
 import assert from 'node:assert/strict';
 import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 
@@ -10,8 +10,8 @@ function read(line: string) {
   return parsed.message;
 }
 
-describe('a message as a line of JSON', () => {
-  it('has texts as strings, other bytes in base64, and no time as null', () => {
+describe('writeJsonLine and readJsonLine', () => {
+  it('writes text as strings, binary data as base64 and a missing timestamp as null', () => {
     const line = writeJsonLine({
       partition: 2,
       offset: 7,
@@ -30,7 +30,7 @@ describe('a message as a line of JSON', () => {
     );
   });
 
-  it('needs no more than a value', () => {
+  it('requires only a value', () => {
     assert.deepEqual(read('{"value": null}'), {
       partition: undefined,
       timestamp: undefined,
@@ -40,7 +40,7 @@ describe('a message as a line of JSON', () => {
     });
   });
 
-  it('sends other JSON as it stands', () => {
+  it('keeps the source text of a JSON key or value', () => {
     const message = read(
       '{"key": 9007199254740993, "x": "\\\\\\"", "value": { "id" : 1.0, "of": ["]\\""] } }',
     );
@@ -48,7 +48,7 @@ describe('a message as a line of JSON', () => {
     assert.equal(text(message.value), '{ "id" : 1.0, "of": ["]\\""] }');
   });
 
-  it('takes a date, and headers with names', () => {
+  it('accepts an ISO timestamp and headers as objects', () => {
     const message = read(
       '{"timestamp":"2026-11-02T10:00:00Z","value":"","headers":[{"key":"a","value":"1"}]}',
     );
@@ -59,7 +59,7 @@ describe('a message as a line of JSON', () => {
     );
   });
 
-  it('says why a line is no message', () => {
+  it('reports why a line is invalid', () => {
     const invalidLines: readonly (readonly [string, RegExp])[] = [
       ['{"value":', /not valid JSON/],
       ['[1]', /not an object/],

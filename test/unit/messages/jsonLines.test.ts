@@ -1,4 +1,6 @@
-/** Many lines are written in another way than one: they must be the same. */
+/**
+ * Tests that JsonLinesWriter, which has its own implementation, produces the same output as writeJsonLine.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { writeJsonLine } from '../../../src/messages/jsonLine.ts';
@@ -7,8 +9,8 @@ import { anyMessage } from './randomMessages.ts';
 
 const message = { partition: 0, offset: 0, timestamp: 0, key: null, headers: [] };
 
-describe('messages as lines of JSON', () => {
-  it('are each as one by itself', () => {
+describe('JsonLinesWriter', () => {
+  it('matches writeJsonLine for any messages', () => {
     fc.assert(
       fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
         const lines = new JsonLinesWriter();
@@ -19,7 +21,7 @@ describe('messages as lines of JSON', () => {
     );
   });
 
-  it('have every character as it is, also where a long value is written in parts', () => {
+  it('preserves special characters across the chunk boundary of a long value', () => {
     const lines = new JsonLinesWriter();
     const specialCharacters = '\x80\x9f\xa0\u2027\u2028\u2029\u202a주🎉"\\\x7f\x1b\t';
     for (let length = 16_380; length < 16_390; length++) {
@@ -29,7 +31,7 @@ describe('messages as lines of JSON', () => {
     }
   });
 
-  it('take a value that is no text only at its end for bytes', () => {
+  it('uses base64 for a value whose only binary byte is at the end', () => {
     const lines = new JsonLinesWriter();
     const value = Buffer.concat([Buffer.alloc(1_000_000, 'a'), Buffer.from([0])]);
     lines.add({ ...message, value });

@@ -1,8 +1,8 @@
-/** Files that are published: what each line says, and why one is refused. */
+/** Tests parsing message files as JSON Lines, JSON and CSV. */
 import assert from 'node:assert/strict';
 import { parseMessageFile, splitJsonLines } from '../../../src/messages/messageFile.ts';
 
-/** `line key=value`, or `line` and why it is refused. */
+/** Formats each message as `line key=value` and each error as `line reason`. */
 function read(...lines: readonly string[]): readonly string[] {
   return [...parseMessageFile(lines.join('\n'))].map((parsed) => {
     if ('parseError' in parsed) return `${parsed.line} ${parsed.parseError.template}`;
@@ -11,17 +11,17 @@ function read(...lines: readonly string[]): readonly string[] {
   });
 }
 
-describe('a file of messages', () => {
-  it('is JSON Lines as they are exported', () => {
+describe('parseMessageFile', () => {
+  it('parses exported JSON Lines', () => {
     assert.deepEqual(read('{"key":"a","value":"1"}', '', '{"value":null}\r', ''), ['1 a=1', '3 none=null']);
   });
 
-  it('is one value a line where the lines do not say what is key and value', () => {
+  it('treats each line as a value if the lines are not messages', () => {
     const event = '{"sensor": 7, "value": 1.0}';
     assert.deepEqual(read(event, event), [`1 none=${event}`, `2 none=${event}`]);
   });
 
-  it('is a JSON array of either, or one object over many lines', () => {
+  it('parses a JSON array or a single multi-line object', () => {
     assert.deepEqual(read('[', '  {"key":"a","value":{"id": 9007199254740993}},', '  {"value":"2"}', ']'), [
       '2 a={"id": 9007199254740993}',
       '3 none=2',
@@ -31,7 +31,7 @@ describe('a file of messages', () => {
     assert.deepEqual(read('[]'), []);
   });
 
-  it('is CSV from any spreadsheet, with its columns in any order', () => {
+  it('parses CSV with commas or semicolons and columns in any order', () => {
     assert.deepEqual(read('Value,Key', '"a ""b""\nc",k', "'=1+1,", '"",""', ','), [
       '2 k=a "b"\nc',
       '4 none==1+1',
@@ -41,13 +41,13 @@ describe('a file of messages', () => {
     assert.deepEqual(read('key;value;headers', 'a;1,5;{"source":"web"}'), ['2 a=1,5']);
   });
 
-  it('is known by its lines, where they could be one message or many', () => {
+  it('splits text only if it has several complete JSON lines', () => {
     assert.deepEqual(splitJsonLines('{"a":1}\r\n\r\n{"a":2}\r\n'), ['{"a":1}', '{"a":2}']);
     for (const text of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
       assert.equal(splitJsonLines(text), undefined);
   });
 
-  it('is refused with the line and the reason', () => {
+  it('reports the line and the reason of an error', () => {
     const invalidFiles: readonly (readonly [readonly string[], RegExp])[] = [
       [['{"value":"1"}', '{"value":'], /^2 This is not valid JSON/],
       [['{"value":"1"}', '{"key":"1"}'], /^2 "value" is missing/],

@@ -1,7 +1,4 @@
-/**
- * A message in the Publish form and in a `.kafka` block: as a person would write it, and byte for byte the
- * same.
- */
+/** Tests that a message converts to a readable Publish form and `.kafka` block without changing its bytes. */
 import assert from 'node:assert/strict';
 import {
   planProducerText,
@@ -28,8 +25,8 @@ function form(value: Bytes, key: Bytes = null, ...headers: readonly (readonly [s
 const block = (...parts: Parameters<typeof form>) =>
   writeProducerText(form(...parts)).replace(/^PRODUCER\ntopic: a\.b\n/, '');
 
-describe('a message as it is changed and sent again', () => {
-  it('reads as a person would write it', () => {
+describe('toProducerText', () => {
+  it('produces a readable block', () => {
     assert.equal(
       block('{"a":1}', 'k', ['source', 'app'], ['trace', 'x=y']),
       'key: k\nheaders: source=app, trace=x=y\n{"a":1}\n###\n',
@@ -37,14 +34,14 @@ describe('a message as it is changed and sent again', () => {
     assert.equal(block(null), '-- @tombstone\n###\n');
   });
 
-  it('has bytes that are no text in base64', () => {
+  it('encodes binary data as base64', () => {
     const value = new Uint8Array([0, 255, 128, 65]);
     const { value: text, valueFormat } = form(value);
     assert.deepEqual([text, valueFormat], ['AP+AQQ==', 'string(base64)']);
     assert.equal(block(value), 'value-format: string(base64)\nAP+AQQ==\n###\n');
   });
 
-  it('takes nothing of a message for a template, and a person may add some', () => {
+  it('escapes template syntax in the message and allows new templates', () => {
     const text = form('Hello {{person.firstName}}, {{name}}', '{{$timestamp}}');
     assert.equal(text.value, "Hello {{'{{person.firstName}}'}}, {{'{{name}}'}}");
     assert.equal(text.key, "{{'{{$timestamp}}'}}");
@@ -55,7 +52,7 @@ describe('a message as it is changed and sent again', () => {
     assert.equal(String(rendered.value.value), 'Hello {{person.firstName}}, {{name}} 7');
   });
 
-  it('has a line for each header that others cannot tell', () => {
+  it('uses @header pragmas for headers that the headers property cannot express', () => {
     assert.equal(
       block('v', '', ['a', '1'], ['a', null], ['b', 'x, y'], ['', ''], ['c', new Uint8Array([255])]),
       [
@@ -71,11 +68,11 @@ describe('a message as it is changed and sent again', () => {
     );
   });
 
-  it('is set off where it looks like lines of the block', () => {
+  it('adds an empty line before a value that looks like a property', () => {
     assert.equal(block('Key: a'), '\nKey: a\n###\n');
   });
 
-  it('is the same form again when the block is read', () => {
+  it('round-trips through a block', () => {
     const text = form('a\n{{b}}', '', ['a', null], ['a', ''], ['', 'x']);
     assert.deepEqual(readProducerText(writeProducerText(text)), text);
   });

@@ -1,10 +1,10 @@
-/** Messages as no person would write them, for what must carry them unchanged. */
+/** Generates edge-case messages for round-trip tests. */
 import fc from 'fast-check';
 import type { RecordHeader } from '../../../src/messages/message.ts';
 
 const encoder = new TextEncoder();
 
-/** Texts that some form could take for something else. */
+/** Texts that one of the formats could misinterpret. */
 const trickyTexts = [
   '',
   ' ',
@@ -100,7 +100,7 @@ interface MessageContent {
   readonly headers?: readonly RecordHeader[] | undefined;
 }
 
-/** What must be the same on the other side, as something that is compared and read. */
+/** Returns the key, the value and the headers in hex, for comparison and readable failures. */
 export function toComparable({ key, value, headers = [] }: MessageContent): unknown {
   const hex = (part: Uint8Array | null | undefined) => part && Buffer.from(part).toString('hex');
   return {

@@ -1,4 +1,4 @@
-/** Partitions that are read side by side come out as one sequence. */
+/** Tests merging the records of several partitions by timestamp. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { StoredRecord } from '../../../src/messages/message.ts';
@@ -10,19 +10,19 @@ function record(partition: number, offset: number, timestamp: number): StoredRec
 
 const formatPosition = ({ partition, offset }: StoredRecord): string => `${partition}:${offset}`;
 
-/** Pieces of partitions, as brokers answer. */
+/** Generates chunks of records per partition, like fetch responses. */
 const fetchResponses = fc.array(
   fc.record({ partition: fc.nat({ max: 3 }), times: fc.array(fc.nat({ max: 50 }), { maxLength: 5 }) }),
 );
 
-describe('a merge of partitions', () => {
-  it('gives all there is, each partition in its order, and never an older one behind a newer one', () => {
+describe('TimeMerge', () => {
+  it('returns all records in time order and keeps the order within each partition', () => {
     fc.assert(
       fc.property(fetchResponses, (responses) => {
         const merge = new TimeMerge([0, 1, 2, 3]);
         const counts = [0, 0, 0, 0];
         const latest = [0, 0, 0, 0];
-        /** What a message counts for: its time, or that of a later one before it in its partition. */
+        /** The sort time of each record: the highest timestamp in its partition up to that record. */
         const effectiveTimes = new Map<string, number>();
         const taken: StoredRecord[] = [];
         for (const { partition, times } of responses) {
@@ -54,7 +54,7 @@ describe('a merge of partitions', () => {
     );
   });
 
-  it('has one order for messages of one moment, whichever partition came first', () => {
+  it('orders equal timestamps by partition, regardless of arrival order', () => {
     const orders = [0, 1].map((first) => {
       const merge = new TimeMerge([0, 1]);
       for (const partition of [first, 1 - first])
@@ -69,7 +69,7 @@ describe('a merge of partitions', () => {
     ]);
   });
 
-  it('tells how much of a partition waits for others, and of none when there is something to take', () => {
+  it('reports the bytes that wait for other partitions, and zero once they can be taken', () => {
     const merge = new TimeMerge([0, 1]);
     merge.add([record(0, 0, 1), record(0, 1, 2)]);
     assert.ok(merge.blockedBytes(0) > 0);

@@ -1,7 +1,4 @@
-/**
- * Nothing changes on the way: a message that is written in any form and read again has the same key, value
- * and headers.
- */
+/** Tests that the key, the value and the headers of a message survive a round trip through every format. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeText } from '../../../src/base/decodeText.ts';
@@ -60,7 +57,7 @@ const roundTrips: Readonly<Record<string, (message: RandomMessage) => Parameters
   },
 };
 
-/** As an export is read back: from bytes, whatever they look like. */
+/** Reads an export back from its bytes, including encoding detection. */
 function readFromFile({ partition, timestamp }: RandomMessage, text: string) {
   const decoded = decodeText(Buffer.from(text));
   assert.equal(decoded?.encoding, 'utf8', text);
@@ -84,11 +81,11 @@ function renderPlan(planned: { readonly plan: ProducerPlan } | object, text: str
   return result.value;
 }
 
-describe('a message stays as it is', () => {
+describe('message round trip', () => {
   const extraSeed = Number(process.env.EDDY_SEED ?? 1_000);
   for (const [form, roundTrip] of Object.entries(roundTrips)) {
     for (const seed of [4711, extraSeed]) {
-      it(`as ${form}, seed ${seed}`, () => {
+      it(`preserves a message in ${form}, seed ${seed}`, () => {
         fc.assert(
           fc.property(anyMessage, (message) => {
             assert.deepEqual(toComparable(roundTrip(message)), toComparable(message));

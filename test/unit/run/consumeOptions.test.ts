@@ -1,4 +1,4 @@
-/** How a consumer block reads, what must hold before it does, and what is said when something fails. */
+/** Tests the consume options of a CONSUMER block, the checks before a run, and the error descriptions. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -33,8 +33,8 @@ const partitions = offsets.map(({ partition }) => ({
 }));
 const topic = { name: 't', id: 'x', internal: false, partitions };
 
-describe('reading', () => {
-  it('joins the group when partitions and offsets are left to it', () => {
+describe('consume options', () => {
+  it('joins the group if the block sets no partitions or offset', () => {
     const options = toConsumeOptions(plan('CONSUMER g', 'topic: t', 'from: earliest'), []);
     assert.deepEqual(options, { groupId: 'g', topics: ['t'], from: 'earliest' });
     assert.deepEqual(toConsumeOptions(plan('CONSUMER', 'topic: t'), []), {
@@ -44,7 +44,7 @@ describe('reading', () => {
     });
   });
 
-  it('reads named partitions by itself, from the place the block says', () => {
+  it('reads explicit partitions from the start position without joining the group', () => {
     const starts = (from: string) =>
       toConsumeOptions(
         plan('CONSUMER g', 'topic: t', `from: ${from}`, 'partitions: 0-1'),
@@ -65,7 +65,7 @@ describe('reading', () => {
     );
   });
 
-  it('an offset beyond what a partition holds becomes the nearest one', () => {
+  it('clamps the start offset to the range of each partition', () => {
     const options = toConsumeOptions(plan('CONSUMER', 'topic: t', 'from: 8'), offsets);
     assert.deepEqual(
       options.partitions?.map(({ offset }) => offset),
@@ -78,12 +78,12 @@ describe('reading', () => {
     );
   });
 
-  it('names partitions the topic lacks', () => {
+  it('lists the partitions that the topic does not have', () => {
     assert.match(checkPartitionsExist([1, 2, 3, 4], topic, englishLocalizer) ?? '', /no partition 3, 4\./);
     assert.equal(checkPartitionsExist(undefined, topic, englishLocalizer), undefined);
   });
 
-  it('says in its head what it does to the group', () => {
+  it('describes the start position and the group membership', () => {
     const heading = (...lines: readonly string[]) =>
       describeConsumer(plan(...lines), 'Embedded', englishLocalizer);
     assert.equal(
@@ -104,7 +104,7 @@ describe('reading', () => {
 describe('preconditions', () => {
   const profile = { id: 'embedded', name: 'Embedded cluster', bootstrapServers: [] };
 
-  it('a block that names a cluster runs on no other', () => {
+  it('rejects a block that names another cluster', () => {
     assert.equal(checkClusterGuard(undefined, profile, englishLocalizer), undefined);
     assert.equal(checkClusterGuard('Embedded', profile, englishLocalizer), undefined);
     assert.equal(checkClusterGuard('embedded cluster', profile, englishLocalizer), undefined);
@@ -114,14 +114,14 @@ describe('preconditions', () => {
     );
   });
 
-  it('a partition must exist, as far as the topic is known', () => {
+  it('requires the partition to exist if the topic is known', () => {
     assert.equal(checkPartitionsExist(2, topic, englishLocalizer), undefined);
     assert.equal(checkPartitionsExist(9, undefined, englishLocalizer), undefined);
     assert.match(checkPartitionsExist(3, topic, englishLocalizer) ?? '', /Topic "t" has no partition 3\./);
   });
 });
 
-describe('failures', () => {
+describe('describeKafkaError', () => {
   const failure = (name: string) =>
     describeKafkaError(
       new KafkaError({ code: 1, name, retriable: false, message: 'why' }),
@@ -129,7 +129,7 @@ describe('failures', () => {
       englishLocalizer,
     );
 
-  it('say what to do next', () => {
+  it('suggests a remedy', () => {
     assert.deepEqual(failure('UNKNOWN_TOPIC_OR_PARTITION'), {
       message: 'Topic "orders" does not exist.',
       remedy: 'createTopic',

@@ -1,4 +1,4 @@
-/** `.eddy/environments.json`: which set a cluster gets, what is refused, and what the lens says of it. */
+/** Tests `.eddy/environments.json`: selection by cluster, validation errors and the CodeLens. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -12,7 +12,7 @@ const environments = parse(
 );
 
 describe('environments', () => {
-  it('lay the set of a cluster over the shared one', () => {
+  it('overrides the shared values with those of the cluster', () => {
     assert.deepEqual(selectEnvironment(environments, 'other', 'prod'), {
       name: 'Prod',
       values: new Map([['n', '1.50']]),
@@ -23,11 +23,11 @@ describe('environments', () => {
   });
 
   for (const invalidEntry of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
-    it(`name the line of ${invalidEntry}`, () =>
+    it(`reports the line of ${mistake}`, () =>
       assert.match(parse(`{\n${invalidEntry}}`).problems.join(), /^e.json:2: /));
   }
 
-  it('stand above a file that has variables', () => {
+  it('shows a CodeLens only for a file with variables', () => {
     const environment = {
       ...environments,
       ...selectEnvironment(environments, 'prod'),

@@ -1,6 +1,5 @@
 /**
- * Expectations without a cluster: what is counted, what a failure says, and that a reading with a gap never
- * passes.
+ * Tests expectations without a cluster: counting, failure reports, and that an incomplete read never passes.
  */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -41,7 +40,7 @@ function countMatches(
   return tally;
 }
 
-describe('the conditions of an expression', () => {
+describe('compileConditions', () => {
   for (const parts of [
     ['value.a == 1', 'key == "a && b"', '!tombstone'],
     ['(value.a || value.b)', '!(value.c && value.d)'],
@@ -50,7 +49,7 @@ describe('the conditions of an expression', () => {
     ['value.items.all(i, i.a && i.b)', 'size > 0'],
     ['value.a', 'value.b // not && this'],
   ]) {
-    it(`are ${parts.length} in ${parts.join(' && ')}`, () => {
+    it(`finds ${parts.length} condition(s) in ${parts.join(' && ')}`, () => {
       assert.deepEqual(
         compile(parts.join(' && ')).map(({ text }) => text),
         parts,
@@ -59,21 +58,21 @@ describe('the conditions of an expression', () => {
   }
 });
 
-describe('a variable without quotes in a condition', () => {
+describe('unquoted variables in a condition', () => {
   const read = (day: string) => {
     const variables = createRunVariables({ overrides: new Map([['day', day]]) });
     const scope = { variables, definitions: [], producers: new Map(), cluster: undefined };
     return readConditions({ text: 'value.day == {{day}}', start: 0, end: 20 }, scope);
   };
 
-  it('can be a number, and a date is not taken for a subtraction', () => {
+  it('accepts a number and rejects a date, which would be parsed as a subtraction', () => {
     assert.ok('value' in read('20261102'));
     assert.ok('problem' in read('2026-11-02'));
   });
 });
 
-describe('a tally', () => {
-  it('shows the nearest message and only the part that is false', () => {
+describe('MatchCounter', () => {
+  it('reports the nearest message and only its false condition', () => {
     const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];
     const tally = countMatches('value.id == 7 && value.status == "PAID"', undefined, ...records);
     assert.deepEqual(tally.report('orders', englishLocalizer).split('\n'), [
@@ -86,7 +85,7 @@ describe('a tally', () => {
     ]);
   });
 
-  it('is met by exactly its count, and decided only by one more', () => {
+  it('is met at exactly the expected count and decided only when it is exceeded', () => {
     const counters = [1, 2, 3].map((length) =>
       countMatches('value == 1', 2, ...Array.from({ length }, () => message(1))),
     );
@@ -105,7 +104,7 @@ describe('a tally', () => {
     ['was not decoded', 'has(value.error)', message('', { decoded: { value: { reason: 'No registry.' } } })],
     ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
   ] as const) {
-    it(`does not say "none" of a message that ${description}, unless another condition rules it out`, () => {
+    it(`reports an unknown count for a message that ${what}, unless another condition excludes it`, () => {
       assert.match(
         countMatches(expression, 0, record).report('orders', englishLocalizer),
         /^The count is unknown/,
@@ -115,7 +114,7 @@ describe('a tally', () => {
   }
 });
 
-describe('a watch of a topic', () => {
+describe('TopicWatch', () => {
   const topicPartition = { topic: 'orders', partition: 0 };
   const endingAt = (offset: number) => ({ items: [{ ...topicPartition, offset }], failures: [] });
 
@@ -148,12 +147,12 @@ describe('a watch of a topic', () => {
     return tally;
   }
 
-  it('reads what is there when its time is over', async () => {
+  it('reads the existing records even after the timeout', async () => {
     assert.equal((await watch(({ onRecords }) => onRecords([message(1)]))).isMet, false);
     assert.equal((await watch(({ onEnd }) => onEnd?.(topicPartition))).isMet, true);
   });
 
-  it('fails when the reading ends early', async () => {
+  it('fails if the read ends early', async () => {
     await assert.rejects(
       watch(() => {}),
       /could not be read to its end/,
@@ -170,7 +169,7 @@ describe('a watch of a topic', () => {
     });
   }
 
-  it('fails when a partition has no leader, or has become shorter', async () => {
+  it('fails if a partition has no leader or was truncated', async () => {
     const failures = [{ ...topicPartition, error: brokerError(errorCodes.LEADER_NOT_AVAILABLE) }];
     await assert.rejects(
       watch(() => {}, { items: [], failures }),

@@ -1,11 +1,11 @@
-/** What a run takes back at its end. */
+/** Tests that a run undoes its faults when it ends. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { type FaultRequest, RunFaults } from '../../../src/run/faults.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 
-describe('the faults of a run', () => {
-  it('give way to the one that a broker had before', async () => {
+describe('RunFaults', () => {
+  it('restores the fault that a broker had before the run', async () => {
     let networkFault: NodeStatus['networkFault'] = { kind: 'slow', delayMs: 50 };
     const requests: FaultRequest[] = [];
     const brokers = {

@@ -1,4 +1,4 @@
-/** Consumed records and sent records in words. */
+/** Tests the text output for consumed and sent records. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -28,8 +28,8 @@ const record: ReceivedRecord = {
 };
 const formats = { keyFormat: plainText, valueFormat: plainText };
 
-describe('a consumed record', () => {
-  it('shows place, time, key, headers and value', () => {
+describe('formatRecord', () => {
+  it('shows the position, timestamp, key, headers and value', () => {
     assert.equal(
       formatRecord(record, formats, englishLocalizer),
       [
@@ -43,7 +43,7 @@ describe('a consumed record', () => {
     );
   });
 
-  it('has its time in UTC when that is chosen, and none when it has none', () => {
+  it('shows the timestamp in UTC on request, unless it is missing', () => {
     const firstLine = (timestamp: number, utc: boolean) =>
       formatRecord({ ...record, timestamp }, { ...formats, utc }, englishLocalizer).split('\n')[0];
     assert.equal(
@@ -53,31 +53,31 @@ describe('a consumed record', () => {
     assert.equal(firstLine(-1, false), 'partition 2  offset 41  no timestamp');
   });
 
-  it('leaves out what is not there, and names a tombstone', () => {
+  it('omits a missing key and headers, and labels a tombstone', () => {
     const text = formatRecord({ ...record, key: null, headers: [], value: null }, formats, englishLocalizer);
     assert.deepEqual(text.split('\n').slice(1), ['    value: (tombstone)']);
   });
 
-  it('hides what has the format none, and says when bytes do not fit', () => {
+  it('hides the format "none" and reports bytes that do not match their format', () => {
     const none = { keyFormat: { name: 'none' }, valueFormat: { name: 'long' } } as const;
     const lines = formatRecord({ ...record, headers: [] }, none, englishLocalizer).split('\n');
     assert.deepEqual(lines.slice(1), ['    value: A long value must be 8 bytes long, but this one has 13.']);
   });
 
-  it('cuts a huge value', () => {
+  it('truncates a large value', () => {
     const text = formatRecord({ ...record, value: Buffer.alloc(1_000_000, 'x') }, formats, englishLocalizer);
     assert.ok(text.length < 20_000);
     assert.match(text, /\(first 16384 of 1000000 bytes\)$/);
   });
 
-  it('says that a message has no timestamp', () => {
+  it('labels a missing timestamp', () => {
     assert.match(
       formatRecord({ ...record, timestamp: -1 }, formats, englishLocalizer),
       /^partition 2 {2}offset 41 {2}no timestamp\n/,
     );
   });
 
-  it('bears a timestamp no calendar knows', () => {
+  it('shows an out-of-range timestamp as a number', () => {
     assert.match(
       formatRecord({ ...record, timestamp: 1e18 }, formats, englishLocalizer),
       /^partition 2 {2}offset 41 {2}1000000000000000000\n/,
@@ -85,21 +85,21 @@ describe('a consumed record', () => {
   });
 });
 
-describe('sent records', () => {
+describe('summarizeSent', () => {
   const sent = (...positions: readonly (readonly [number, number])[]) =>
     summarizeSent(
       positions.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
       englishLocalizer,
     );
 
-  it('one has a place, many have ranges', () => {
+  it('shows the position of one record and the offset ranges of several', () => {
     assert.equal(sent([0, 12]), 'partition 0, offset 12');
     assert.equal(sent([2, 7], [0, 5], [2, 8], [2, 9]), '4 messages, 0: 5, 2: 7–9');
     assert.equal(sent([0, 1], [1, 1], [2, 1], [3, 1], [4, 1]), '5 messages, 0: 1, 1: 1, 2: 1, and 2 more');
     assert.equal(sent(), 'nothing sent');
   });
 
-  it('have no place when nobody was to answer', () => {
+  it('shows no offsets for acks=0', () => {
     assert.equal(sent([0, -1], [2, -1]), '2 messages, not acknowledged (acks=0)');
   });
 });

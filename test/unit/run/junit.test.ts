@@ -7,7 +7,7 @@ function result(state: ActionResult['state'], text = ''): ActionResult {
   return { kind: 'expectation', state, text, title: state, line: 0, ms: 250, messages: [] };
 }
 
-describe('the JUnit report', () => {
+describe('formatJunitXml', () => {
   it('counts the results of each file and of all files', () => {
     const xml = formatJunitXml([
       { path: 'a.kafka', results: [result('passed'), result('failed')] },

@@ -1,4 +1,4 @@
-/** What PRODUCER blocks send with variables and rows, and what keeps them from sending. */
+/** Tests publishing PRODUCER blocks with variables and data rows, and the errors that prevent it. */
 
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ interface RunOptions extends VariableSources, PublishOptions {
   readonly produce?: PublishContext['service']['produce'];
 }
 
-/** Publishes every block of a text to a cluster "dev" with one partition. */
+/** Publishes every block in the text to a fake cluster "dev" with one partition. */
 async function run(text: string, options: RunOptions = {}) {
   const records: RecordToSend[] = [];
   const service: PublishContext['service'] = {
@@ -71,31 +71,31 @@ async function run(text: string, options: RunOptions = {}) {
   return { records, keys: texts('key'), values: texts('value'), published, failure };
 }
 
-/** The head of a block that reads such a file. */
+/** Writes a data file and returns the start of a block that reads it. */
 function fromFile(name: string, content: string | Buffer): string {
   writeFileSync(join(folder, name), content);
   return `${blockHeader}-- @messages: ${name}\n`;
 }
 
-describe('publishing a block', () => {
+describe('publishBlock', () => {
   before(() => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-rows-'));
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  it('takes a variable from --var, the block, the file and the environment, in this order', async () => {
+  it('resolves a variable from --var, the block, the file and the environment, in that order', async () => {
     const text = `-- @var a = file/{{a}}\n${blockHeader}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${blockHeader}{{a}}\n###\n${blockHeader}{{a}}`;
     assert.deepEqual((await run(text)).values, ['inside', 'above', 'file/environment']);
     assert.deepEqual((await run(text, { overrides: new Map([['a', 'x']]) })).values, ['x', 'x', 'x']);
   });
 
-  it('gives a variable one value in a run, and a function one in each message', async () => {
+  it('evaluates a variable once per run and a function once per message', async () => {
     const block = `${blockHeader}key: {{id}}\n{{string.uuid}}\n###\n`;
     const { keys, values } = await run(`-- @var id = {{string.uuid}}\n${block}${block}`, { count: 2 });
     assert.deepEqual([new Set(keys).size, new Set(values).size], [1, 4]);
   });
 
-  it('fills in the last message of an earlier block, with all digits', async () => {
+  it('substitutes fields of the last message of an earlier block without losing digits', async () => {
     const first = 'PRODUCER made\ntopic: t\nkey: k\nheaders: trace-id=7\n{"items":[{"id":9007199254740993}]}';
     const second =
       'PRODUCER\ntopic: {{made.topic}}.next\n{{made.key}} {{made.value.items[0].id}} {{made.offset}} {{made.headers.trace-id}}';
@@ -103,7 +103,7 @@ describe('publishing a block', () => {
     assert.deepEqual([records[2]?.topic, values[2]], ['t.next', 'k 9007199254740993 1 7']);
   });
 
-  it('keeps JSON valid whatever a value holds, and reads no template in it', async () => {
+  it('escapes values inside JSON strings and does not expand templates in them', async () => {
     const unit = fastCheck.constantFrom('"', '\\', '\n', "'", '{{a}}', '$&', '가');
     const property = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
       const { keys, values } = await run(`${blockHeader}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
@@ -142,7 +142,7 @@ describe('publishing a block', () => {
     });
   }
 
-  it('sends a secret, and neither lists nor reports it', async () => {
+  it('sends a secret but masks it in the output and in errors', async () => {
     const token = `hunter"${'2'.repeat(200)}`;
     const text = `${blockHeader}headers: a={{token}}\n-- @timestamp: 0\n["{{token}}"]\n###\n${blockHeader}value-format: long\n{{token}}`;
     const {
@@ -163,7 +163,7 @@ describe('publishing a block', () => {
     'lines\n{"id":1}\r\n\r\n-- {"id":3}\n {"id":{{n}}}',
     'array\n[{"id":1},\n{"id":{{n}}}]',
   ]) {
-    it(`makes a message of each of ${JSON.stringify(rows)}`, async () => {
+    it(`sends one message per row of ${JSON.stringify(rows)}`, async () => {
       const { keys, values } = await run(
         `-- @var n = 2\n${blockHeader}key: {{row.id}}\n-- @messages: ${rows}`,
       );
@@ -180,7 +180,7 @@ describe('publishing a block', () => {
     'array.json': `[\n${row}]`,
   };
   for (const [name, content] of Object.entries(files)) {
-    it(`reads ${name}, and sends the row where the block has no value`, async () => {
+    it(`reads ${name} and sends the row if the block has no value`, async () => {
       const { keys, values } = await run(`${fromFile(name, content)}key: {{row["full name"]}}`);
       assert.deepEqual([...keys, ...values], ['김, "K"', row]);
     });
@@ -194,7 +194,7 @@ describe('publishing a block', () => {
     ['cut.jsonl', '{}\n{"a":', /^cut.jsonl:2: /],
   ];
   for (const [name, content, reason] of invalidFiles) {
-    it(`refuses ${name}`, async () => assert.match((await run(fromFile(name, content))).failure, reason));
+    it(`rejects ${name}`, async () => assert.match((await run(fromFile(name, content))).failure, reason));
   }
 
   it('reads no file outside the root', async () => {
@@ -203,7 +203,7 @@ describe('publishing a block', () => {
     assert.match((await run(fromFile('outer.csv', 'a\n1'), { root })).failure, /outside the workspace/);
   });
 
-  it('encodes rows with a schema, and sends none when a late one does not match', async () => {
+  it('encodes rows with a schema and sends nothing if any row does not match', async () => {
     writeFileSync(join(folder, 'n.avsc'), '"int"');
     const rest = 'value-format: avro(n.avsc)\n{{row.n}}';
     assert.deepEqual((await run(fromFile('n.csv', 'n\n1\n2') + rest)).values, ['\x02', '\x04']);
@@ -231,7 +231,7 @@ describe('publishing a block', () => {
     assert.equal(result.failure?.error?.name, 'NETWORK');
   });
 
-  it('stops when it is cancelled, and says what was sent', async () => {
+  it('stops when it is cancelled and reports what was sent', async () => {
     const stop = new AbortController();
     const options = { count: 2000, signal: stop.signal, onProgress: () => stop.abort() };
     const {

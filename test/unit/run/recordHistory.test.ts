@@ -1,4 +1,4 @@
-/** What a consumer's document holds: the newest records, and honest about the rest. */
+/** Tests the output document of a consumer, which keeps the newest records and notes what it omits. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -29,15 +29,15 @@ function record(offset: number, value = 'v'): ReceivedRecord {
   };
 }
 
-/** The offsets shown, and the remarks between them. */
+/** Returns the displayed offsets and the notes between them. */
 async function summary(history: RecordHistory): Promise<readonly string[]> {
   return (await history.text())
     .split('\n')
     .flatMap((line) => [/offset (\d+) /.exec(line)?.[1] ?? (line.startsWith('— ') ? line : [])].flat());
 }
 
-describe('the history of a consumer', () => {
-  it('keeps records and remarks in order', async () => {
+describe('RecordHistory', () => {
+  it('keeps records and notes in order', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
     history.addNote('begin');
     history.addNote('begin');
@@ -49,7 +49,7 @@ describe('the history of a consumer', () => {
     assert.deepEqual(await summary(history), await summary(history));
   });
 
-  it('shows the newest of a burst and counts the others', async () => {
+  it('shows the newest records of a burst and counts the others', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 10_000; offset += 1) history.add(record(offset));
     const lines = await summary(history);
@@ -57,7 +57,7 @@ describe('the history of a consumer', () => {
     assert.deepEqual([lines.length, lines[1], lines.at(-1)], [201, '9800', '9999']);
   });
 
-  it('lets old entries go, and says so', async () => {
+  it('removes old entries and adds a note', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 3000; offset += 1) {
       history.add(record(offset));
@@ -68,7 +68,7 @@ describe('the history of a consumer', () => {
     assert.deepEqual([lines.length, lines[1], lines.at(-1)], [1001, '2000', '2999']);
   });
 
-  it('is bounded in characters, too', async () => {
+  it('limits the total number of characters', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 500; offset += 1) {
       history.add(record(offset, 'x'.repeat(10_000)));
@@ -78,7 +78,7 @@ describe('the history of a consumer', () => {
     assert.equal((await summary(history)).at(-1), '499');
   });
 
-  it('writes each record in the formats of its run', async () => {
+  it('formats each record with the formats of its run', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
     history.add(record(1, 'ab'));
     history.formats = { ...formats, valueFormat: { name: 'string', encoding: 'hex' } };
@@ -86,7 +86,7 @@ describe('the history of a consumer', () => {
     assert.match(await history.text(), /value: ab\n[\s\S]*value: 6162\n/);
   });
 
-  it('shows what a schema has decoded, and hex with the reason where it has not', async () => {
+  it('shows decoded values, and hex with the reason if decoding fails', async () => {
     const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices: {}, l10n: englishLocalizer });
     const history = new RecordHistory({ ...formats, decoder }, englishLocalizer);
     history.add({ ...record(1), value: bytes(`00 00000001 ${avroOrder}`) });

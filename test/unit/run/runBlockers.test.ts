@@ -1,4 +1,4 @@
-/** A file with a mistake is not run: the service here has no method to call. */
+/** Tests that a file with an error does not run. The fake service has no methods, so any call would throw. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -9,7 +9,7 @@ import { createRunVariables } from '../../../src/run/variables.ts';
 const consumer = 'CONSUMER\ntopic: a\n';
 const producer = 'PRODUCER\ntopic: a\n';
 
-describe('a file is not run', () => {
+describe('run blockers', () => {
   for (const [text, line, reason = /./] of [
     [`${consumer}-- @expect: value.a = 1`, 3, /condition is not valid/],
     [`${consumer}-- @expect: offset + 1`, 3, /true or false/],
@@ -38,7 +38,7 @@ describe('a file is not run', () => {
     [`${producer}{}\n###\n${consumer}-- @cluster: prod`, 5, /cluster "prod"/],
     ['-- nothing', 1, /no PRODUCER or CONSUMER/],
   ] as const) {
-    it(`with ${JSON.stringify(text)}`, async () => {
+    it(`does not run ${JSON.stringify(text)}`, async () => {
       const service = { profile: { id: 'a', name: 'staging' } };
       const { signal } = new AbortController();
       const context = {

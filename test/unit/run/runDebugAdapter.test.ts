@@ -1,4 +1,4 @@
-/** Where the debugger holds a run, and that it lets go of it. */
+/** Tests where the debugger pauses a run and how the run resumes. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -10,7 +10,7 @@ const actions = listActions(
 );
 const source = { name: 'a.kafka', path: '/a.kafka' };
 
-/** The titles at which it stops, when each stop is answered by this command. */
+/** Returns the titles of the actions at which the run pauses. Sends `command` at each pause. */
 async function collectStops(
   command: string,
   lines: readonly number[],
@@ -41,7 +41,7 @@ async function collectStops(
   return seen;
 }
 
-describe('the stepper', () => {
+describe('RunDebugAdapter', () => {
   it('steps from the first action when the file has no breakpoint', async () => {
     assert.deepEqual(await collectStops('next', [3], '/other.kafka'), ['kill 2', 'a', 'kill 2 (2)']);
   });

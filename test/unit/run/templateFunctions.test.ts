@@ -1,4 +1,4 @@
-/** faker behind templates: what it offers is found, the seed rules, and nothing else can be called. */
+/** Tests the template functions, which are backed by Faker. */
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
@@ -14,13 +14,13 @@ function render(text: string, seed = 1): string {
 }
 
 describe('template functions', () => {
-  it('give the same value for the same seed, another for another', () => {
+  it('returns the same value only for the same seed', () => {
     assert.equal(render('{{string.uuid}}'), render('{{string.uuid}}'));
     assert.notEqual(render('{{string.uuid}}', 1), render('{{string.uuid}}', 2));
     assert.match(render('{{string.uuid}}'), /^[0-9a-f-]{36}$/);
   });
 
-  it('take arguments in every way they are written', () => {
+  it('accepts all argument syntaxes', () => {
     assert.match(render("{{helpers.arrayElement(['a','b'])}}"), /^[ab]$/);
     assert.match(render('{{number.int({min: 3, "max": 4})}}'), /^[34]$/);
     assert.match(render('{{number.int(9)}}'), /^\d$/);
@@ -28,7 +28,7 @@ describe('template functions', () => {
     assert.equal(render('{{lorem.words(2)}}').split(' ').length, 2);
   });
 
-  it('offer what files commonly use', () => {
+  it('provides the commonly used functions', () => {
     for (const name of [
       'person.fullName',
       'internet.email',
@@ -43,7 +43,7 @@ describe('template functions', () => {
     }
   });
 
-  it('offer nothing else', () => {
+  it('rejects anything that is not a Faker function', () => {
     for (const [module, method] of [
       ['string', 'constructor'],
       ['string', 'toString'],

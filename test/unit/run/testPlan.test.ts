@@ -1,4 +1,4 @@
-/** Which files and expectations a request of the Test Explorer runs and reports. */
+/** Tests which files and expectations a Test Explorer request runs and reports. */
 import assert from 'node:assert/strict';
 import { filesToRun, planFile, type TestNode } from '../../../src/run/testPlan.ts';
 
@@ -13,14 +13,14 @@ function item(id: string, line: number, parent?: Item): Item {
   return created;
 }
 
-describe('the plan of a test run', () => {
+describe('test run planning', () => {
   const orders = item('orders.kafka', 0);
   const first = item('first', 5, orders);
   const second = item('second', 10, orders);
   const third = item('third', 15, orders);
   const seed = item('seed.kafka', 0);
 
-  /** For each file that runs: its name, its last line, and the reported tests. */
+  /** Returns the name, the last line to run and the reported tests of each file that runs. */
   function plan(include: readonly Item[] | undefined, exclude?: readonly Item[]) {
     const request = { include, exclude };
     return filesToRun(request, [orders, seed]).map((file) => {

@@ -1,4 +1,4 @@
-/** Avro's values to JSON text and back, what a person typed wrongly, and bytes and schemas of strangers. */
+/** Tests converting Avro values to JSON and back, including invalid input and malicious schemas. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
@@ -14,7 +14,7 @@ function encodeToHex(schema: Schema, json: string): string {
   return Buffer.from(result.bytes).toString('hex');
 }
 
-/** Each problem as the text that it marks, and its message. */
+/** Formats each problem as the marked text followed by the message. */
 function encodingProblems(schema: Schema, json: string): readonly string[] {
   const { problems } = schema.encode(json);
   return (problems ?? []).map(({ start, end, message }) => `${json.slice(start, end)} | ${message}`);
@@ -49,11 +49,11 @@ const order = {
   ],
 };
 
-/** To make a random schema smaller takes minutes: the first that fails is shown. */
+/** Shrinking a random schema takes minutes, so the first failure is reported as it is. */
 const noShrinking = { seed: 18, endOnFailure: true };
 
 describe('Avro', () => {
-  it('shows what confluent-kafka for Python has written, and writes the same bytes', () => {
+  it('decodes and reproduces the bytes of confluent-kafka for Python', () => {
     const bytes = `828080808080802006416e6e04000000000000f83f10112210f47de98115dcbccccaef66cebf020400ff
       02026e80808080808080808001004831323334353637382d313233342d353637382d313233342d35363738313233343536373802046869`;
     const schema = readAvro(JSON.stringify(order), [customer]);
@@ -68,7 +68,7 @@ describe('Avro', () => {
     assert.equal(schema.name, 'shop.Order');
   });
 
-  it('shows floats with the digits that they need', () => {
+  it('prints floats with no more digits than needed', () => {
     const show = (type: string, bytes: string): string => toSchema(type).decode(hex(bytes));
     assert.equal(show('float', 'cdcccc3d'), '0.1');
     assert.equal(show('float', '00000080'), '-0.0');
@@ -76,7 +76,7 @@ describe('Avro', () => {
     assert.equal(show('double', '000000000000f07f'), '"Infinity"');
   });
 
-  it('wraps a value of a union only where it would be taken for another branch', () => {
+  it('wraps a union value only if its branch would be ambiguous', () => {
     const show = (union: unknown, bytes: string): string => toSchema(union).decode(hex(bytes));
     assert.equal(show(['null', 'long'], '02 0a'), '5');
     assert.equal(show(['int', 'long'], '02 0a'), '{"long":5}');
@@ -91,7 +91,7 @@ describe('Avro', () => {
     );
   });
 
-  it('takes branches plainly and in the wrapper, and defaults for missing fields', () => {
+  it('accepts wrapped and unwrapped union values and applies field defaults', () => {
     const fields = [
       { name: 'a', type: ['null', 'long', card] },
       {
@@ -108,7 +108,7 @@ describe('Avro', () => {
     assert.equal(encodeToHex(schema, '{"b": "-1.28", "a": null}'), '000280');
   });
 
-  it('takes times as people write them', () => {
+  it('accepts common date and time formats', () => {
     const roundTrip = (type: string, logicalType: string, json: string): string => {
       const schema = toSchema({ type, logicalType });
       return schema.decode(hex(encodeToHex(schema, json)));
@@ -137,7 +137,7 @@ describe('Avro', () => {
     }
   });
 
-  it('says what is wrong, and where', () => {
+  it('reports each problem with its range', () => {
     const schema = readAvro(JSON.stringify(order), [customer]);
     const json =
       '{"id": "7", "customer": {"nam": "Ann"}, "payment": {"amount": true}, "price": "12,5", "at": "2026-02-30T00:00:00Z", "day": 1, "raw": "€", "tags": {"a": 1.5}, "ref": "x", "note": 5}';
@@ -160,7 +160,7 @@ describe('Avro', () => {
     );
   });
 
-  it('gives an example that is valid', () => {
+  it('generates a valid example', () => {
     const tree = {
       type: 'record',
       name: 'Tree',
@@ -183,7 +183,7 @@ describe('Avro', () => {
     );
   });
 
-  it('gives back the same bytes, whatever the schema and value', () => {
+  it('round-trips random schemas and values', () => {
     fc.assert(
       fc.property(fc.gen(), (random) => {
         const { schema: text, bytes } = randomAvro(random);
@@ -196,7 +196,7 @@ describe('Avro', () => {
     );
   });
 
-  it('ends cut and damaged bytes with a reason', () => {
+  it('throws SchemaError for truncated or corrupt bytes', () => {
     assert.throws(
       () => toSchema(order.fields[3]?.type).decode(hex('0a 01')),
       new SchemaError('Avro: the value ends 4 bytes too early.'),
@@ -218,7 +218,7 @@ describe('Avro', () => {
     );
   });
 
-  it('refuses schemas that are none, and names the place', () => {
+  it('rejects an invalid schema and names the location', () => {
     const assertRejected = (schema: unknown, reason: RegExp): void => {
       assert.throws(
         () => toSchema(schema),
@@ -245,7 +245,7 @@ describe('Avro', () => {
     assert.throws(() => readAvro('{"type"', []), /Invalid JSON: expected a colon/);
   });
 
-  it('answers any schema and any value with a reason', () => {
+  it('throws only SchemaError for a corrupted schema and any value', () => {
     const parts = [
       '"type"',
       '"name"',
@@ -284,7 +284,7 @@ describe('Avro', () => {
     );
   });
 
-  it('finds types in references, whatever their order and names', () => {
+  it('resolves types from references regardless of their order and names', () => {
     const line =
       '{"type":"record","name":"shop.Line","fields":[{"name":"by","type":["null","shop.people.Customer"]}]}';
     const references = [{ name: 'lines', text: line }, customer];
@@ -298,7 +298,7 @@ describe('Avro', () => {
     );
   });
 
-  it('meets a limit in hostile schemas and values', () => {
+  it('enforces limits on malicious schemas and values', () => {
     const nulls = toSchema({ type: 'array', items: 'null' });
     assert.throws(() => nulls.decode(hex('feffffff1f 00')), /more than 1000000 items/);
     const recursive = toSchema({
@@ -310,7 +310,7 @@ describe('Avro', () => {
     assert.match(encodingProblems(recursive, '{}').join(), /too many nested defaults/);
     assert.throws(() => recursive.example(), SchemaError);
 
-    // Each record holds the one before twice: two to the power of 90 values from no bytes at all.
+    // Each record contains the previous one twice, so zero bytes would expand to 2^90 values.
     const doubled = Array.from({ length: 90 }, (_, index) => {
       const type = index === 0 ? 'null' : `R${index - 1}`;
       const fields = ['a', 'b'].map((name) => ({ name, type, default: index === 0 ? null : {} }));
@@ -327,7 +327,7 @@ describe('Avro', () => {
     assert.equal(decode(hex('02')), '{"__proto__":1}');
   });
 
-  it('tries unions inside unions once', () => {
+  it('encodes nested unions without exponential backtracking', () => {
     const fields = [{ name: 'next', type: ['null', 'A', 'B'] }];
     const b = { type: 'record', name: 'B', fields: [...fields, { name: 'last', type: 'int' }] };
     const a = {

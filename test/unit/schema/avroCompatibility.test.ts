@@ -1,7 +1,4 @@
-/**
- * Changes of an Avro schema, and what a reader makes of them. Random pairs meet Apache Avro's verdicts in
- * `test/interop/schemas`.
- */
+/** Tests Avro schema evolution. `test/interop/schemas` compares random schema pairs with Apache Avro. */
 import assert from 'node:assert/strict';
 import { findAvroIncompatibilities } from '../../../src/schema/avro/compatibility.ts';
 import { parseAvroSchema } from '../../../src/schema/avro/parseSchema.ts';
@@ -20,8 +17,8 @@ function incompatibilities(reader: unknown, writer: unknown): readonly string[] 
 const order = (...fields: readonly unknown[]): unknown => ({ type: 'record', name: 'shop.Order', fields });
 const id = { name: 'id', type: 'int' };
 
-describe('compatibility of Avro schemas', () => {
-  it('lets fields go, come with a default, and grow', () => {
+describe('findAvroIncompatibilities', () => {
+  it('allows removed, widened and aliased fields, and new fields with a default', () => {
     assert.deepEqual(incompatibilities(order(id), order(id, { name: 'note', type: 'string' })), []);
     assert.deepEqual(
       incompatibilities(order(id, { name: 'note', type: 'string', default: '' }), order(id)),
@@ -35,7 +32,7 @@ describe('compatibility of Avro schemas', () => {
     );
   });
 
-  it('names what cannot be read, and its place', () => {
+  it('reports each incompatibility with its location', () => {
     assert.deepEqual(incompatibilities(order(id, { name: 'note', type: 'string' }), order(id)), [
       'READER_FIELD_MISSING_DEFAULT_VALUE /fields/1 The field "note" has no default, and the writer does not have it.',
     ]);
@@ -58,7 +55,7 @@ describe('compatibility of Avro schemas', () => {
     assert.deepEqual(incompatibilities('string', 'int'), ['TYPE_MISMATCH / int cannot be read as string.']);
   });
 
-  it('ends with types that contain themselves, or each other many times', () => {
+  it('terminates for recursive and deeply nested types', () => {
     const tree = (type: string): unknown =>
       order({ name: 'next', type: ['null', 'Order'] }, { name: 'value', type });
     assert.deepEqual(incompatibilities(tree('long'), tree('int')), []);

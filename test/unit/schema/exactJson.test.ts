@@ -1,4 +1,4 @@
-/** JSON text to a tree with places and every digit, and back. */
+/** Tests the JSON parser and printer that preserve source ranges and number precision. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
@@ -36,7 +36,7 @@ describe('exact JSON', () => {
     ]);
   });
 
-  it('knows where each value stands', () => {
+  it('records the range of each value', () => {
     const text = ' {"a": [1, "two"], "b" : null}';
     const node = read(text);
     const sourceText = (part: JsonNode | undefined): string => text.slice(part?.start, part?.end);
@@ -46,7 +46,7 @@ describe('exact JSON', () => {
     assert.equal(sourceText(getMember(node, 'b')), 'null');
   });
 
-  it('keeps the order of names, and __proto__ as a name like any other', () => {
+  it('keeps the key order and treats __proto__ as an ordinary key', () => {
     const text = '{"10":1,"2":2,"__proto__":{"polluted":true}}';
     assert.equal(printJson(read(text)), text);
     const value = toPlainValue(read(text));
@@ -55,13 +55,13 @@ describe('exact JSON', () => {
     assert.equal(getMember(read('{}'), '__proto__'), undefined);
   });
 
-  it('sets out as JSON.stringify does', () => {
+  it('indents like JSON.stringify', () => {
     const value = { a: [1, { b: [] }], c: {}, d: 'é\n' };
     assert.equal(printJson(toJsonNode(value), 'lines'), JSON.stringify(value, null, 2));
     assert.equal(printJson(toJsonNode([Number.NaN, 2n ** 80n])), '["NaN",1208925819614629174706176]');
   });
 
-  it('reads what JSON.parse reads, and refuses what it refuses', () => {
+  it('accepts and rejects the same texts as JSON.parse', () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
         assert.deepEqual(JSON.parse(printJson(read(text))), JSON.parse(text));
@@ -85,7 +85,7 @@ describe('exact JSON', () => {
     );
   });
 
-  it('says what is expected, and where', () => {
+  it('reports what it expected and where', () => {
     assert.equal(parseProblem('{"a": 1 "b"}'), '8-9 Invalid JSON: expected a comma or }.');
     assert.equal(parseProblem('{"a": tru}').slice(0, 4), '6-9 ');
     assert.equal(parseProblem('{a: 1}'), '1-2 Invalid JSON: expected a name in double quotes.');
@@ -94,7 +94,7 @@ describe('exact JSON', () => {
     assert.equal(parseProblem('').slice(0, 4), '0-0 ');
   });
 
-  it('ends hostile text with a reason', () => {
+  it('limits the nesting depth and the number of digits', () => {
     assert.match(parseProblem('['.repeat(100_000)), /at most 100 levels/);
     assert.match(parseProblem('9'.repeat(100_000)), /at most 1000 digits/);
   });

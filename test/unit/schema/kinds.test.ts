@@ -1,4 +1,4 @@
-/** What all kinds of schemas have in common: equality, references, and the places of problems. */
+/** Tests behaviour that all schema types share: equality, references and problem ranges. */
 import assert from 'node:assert/strict';
 import * as kinds from '../../../src/schema/kinds.ts';
 import { SchemaError, type SchemaKind, type SchemaSource } from '../../../src/schema/schema.ts';
@@ -9,9 +9,9 @@ const avro = (type: unknown, names: object = { name: 'shop.Order' }) =>
 const proto = (type: string) => source('PROTOBUF', `syntax = "proto3"; message Order { ${type} id = 1; }`);
 const json = (type: string) => source('JSON', JSON.stringify({ properties: { id: { type } } }));
 
-describe('schemas of any kind', () => {
+describe('all schema types', () => {
   for (const make of [avro, proto, json]) {
-    it(`have problems and incompatibilities at their places in ${make.name}`, () => {
+    it(`reports the ranges of problems and incompatibilities in ${make.name}`, () => {
       const invalid = make('strnig');
       const [problem] = kinds.findSchemaProblems(invalid);
       assert.match(invalid.text.slice(problem?.start, problem?.end), /^"?strnig"?$/);
@@ -25,14 +25,14 @@ describe('schemas of any kind', () => {
     });
   }
 
-  it('do not read another kind', () => {
+  it('reports different schema types as incompatible', () => {
     assert.equal(
       kinds.findIncompatibilities(avro('int'), json('string'))[0]?.message,
       'JSON Schema cannot be read as Avro.',
     );
   });
 
-  it('are equal however their names are written', () => {
+  it('treats short and full Avro names as equal', () => {
     const full = kinds.canonicalText(avro(['int', 'shop.Order']));
     assert.equal(
       kinds.canonicalText(avro([{ type: 'int' }, 'Order'], { namespace: 'shop', name: 'Order' })),
@@ -41,7 +41,7 @@ describe('schemas of any kind', () => {
     assert.notEqual(kinds.canonicalText(avro([{ type: 'int', logicalType: 'date' }, 'Order'])), full);
   });
 
-  it('are equal as text and as descriptor', () => {
+  it('treats Protobuf text and its descriptor as equal', () => {
     const written = proto('map<string, Order>');
     const descriptor = source('PROTOBUF', kinds.protobufDescriptor(written));
     for (const form of [descriptor, source('PROTOBUF', kinds.protobufText(descriptor))]) {
@@ -50,7 +50,7 @@ describe('schemas of any kind', () => {
     }
   });
 
-  it('name the references that they need', () => {
+  it('lists the referenced names', () => {
     assert.deepEqual(kinds.referencedNames('AVRO', avro(['null', 'Order', 'Money']).text), ['shop.Money']);
     assert.deepEqual(
       kinds.referencedNames('PROTOBUF', 'import "a.proto"; import "google/protobuf/any.proto";'),
@@ -62,7 +62,7 @@ describe('schemas of any kind', () => {
     assert.deepEqual(kinds.referencedNames('AVRO', '{'), []);
   });
 
-  it('fail with an error that another bundle recognises', () => {
+  it('recognizes a SchemaError from another bundle', () => {
     assert.ok(Object.assign(new Error(), { name: 'SchemaError' }) instanceof SchemaError);
     assert.ok(!(new Error() instanceof SchemaError));
   });

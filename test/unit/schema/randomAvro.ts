@@ -1,4 +1,4 @@
-/** Random Avro schemas, each with bytes of a random value as Avro's own libraries write them. */
+/** Generates random Avro schemas, each with a random value encoded as the Apache Avro libraries encode it. */
 import fc, { type GeneratorValue } from 'fast-check';
 import { AvroWriter } from '../../../src/schema/avro/bytes.ts';
 import { decimalBytes } from '../../../src/schema/avro/decimals.ts';
@@ -9,7 +9,7 @@ export interface RandomAvro {
 }
 
 type Write = (writer: AvroWriter) => void;
-/** A schema's JSON, and a writer of random values of it. */
+/** A schema as JSON and a function that writes a random value of it. */
 type GeneratedType = readonly [schema: unknown, write: Write];
 
 export function randomAvro(random: GeneratorValue): RandomAvro {

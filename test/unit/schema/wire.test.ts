@@ -1,5 +1,5 @@
 /**
- * Frames as serializers write them. The GUID and the nested message's value are from confluent-kafka for
+ * Tests the wire formats of schema serializers. The GUID and the nested message come from confluent-kafka for
  * Python.
  */
 import assert from 'node:assert/strict';
@@ -19,7 +19,7 @@ const header = (key: string, value: string | Uint8Array): RecordHeader => ({
   value: Buffer.from(value),
 });
 
-/** The schema's name, and the body in hex. */
+/** Returns the schema identifier and the body in hex. */
 function describeFrame(frame: SchemaFrame | undefined): string {
   if (frame === undefined) return 'none';
   const { schema, body, compressed, json } = frame;
@@ -30,13 +30,13 @@ function describeFrame(frame: SchemaFrame | undefined): string {
 
 const guid = '19a82f2a-cb11-987a-a2ea-03d66ca520c1';
 
-describe('frames', () => {
-  it('of Confluent in the value', () => {
+describe('schema frames', () => {
+  it('reads a Confluent prefix', () => {
     assert.equal(describeFrame(readFrame('value', hex('00 00000007 0a'), [])), 'id 7 0a');
     assert.equal(describeFrame(readFrame('key', hex('00 7fffffff'), [])), 'id 2147483647 ');
   });
 
-  it('of Confluent in a header, for its own side only', () => {
+  it('reads a Confluent header only for the matching key or value', () => {
     const headers = [header('__value_schema_id', hex(`01${guid.replaceAll('-', '')}`))];
     assert.equal(describeFrame(readFrame('value', hex('0a'), headers)), `guid ${guid} 0a`);
     assert.equal(describeFrame(readFrame('key', hex('0a'), headers)), 'none');
@@ -46,7 +46,7 @@ describe('frames', () => {
     );
   });
 
-  it('of Apicurio', () => {
+  it('reads Apicurio headers and 8-byte IDs', () => {
     const headers = [
       header('apicurio.value.contentId', hex('000000000000002a')),
       header('apicurio.value.encoding', 'BINARY'),
@@ -60,7 +60,7 @@ describe('frames', () => {
     assert.equal(describeFrame(readFrame('value', hex('00 0000000000000005 0a'), [], 8)), 'id 5 0a');
   });
 
-  it('of Azure, whose old form looks like Confluent id 48 to 102', () => {
+  it('reads Azure frames, whose legacy form resembles Confluent IDs 48 to 102', () => {
     const id = '0a1b2c3d4e5f60718293a4b5c6d7e8f9';
     const headers = [header('content-type', `avro/binary+${id}`)];
     assert.equal(describeFrame(readFrame('value', hex('0a'), headers)), `azure ${id} 0a`);
@@ -70,13 +70,13 @@ describe('frames', () => {
     assert.equal(describeFrame(readFrame('value', old.subarray(0, 35), [])).slice(0, 6), 'id 48 ');
   });
 
-  it('of AWS Glue', () => {
+  it('reads AWS Glue frames', () => {
     const uuid = guid.replaceAll('-', '');
     assert.equal(describeFrame(readFrame('value', hex(`0300${uuid}0a`), [])), `glue ${guid} 0a`);
     assert.equal(describeFrame(readFrame('value', hex(`0305${uuid}0a`), [])), `glue ${guid} 0a compressed`);
   });
 
-  it('are not seen in other bytes', () => {
+  it('finds no frame in other bytes', () => {
     const others = ['', '00', '0000000000', '00ffffffff0a', '000000000000000000', '7b7d', '0300', '030112'];
     for (const bytes of others)
       assert.equal(describeFrame(readFrame('value', hex(bytes), [])), 'none', bytes);
@@ -84,7 +84,7 @@ describe('frames', () => {
     assert.equal(describeFrame(readFrame('value', hex('0a'), empty)), 'none');
   });
 
-  it('of Protobuf name the message', () => {
+  it('reads Protobuf message indexes from the prefix', () => {
     const readIndexes = (bytes: string): unknown => {
       const frame = readFrame('value', hex(`0000000007${bytes}`), []);
       const parsed = frame && readMessageIndexes(frame);
@@ -98,18 +98,18 @@ describe('frames', () => {
       assert.equal(readIndexes(bad), undefined, bad);
   });
 
-  it('of Protobuf name it in the header', () => {
+  it('reads Protobuf message indexes from the header', () => {
     const headers = [header('__value_schema_id', hex(`01${guid.replaceAll('-', '')}0204`))];
     const frame = readFrame('value', hex('0a'), headers);
     assert.deepEqual(frame && readMessageIndexes(frame), { indexes: [2], body: hex('0a') });
   });
 
-  it('are read as they were written', () => {
+  it('round-trips Confluent frames', () => {
     const indexes = fc.option(fc.array(fc.nat(100_000), { minLength: 1, maxLength: 5 }), { nil: undefined });
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 0x7fffffff }), fc.uint8Array(), indexes, (id, body, path) => {
         const frame = readFrame('value', confluentFrame(id, body, path), []);
-        // 32 hex digits after a small id are Azure's
+        // A small ID followed by 32 hex digits is read as an Azure frame.
         if (frame?.schema.type === 'azure') return;
         assert.deepEqual(frame?.schema, { type: 'id', id });
         const parsed = path === undefined ? frame : readMessageIndexes(frame);
@@ -122,8 +122,8 @@ describe('frames', () => {
   });
 });
 
-describe('subjects', () => {
-  it('come from the topic, the record, or both', () => {
+describe('getSubjectName', () => {
+  it('derives the subject from the topic, the record name or both', () => {
     assert.equal(getSubjectName('TopicNameStrategy', 'orders', 'key'), 'orders-key');
     assert.equal(getSubjectName('RecordNameStrategy', 'orders', 'value', 'shop.Order'), 'shop.Order');
     assert.equal(

@@ -1,7 +1,4 @@
-/**
- * JSON Schema: problems at their places, drafts, references, examples, limits and the reasons of
- * compatibility.
- */
+/** Tests JSON Schema validation, drafts, references, examples, limits and compatibility. */
 import assert from 'node:assert/strict';
 import { findIncompatibilities, findSchemaProblems, readSchema } from '../../../../src/schema/kinds.ts';
 import type { SchemaSource } from '../../../../src/schema/schema.ts';
@@ -28,8 +25,8 @@ const closed = (properties: object, keywords = {}) =>
   open(properties, { additionalProperties: false, ...keywords });
 const nullable = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 
-describe('values of a JSON Schema', () => {
-  it('have each problem at its place', () => {
+describe('JSON Schema validation', () => {
+  it('reports each problem at its range', () => {
     const schema = closed(
       {
         note: nullable(string),
@@ -47,7 +44,7 @@ describe('values of a JSON Schema', () => {
     ]);
   });
 
-  it('keep every digit', () => {
+  it('keeps the precision of numbers', () => {
     assert.match(problems('{"maximum": 9007199254740992}', '9007199254740993'), /at most/);
     assert.equal(problems({ multipleOf: 0.01 }, '19.99'), '');
     assert.equal(problems({ multipleOf: 8, type: 'integer' }, '1e999999999'), '');
@@ -58,7 +55,7 @@ describe('values of a JSON Schema', () => {
     assert.throws(() => schema.decode(Uint8Array.of(255)), /not UTF-8/);
   });
 
-  it('follow the draft of the schema', () => {
+  it('follows the draft of the schema', () => {
     assert.match(problems({ minimum: 1, exclusiveMinimum: true }, '1'), /more than 1/);
     assert.match(problems({ items: [string], additionalItems: false }, '["a", 2]'), /^2 /);
     assert.match(problems({ dependencies: { a: ['b'] } }, '{"a": 1}'), /"b" is missing/);
@@ -76,7 +73,7 @@ describe('values of a JSON Schema', () => {
     );
   });
 
-  it('are checked through pointers, anchors, ids and references', () => {
+  it('resolves pointers, anchors, IDs and references', () => {
     const references = { 'b.json': { $id: 'urn:b', $defs: { 'a/ b': { ...string, $anchor: 'text' } } } };
     for (const $ref of ['b.json#/$defs/a~1%20b', './b.json#text', 'urn:b#text']) {
       assert.equal(problems({ $ref }, '1', references), '1 Expected string, found number.');
@@ -85,7 +82,7 @@ describe('values of a JSON Schema', () => {
     assert.match(findSchemaProblems(source({ $ref: '#/%' }))[0]?.message ?? '', /not found/);
   });
 
-  it('end at the limits', () => {
+  it('limits recursion, regular expressions and evaluation steps', () => {
     assert.match(problems({ $ref: '#' }, '1'), /leads to itself/);
     assert.match(problems({ pattern: '^(a+)+$' }, `"${'a'.repeat(100)}!"`), /that matches/);
     assert.equal(problems({ pattern: '^(?!a)' }, '"b"'), '');
@@ -98,7 +95,7 @@ describe('values of a JSON Schema', () => {
     );
   });
 
-  it('have a valid example', () => {
+  it('generates a valid example', () => {
     const schema = closed({
       mail: nullable({ ...string, format: 'email' }),
       count: { type: 'integer', exclusiveMinimum: 10, multipleOf: 5 },
@@ -117,7 +114,7 @@ describe('values of a JSON Schema', () => {
   });
 });
 
-describe('a change of a JSON Schema', () => {
+describe('JSON Schema compatibility', () => {
   const next = nullable({ $ref: '#' });
   const cases: readonly (readonly [what: string, older: object, newer: object, expected: RegExp])[] = [
     ['adds to a closed, recursive object', closed({ next }), closed({ next, a: string }), /^$/],

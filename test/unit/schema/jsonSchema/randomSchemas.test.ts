@@ -1,6 +1,5 @@
 /**
- * Random JSON Schemas and values: Eddy's verdicts against Ajv's, and compatibility against the values
- * themselves.
+ * Uses random JSON Schemas to compare validation with Ajv and to check compatibility against sample values.
  */
 import assert from 'node:assert/strict';
 import { Ajv2020 } from 'ajv/dist/2020.js';
@@ -61,7 +60,7 @@ describe('random JSON Schemas', () => {
     return values.filter((sample) => read.encode(JSON.stringify(sample)).problems === undefined);
   };
 
-  it('accept the values that Ajv accepts', () => {
+  it('accepts the same values as Ajv', () => {
     const options = { strict: false, meta: false, validateSchema: false, allErrors: true };
     fc.assert(
       fc.property(schema(2), (jsonSchema) => {
@@ -75,7 +74,7 @@ describe('random JSON Schemas', () => {
     );
   });
 
-  it('are compatible only if the reader accepts all that the writer does', () => {
+  it('reports compatibility only if the reader accepts every value that the writer accepts', () => {
     let compatible = 0;
     const check = (reader: object, writer: object): void => {
       if (findIncompatibilities(toSource(reader), toSource(writer)).length > 0) return;

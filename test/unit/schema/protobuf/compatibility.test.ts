@@ -1,4 +1,4 @@
-/** Which changes of a `.proto` schema a registry refuses. */
+/** Tests which changes to a `.proto` schema a registry rejects. */
 import assert from 'node:assert/strict';
 import { findProtobufIncompatibilities } from '../../../../src/schema/protobuf/compatibility.ts';
 import { readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
@@ -12,8 +12,8 @@ function changes(older: string, newer: string, syntax = 'proto3'): string[] {
 const field = (type: string): string =>
   `enum E { X = 0; } message B {} message C {} message A { ${type} n = 1; }`;
 
-describe('compatibility of Protobuf', () => {
-  it('takes new fields, removed ones, and other names', () => {
+describe('findProtobufIncompatibilities', () => {
+  it('accepts added, removed and renamed fields', () => {
     const older =
       'message A { int32 a = 1; string b = 2; oneof o { int32 c = 3; } } enum E { X = 0; Y = 1; }';
     const newer =
@@ -44,14 +44,14 @@ describe('compatibility of Protobuf', () => {
     ['B', 'C', 'FIELD_NAMED_TYPE_CHANGED'],
   ];
   for (const [older, newer, change] of types) {
-    it(`${change ? 'refuses' : 'takes'} ${older} → ${newer}, and back`, () => {
+    it(`${change ? 'rejects' : 'accepts'} ${older} → ${newer} and the reverse`, () => {
       const expected = change === undefined ? [] : [`${change} #/A/1`];
       assert.deepEqual(changes(field(older), field(newer)), expected);
       assert.deepEqual(changes(field(newer), field(older)), expected);
     });
   }
 
-  it('refuses another package, and a message that is gone', () => {
+  it('rejects a changed package and a removed message', () => {
     assert.deepEqual(changes('package a; message A {}', 'package b; message A {}'), ['PACKAGE_CHANGED #/']);
     assert.deepEqual(
       changes('package a; message A { message B {} } message C {}', 'package a; message A {}'),
@@ -60,7 +60,7 @@ describe('compatibility of Protobuf', () => {
     assert.deepEqual(changes('message A { map<string, int32> m = 1; }', 'message A {}'), []);
   });
 
-  it('refuses what a oneof loses', () => {
+  it('rejects removing a field from a oneof or moving several fields into one', () => {
     const oneof = 'message A { oneof o { int32 a = 1; int32 b = 2; } }';
     assert.deepEqual(changes(oneof, 'message A { oneof o { int32 a = 1; } }'), ['ONEOF_FIELD_REMOVED #/A/2']);
     assert.deepEqual(changes('message A { int32 a = 1; int32 b = 2; }', oneof), [
@@ -69,7 +69,7 @@ describe('compatibility of Protobuf', () => {
     assert.deepEqual(changes('message A { int32 a = 1; }', oneof), []);
   });
 
-  it('refuses required fields that come or go', () => {
+  it('rejects adding or removing a required field', () => {
     const [none, optional, required] = ['', 'optional int32 a = 1;', 'required int32 a = 1;'].map(
       (text) => `message A { ${text} }`,
     ) as [string, string, string];
@@ -79,7 +79,7 @@ describe('compatibility of Protobuf', () => {
     assert.deepEqual(changes(required, optional, 'proto2'), []);
   });
 
-  it('compares messages that come from imports, and ends where one has itself', () => {
+  it('compares imported messages and terminates for recursive ones', () => {
     const [older, newer] = ['int32', 'string'].map((type) =>
       readLinkedFile('import "b.proto"; message A { optional A a = 1; optional B b = 2; }', [
         { name: 'b.proto', text: `message B { optional ${type} n = 1; }` },

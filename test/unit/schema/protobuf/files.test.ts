@@ -1,4 +1,4 @@
-/** Texts of `.proto` files: their descriptors, and problems at their places. */
+/** Tests parsing `.proto` files into descriptors, and the problems that are reported. */
 import assert from 'node:assert/strict';
 import { findProtobufIncompatibilities } from '../../../../src/schema/protobuf/compatibility.ts';
 import { findProtobufProblems, readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
@@ -13,7 +13,7 @@ import { SchemaError, type SchemaReference } from '../../../../src/schema/schema
 
 const proto3 = 'syntax = "proto3";\n';
 
-/** Each problem with the words that it stands at. */
+/** Formats each problem as the marked text followed by the message. */
 function problemsIn(text: string, references: readonly SchemaReference[] = []): string[] {
   return findProtobufProblems(text, references).map(
     ({ start, end, message }) => `${text.slice(start, end)}: ${message}`,
@@ -24,8 +24,8 @@ function toDescriptorJson(text: string, references: readonly SchemaReference[] =
   return toJson(FileDescriptorProtoSchema, readLinkedFile(text, references).file.descriptor);
 }
 
-describe('files of Protobuf', () => {
-  it('finds types from the innermost message outwards', () => {
+describe('parsing .proto files', () => {
+  it('resolves types from the innermost scope outwards', () => {
     const text = `${proto3}package a.b;
       message Item { string x = 1; }
       message Order { message Item { int32 y = 1; } Item inner = 1; .a.b.Item outer = 2; b.Item same = 3; }`;
@@ -37,7 +37,7 @@ describe('files of Protobuf', () => {
     );
   });
 
-  it('takes types from imports, and from what those import publicly', () => {
+  it('resolves types from imports and their public imports', () => {
     const references = [
       { name: 'all.proto', text: `${proto3}import public "money.proto"; import "hidden.proto";` },
       { name: 'money.proto', text: `${proto3}package shared; message Money { int64 units = 1; }` },
@@ -52,7 +52,7 @@ describe('files of Protobuf', () => {
     ]);
   });
 
-  it('reads a file without an import that only brings options', () => {
+  it('tolerates a missing import that provides only options', () => {
     const text = `${proto3}import "shop/rules.proto"; message A { int32 n = 1 [(shop.rule) = {max: 5}]; }`;
     assert.deepEqual(problemsIn(text), ['"shop/rules.proto": The file shop/rules.proto was not found.']);
     assert.ok(readLinkedFile(text, []).registry.getMessage('A'));
@@ -66,7 +66,7 @@ describe('files of Protobuf', () => {
     });
   });
 
-  it('knows the files that registries have built in, unless a reference brings another', () => {
+  it('provides the built-in registry files unless a reference overrides them', () => {
     const text = `${proto3}import "confluent/type/decimal.proto"; import "google/type/date.proto"; import "confluent/meta.proto";
       message Paid { confluent.type.Decimal sum = 1 [(confluent.field_meta) = { params: [{ key: "scale", value: "2" }] }];
         google.type.Date on = 2; }`;
@@ -75,7 +75,7 @@ describe('files of Protobuf', () => {
     assert.match(problemsIn(text, [override]).join(), /The type google\.type\.Date is not defined/);
   });
 
-  it('takes a map that is written out for a map', () => {
+  it('treats an explicit map entry message as a map', () => {
     const text = `${proto3}message A {
       repeated TotalsEntry totals = 1;
       message TotalsEntry { option map_entry = true; string key = 1; int64 value = 2; }
@@ -117,7 +117,7 @@ describe('files of Protobuf', () => {
     );
   });
 
-  it('reads a descriptor in base64 as the text that it was made of', () => {
+  it('reads a base64 descriptor like its source text', () => {
     const text = `${proto3}package shop; message Order { map<string, int32> counts = 1; optional int32 n = 2; }`;
     const { descriptor } = readLinkedFile(text, []).file;
     const base64 = base64Encode(toBinary(FileDescriptorProtoSchema, descriptor));
@@ -126,7 +126,7 @@ describe('files of Protobuf', () => {
   });
 });
 
-describe('problems of a .proto file', () => {
+describe('problems in .proto files', () => {
   const cases: readonly (readonly [text: string, ...problems: string[]])[] = [
     ['message A { int32 n = 1 }', '}: Expected ";", found }.'],
     ['message A {', ': Expected the type of a field, found the end of the text.'],
@@ -159,7 +159,7 @@ describe('problems of a .proto file', () => {
     it(text.trim(), () => assert.deepEqual(problemsIn(proto3 + text), problems));
   }
 
-  it('finds defaults that do not fit', () => {
+  it('reports invalid default values', () => {
     const text = `enum E { X = 1; }
       message A { optional E a = 1 [default = Y]; optional int32 b = 2 [default = "x"]; optional bool c = 3 [default = 1];
         optional E d = 4 [default = X]; optional double e = 5 [default = -inf]; optional float f = 6 [default = .5]; }`;
@@ -174,7 +174,7 @@ describe('problems of a .proto file', () => {
     ]);
   });
 
-  it('reads on after the end of nothing: a text cut anywhere gives a reason, never another error', () => {
+  it('reports valid problems and never throws for truncated text', () => {
     const text = `${proto3}package a; import "b.proto"; option java_package = "c"; // d
       message E { oneof f { string g = 1 [deprecated = true, (h).i = {j: [1, 2]}]; } map<int32, E> k = 2; reserved 5 to max; }
       enum L { M = 0; } service N { rpc O (stream E) returns (E) { option deprecated = true; } }`;
@@ -187,7 +187,7 @@ describe('problems of a .proto file', () => {
     }
   });
 
-  it('ends with a reason for files in a circle and for endless depth', () => {
+  it('reports import cycles and excessive nesting', () => {
     const references = [
       { name: 'a.proto', text: 'import "b.proto";' },
       { name: 'b.proto', text: 'import "a.proto";' },
@@ -198,8 +198,8 @@ describe('problems of a .proto file', () => {
   });
 });
 
-describe('hostile schemas of Protobuf', () => {
-  it('are read in a time that grows with their size', () => {
+describe('malicious Protobuf schemas', () => {
+  it('parses large schemas in linear time', () => {
     const repeat = (count: number, make: (index: number) => string): string =>
       Array.from({ length: count }, (_, index) => make(index)).join('');
     const fields = repeat(15_000, (index) => `int32 f${index} = ${20_000 + index};`);
@@ -221,7 +221,7 @@ describe('hostile schemas of Protobuf', () => {
     assert.match(problemsIn('import "0";', chain).join(), /nested at most 100 levels/);
   });
 
-  it('may use any name', () => {
+  it('allows names such as __proto__ and constructor', () => {
     const text = `${proto3}message __proto__ { int32 __proto__ = 1; map<string, int32> constructor = 2; __proto__ toString = 3; }`;
     const schema = readProtobuf(text);
     const json = '{"Proto":5,"constructor":{"__proto__":1},"toString":{"Proto":0,"constructor":{}}}';
@@ -230,7 +230,7 @@ describe('hostile schemas of Protobuf', () => {
     assert.equal(schema.decode(encoded.bytes), json);
   });
 
-  it('may lead from message to message, but not without end', () => {
+  it('limits the length of a chain of messages', () => {
     const chain = (length: number): string =>
       Array.from({ length }, (_, index) => `message M${index} { M${index + 1} next = 1; }`).join('');
     const schema = readProtobuf(`${proto3}${chain(900)}message M900 {}`);

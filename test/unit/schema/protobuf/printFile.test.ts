@@ -1,4 +1,4 @@
-/** Descriptors as text: what is printed is read as the same file. */
+/** Tests that a printed descriptor parses to the same file. */
 import assert from 'node:assert/strict';
 import { readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
 import { FileDescriptorProtoSchema, toJson } from '../../../../src/schema/protobuf/library.ts';
@@ -77,13 +77,12 @@ function toDescriptorJson(text: string): unknown {
   return toJson(FileDescriptorProtoSchema, readLinkedFile(text, []).file.descriptor);
 }
 
-describe('a Protobuf descriptor as text', () => {
+describe('printProtoFile', () => {
   for (const text of [proto3, proto2, edition]) {
-    it(`is what a person has written: ${text.split('\n')[0]}`, () =>
-      assert.equal(print(text, 'reader'), text));
+    it(`reproduces the source text: ${text.split('\n')[0]}`, () => assert.equal(print(text, 'reader'), text));
   }
 
-  it('has full names and the entries of maps for registries, so that messages keep their places', () => {
+  it('prints full names and map entries for registries, so that message indexes are preserved', () => {
     const text = print(proto3, 'registry');
     assert.match(text, /repeated \.shop\.Order\.LinesEntry lines = 1;/);
     assert.match(text, /message LinesEntry \{\n\s+option map_entry = true;/);
@@ -93,7 +92,7 @@ describe('a Protobuf descriptor as text', () => {
     assert.deepEqual(readProtobuf(print(message, 'reader')).forMessage('A.In').indexes, [0, 0]);
   });
 
-  it('writes a full name where a short one would mean another type', () => {
+  it('prints a qualified name if the short name would resolve to another type', () => {
     const text = `syntax = "proto3";
 package a;
 

@@ -1,4 +1,4 @@
-/** Messages of Protobuf as JSON text, and back. */
+/** Tests converting Protobuf messages to JSON and back. */
 import assert from 'node:assert/strict';
 import { readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
 import {
@@ -35,7 +35,7 @@ function encodeToBytes(schema: Schema, json: string): Uint8Array {
 }
 
 describe('Protobuf as JSON', () => {
-  it('gives the same bytes back, whatever the values', () => {
+  it('round-trips random messages', () => {
     const schema = readProtobuf(allFieldTypesProto);
     const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage('shop.Everything');
     assert.ok(desc);
@@ -47,7 +47,7 @@ describe('Protobuf as JSON', () => {
     }
   });
 
-  it('has fields that are empty, and leaves out those that are not there', () => {
+  it('includes default values and omits unset optional fields', () => {
     const schema = readProtobuf(order, [], 'shop.Order');
     assert.equal(schema.decode(bytesOf()), '{"totals":{},"lines":[],"state":"OPEN"}');
     assert.equal(
@@ -56,14 +56,14 @@ describe('Protobuf as JSON', () => {
     );
   });
 
-  it('counts the fields that the schema does not know, in messages within, too', () => {
+  it('counts unknown fields, including those in nested messages', () => {
     const schema = readProtobuf(order, [], 'shop.Order');
     const bytes = bytesOf(0x12, 2, 0x78, 1, 0x78, 1, 0x7a, 1, 65);
     assert.equal(schema.unknownFields(bytes), 2);
     assert.equal(schema.unknownFields(bytesOf(0x30, 5)), 0);
   });
 
-  it('shows a date that JSON has no text for with its fields, and takes it back', () => {
+  it('round-trips an out-of-range Timestamp as seconds and nanos', () => {
     const schema = readProtobuf(
       'syntax = "proto3"; import "google/protobuf/timestamp.proto"; message A { google.protobuf.Timestamp at = 1; }',
     );
@@ -72,14 +72,14 @@ describe('Protobuf as JSON', () => {
     assert.equal(schema.decode(bytes), json);
   });
 
-  it('has no more digits of a float than it needs', () => {
+  it('prints floats with no more digits than needed', () => {
     const schema = readProtobuf('syntax = "proto3"; message A { repeated float all = 1; }');
     const json = '{"all":[0.1,-0.0,16777216,3.4028234663852886e+38,"NaN"]}';
     assert.equal(schema.decode(encodeToBytes(schema, json)), json);
     assert.match(schema.encode('{"all":[3.5e38]}').problems?.[0]?.message ?? '', /a number/);
   });
 
-  it('keeps the bytes in an Any of a type that the schema does not have', () => {
+  it('keeps the bytes of an Any with an unknown type', () => {
     const schema = readProtobuf(
       'syntax = "proto3"; import "google/protobuf/any.proto"; message A { repeated google.protobuf.Any all = 1; }',
     );
@@ -101,7 +101,7 @@ describe('Protobuf as JSON', () => {
     assert.deepEqual(schema.encode('{}').problems, [{ start: 0, end: 1, message: 'n is required.' }]);
   });
 
-  it('gives a reason for bytes that are cut or damaged, never another error', () => {
+  it('throws only SchemaError for truncated or corrupt bytes', () => {
     const schema = readProtobuf(allFieldTypesProto);
     const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage('shop.Everything');
     assert.ok(desc);
@@ -120,7 +120,7 @@ describe('Protobuf as JSON', () => {
     assert.ok(rejected > 10);
   });
 
-  it('refuses a value of endless depth', () => {
+  it('rejects a value that is nested too deeply', () => {
     const schema = readProtobuf('message A { optional A a = 1; }');
     let bytes = bytesOf();
     for (let depth = 0; depth < 50; depth++) bytes = bytesOf(0x0a, bytes.length, ...bytes);
@@ -129,7 +129,7 @@ describe('Protobuf as JSON', () => {
     assert.throws(() => schema.decode(deep), SchemaError);
   });
 
-  it('shows every field in an example, which can be sent', () => {
+  it('generates a valid example with every field', () => {
     for (const [textSchema, name] of [
       [allFieldTypesProto, 'shop.Everything'],
       [order, 'shop.Order'],
@@ -143,7 +143,7 @@ describe('Protobuf as JSON', () => {
   });
 });
 
-describe('problems of JSON for Protobuf', () => {
+describe('Protobuf JSON validation', () => {
   const schema = readProtobuf(order, [], 'shop.Order');
   const cases: readonly (readonly [json: string, ...problems: string[]])[] = [
     [
@@ -172,7 +172,7 @@ describe('problems of JSON for Protobuf', () => {
     });
   }
 
-  it('finds what has no bytes', () => {
+  it('rejects values that cannot be encoded', () => {
     const fullSchema = readProtobuf(allFieldTypesProto);
     for (const invalid of [
       '"stringOne":"\\ud800"',
@@ -184,22 +184,22 @@ describe('problems of JSON for Protobuf', () => {
     }
   });
 
-  it('takes what people write: numbers of 64 bits without quotes, names as in the schema, null for nothing', () => {
+  it('accepts unquoted 64-bit integers, enum numbers and null for unset fields', () => {
     const json = '{"id": 9007199254740993, "state": 1, "card": null, "lines": null}';
     const bytes = encodeToBytes(schema, json);
     assert.equal(schema.decode(bytes), '{"totals":{},"lines":[],"state":"PAID","id":"9007199254740993"}');
   });
 });
 
-describe('the message that a frame names', () => {
+describe('message indexes', () => {
   const textSchema = readProtobuf(order);
   const line = bytesOf(0x0a, 1, 65, 0x10, 2);
 
-  it('is counted as the schema is registered, and the other way where that does not fit', () => {
+  it('resolves indexes with and without counting map entries', () => {
     assert.equal(textSchema.forIndexes([0], bytesOf()).name, 'shop.Header');
     assert.equal(textSchema.forIndexes([1], bytesOf()).name, 'shop.Order');
     assert.equal(textSchema.forIndexes([1, 0], line).name, 'shop.Order.Line');
-    // Python counts the entries of the map first.
+    // The Python client counts the map entry message first.
     assert.equal(textSchema.forIndexes([1, 1], line).name, 'shop.Order.Line');
     assert.throws(
       () => textSchema.forIndexes([5], line),
@@ -207,7 +207,7 @@ describe('the message that a frame names', () => {
     );
   });
 
-  it('is written as the schema is registered', () => {
+  it('writes the indexes of the schema as it was registered', () => {
     assert.deepEqual(textSchema.forMessage('shop.Order.Line').indexes, [1, 0]);
     const descriptor = toBinary(FileDescriptorProtoSchema, readLinkedFile(order, []).file.descriptor);
     const registered = readProtobuf(base64Encode(descriptor));
@@ -216,7 +216,7 @@ describe('the message that a frame names', () => {
     assert.deepEqual(registered.messages, ['shop.Header', 'shop.Order', 'shop.Order.Line']);
   });
 
-  it('has to be in the schema', () => {
+  it('rejects a message that is not in the schema', () => {
     assert.throws(
       () => readProtobuf(order, [], 'shop.Invoice'),
       /no message shop\.Invoice\. It has shop\.Header/,

@@ -1,7 +1,4 @@
-/**
- * A schema, and messages with random values in some of their fields, as a seed has it: edge values are as
- * likely as all others.
- */
+/** Generates seeded random Protobuf messages whose fields hold edge values. */
 import {
   type DescField,
   type DescMessage,
@@ -78,7 +75,7 @@ function randomMessage(desc: DescMessage, random: Random, depth: number): Reflec
   const value = (field: DescField): unknown => {
     if (field.message !== undefined) return randomMessage(field.message, random, depth + 1);
     if (field.enum !== undefined) return pick(field.enum.values)?.number;
-    // The numbers of JSON, which this type stands for, have no NaN.
+    // google.protobuf.Value represents JSON, which has no NaN.
     if (isOneof && field.scalar === ScalarType.DOUBLE) return pick([0, -0, 1.5]);
     return pick(edgeValues(field.scalar ?? ScalarType.INT32));
   };
