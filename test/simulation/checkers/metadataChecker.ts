@@ -66,18 +66,15 @@ export class MetadataChecker {
 function inKeeping(name: string, partition: PartitionRegistration, image: MetadataImage): void {
   const { leader, isr, elr, lastKnownElr, replicas } = partition;
   const rules: readonly (readonly [string, boolean])[] = [
-    ['is led by one in sync', leader === -1 || isr.includes(leader)],
-    ['is led when somebody is in sync', leader !== -1 || isr.length === 0],
-    [
-      'has in sync and eligible replicas that are its own',
-      [...isr, ...elr].every((id) => replicas.includes(id)),
-    ],
-    ['has none that is both', !isr.some((id) => elr.includes(id))],
-    ['has nobody fenced in sync', isr.every((id) => image.isActive(id))],
-    ['remembers the last leader as long as it has none', lastKnownElr.length > 0 === (leader === -1)],
+    ['has its leader in the ISR', leader === -1 || isr.includes(leader)],
+    ['has a leader if the ISR is not empty', leader !== -1 || isr.length === 0],
+    ['has only assigned replicas in the ISR and ELR', [...isr, ...elr].every((id) => replicas.includes(id))],
+    ['has no replica in both the ISR and the ELR', !isr.some((id) => elr.includes(id))],
+    ['has no fenced broker in the ISR', isr.every((id) => image.isActive(id))],
+    ['has a last known leader exactly while it is leaderless', lastKnownElr.length > 0 === (leader === -1)],
   ];
   for (const [rule, holds] of rules) {
-    if (!holds) check(false, `not so: ${name} ${rule}: ${JSON.stringify(partition)}`);
+    if (!holds) check(false, `violated: ${name} ${rule}: ${JSON.stringify(partition)}`);
   }
 }
 

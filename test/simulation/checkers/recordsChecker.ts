@@ -79,7 +79,7 @@ export class RecordsChecker {
   passedOver(topic: string, partition: number, from: number, to: number): void {
     const name = `${topic}-${partition}`;
     const missing = this.removals.mayBeUnread(topic, partition, to - 1);
-    check(missing, `${name} begins at ${to}, and nobody removed what was at ${from}`);
+    check(missing, `${name} begins at ${to}, but the record at ${from} was never deleted`);
   }
 
   /** The offset after the last one that anybody was shown. */

@@ -35,7 +35,7 @@ export class TransactionLedger {
     const fate = this.fateOf(transaction);
     check(
       fate === 'committing' || fate === 'committed',
-      `${what} is shown as committed, and transaction ${transaction} is ${fate}`,
+      `${what} is visible as committed, but transaction ${transaction} is ${fate}`,
     );
   }
 }

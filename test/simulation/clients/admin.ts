@@ -107,7 +107,7 @@ export class Admin {
     const body = { resources: [{ resourceType: topicResource, resourceName: name, configs }] };
     this.#client.ask(this.#anyNode(), incrementalAlterConfigsApi, body, timeoutMs, (response) => {
       const error = response?.responses[0]?.errorCode;
-      this.#host.note(`alter ${name}: ${error === undefined ? 'no answer' : errorByCode(error).name}`);
+      this.#host.note(`alter ${name}: ${error === undefined ? 'no response' : errorByCode(error).name}`);
       if (error !== errorCodes.NONE) return;
       this.#inDoubt.delete(name);
       if (this.#topics.get(name) === true) this.#segmentTimes.set(name, value);
@@ -121,7 +121,7 @@ export class Admin {
     const body = { topics: [{ name, numPartitions, replicationFactor, configs }] };
     this.#client.ask(this.#anyNode(), createTopicsApi, body, timeoutMs, (response) => {
       const error = response?.topics[0]?.errorCode;
-      this.#host.note(`create ${name}: ${error === undefined ? 'no answer' : errorByCode(error).name}`);
+      this.#host.note(`create ${name}: ${error === undefined ? 'no response' : errorByCode(error).name}`);
       done(error);
     });
   }
@@ -136,7 +136,7 @@ export class Admin {
       : { topicNames: [name], timeoutMs };
     this.#client.ask(this.#anyNode(), deleteTopicsApi, body, timeoutMs, (response) => {
       const error = response?.responses[0]?.errorCode;
-      this.#host.note(`delete ${name}: ${error === undefined ? 'no answer' : errorByCode(error).name}`);
+      this.#host.note(`delete ${name}: ${error === undefined ? 'no response' : errorByCode(error).name}`);
       if (error === errorCodes.NONE) this.#topics.set(name, false);
     });
   }

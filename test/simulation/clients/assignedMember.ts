@@ -162,11 +162,11 @@ export class AssignedMember {
 
   #failed(error: number | undefined): void {
     const { group, name } = this.#options;
-    const why = error === undefined ? 'no answer' : errorByCode(error).name;
+    const why = error === undefined ? 'no response' : errorByCode(error).name;
     this.#host.note(`${name} of ${group}: ${why}`);
     check(
       error === undefined || joinAgain.has(error) || lookElsewhere.has(error),
-      `${name} of ${group} is refused: ${why}`,
+      `${name} of ${group} is rejected: ${why}`,
     );
     if (error === undefined || lookElsewhere.has(error)) this.#coordinator = undefined;
     else {

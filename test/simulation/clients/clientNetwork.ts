@@ -107,7 +107,7 @@ class Socket implements ClientSocket {
     this.#connection = network.options.cluster.connect(nodeId, {
       write: (parts) => this.#toClient(parts),
       close: (reason) => {
-        throw new SafetyViolation(`node ${nodeId} cuts a client off: ${reason}`);
+        throw new SafetyViolation(`node ${nodeId} closed a client connection: ${reason}`);
       },
       drained: () => {},
     });

@@ -222,11 +222,11 @@ export class GroupMember {
 
   #failed(error: number | undefined, again: () => void): void {
     const { group, name } = this.#options;
-    const why = error === undefined ? 'no answer' : errorByCode(error).name;
+    const why = error === undefined ? 'no response' : errorByCode(error).name;
     this.#host.note(`${name} of ${group}: ${why}`);
     check(
       error === undefined || joinAgain.has(error) || lookElsewhere.has(error),
-      `${name} of ${group} is refused: ${why}`,
+      `${name} of ${group} is rejected: ${why}`,
     );
     if (error === undefined || lookElsewhere.has(error)) this.#coordinator = undefined;
     if (error === errorCodes.UNKNOWN_MEMBER_ID) this.#memberId = '';

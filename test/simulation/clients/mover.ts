@@ -48,7 +48,7 @@ export class Mover {
   }
 
   #elect(): void {
-    this.#host.note('preferred leaders lead again');
+    this.#host.note('elect preferred leaders');
     const body = { electionType: 0, topicPartitions: null, timeoutMs };
     this.#client.ask(this.#anyOf(this.#host.nodeIds), electLeadersApi, body, timeoutMs, () => {});
   }

@@ -1,7 +1,7 @@
 /**
  * Reads committed messages from partitions of one topic, writes a result for each to the same partition of
  * another, and commits the group's offset in the same transaction. Whoever was replaced, or has lost its
- * partitions, goes on until it is refused, since nobody has told it.
+ * partitions, goes on until it is rejected, since nobody has told it.
  */
 import { after, backoffMs, below, type ClientHost } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
@@ -144,7 +144,7 @@ export class Processor {
   }
 
   #refused(): void {
-    this.#host.note(`${this.#producer.name} is refused`);
+    this.#host.note(`${this.#producer.name} is rejected`);
     if (!this.#isReplaced) this.#later(backoffMs, () => this.start());
   }
 }

@@ -230,7 +230,7 @@ export class Producer {
 
   #failed(partition: PartitionState, batch: Batch, error: number | undefined): void {
     const { topic } = this.#options;
-    const why = error === undefined ? 'no answer' : errorByCode(error).name;
+    const why = error === undefined ? 'no response' : errorByCode(error).name;
     this.#host.note(`${topic}-${partition.index} fails ${shown(batch)} at ${partition.sentTo}: ${why}`);
     if (error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && this.#mayBeForgotten(partition, batch)) {
       partition.queue.splice(partition.queue.indexOf(batch), 1);
@@ -243,7 +243,7 @@ export class Producer {
     const inDoubt = !fits && error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
     check(
       error === undefined || inDoubt || retriable.has(error),
-      `${topic}-${partition.index} refuses ${shown(batch)} of ${this.#options.name}: ${why}`,
+      `${topic}-${partition.index} rejects ${shown(batch)} of ${this.#options.name}: ${why}`,
     );
     this.#recoverLater(partition);
   }

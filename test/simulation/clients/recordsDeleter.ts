@@ -67,7 +67,7 @@ export class RecordsDeleter {
     };
     this.#client.ask(leader.nodeId, deleteRecordsApi, body, requestTimeoutMs, (response) => {
       const { errorCode, lowWatermark = -1 } = response?.topics[0]?.partitions[0] ?? {};
-      const name = errorCode === undefined ? 'no answer' : errorByCode(errorCode).name;
+      const name = errorCode === undefined ? 'no response' : errorByCode(errorCode).name;
       this.#host.note(`delete ${topic}-${partition} before ${offset}: ${name}`);
       if (errorCode === errorCodes.NONE) records.removals.deleted(topic, partition, offset, lowWatermark);
       else if (errorCode !== undefined) {

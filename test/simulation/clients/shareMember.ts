@@ -112,7 +112,7 @@ export class ShareMember {
         if (assigned !== undefined) this.#host.note(`${name} of ${group} reads [${assigned}]`);
         this.#partitions = assigned ?? this.#partitions;
       } else {
-        this.#note('beat', response?.errorCode);
+        this.#note('heartbeat', response?.errorCode);
         this.#coordinator = undefined;
         if (response !== undefined) this.#epoch = 0;
       }
@@ -185,7 +185,7 @@ export class ShareMember {
         this.#open();
         return;
       }
-      this.#note(`word about ${partition}`, error);
+      this.#note(`acknowledgement of ${partition}`, error);
       this.#tryAgain();
     });
   }
@@ -251,7 +251,7 @@ export class ShareMember {
   }
 
   #note(what: string, error: number | undefined): void {
-    const why = error === undefined ? 'no answer' : errorByCode(error).name;
+    const why = error === undefined ? 'no response' : errorByCode(error).name;
     this.#host.note(`${what}, ${this.#options.name}: ${why}`);
   }
 }

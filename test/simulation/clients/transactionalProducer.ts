@@ -257,7 +257,7 @@ export class TransactionalProducer {
   }
 
   #cannot(what: string, code: Code): void {
-    const why = code === undefined ? 'no answer' : errorByCode(code).name;
+    const why = code === undefined ? 'no response' : errorByCode(code).name;
     this.#host.note(`${this.name} cannot ${what}: ${why}`);
   }
 

@@ -82,7 +82,9 @@ export class WireClient {
         return;
       }
       if (found !== correlationId) {
-        throw new SafetyViolation(`${this.name} asked ${correlationId} and was answered ${found}`);
+        throw new SafetyViolation(
+          `${this.name} expected correlation ID ${correlationId} but received ${found}`,
+        );
       }
       decodeResponseHeader(reader, api, version);
       reply(api.response.read(version, reader) as Decoded<A['response']>);
@@ -133,7 +135,7 @@ export class WireClient {
 
   #received(waiting: Link['waiting'], frame: Buffer): void {
     const first = waiting.shift();
-    if (first === undefined) throw new SafetyViolation(`${this.name} got an answer that it did not ask for`);
+    if (first === undefined) throw new SafetyViolation(`${this.name} received a response without a request`);
     first.timer.cancel();
     first.answer(new Reader(frame), frame.readInt32BE(0));
   }
