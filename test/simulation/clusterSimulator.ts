@@ -9,16 +9,16 @@ import { coordinatorPartition, offsetsTopicName } from '../../src/broker/group/c
 import type { MessageCarrier } from '../../src/broker/peers.ts';
 import { Timers } from '../../src/broker/timers.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
-import { ClusterEye } from './checkers/clusterEye.ts';
+import { ClusterInspector } from './checkers/clusterEye.ts';
 import { CompactionChecker } from './checkers/compactionChecker.ts';
 import { LeadershipChecker } from './checkers/leadershipChecker.ts';
 import { MetadataChecker } from './checkers/metadataChecker.ts';
 import { OffsetsChecker } from './checkers/offsetsChecker.ts';
 import { OwnerChecker } from './checkers/ownerChecker.ts';
 import { RecordsChecker } from './checkers/recordsChecker.ts';
-import { Removals } from './checkers/removals.ts';
+import { DeletionTracker } from './checkers/removals.ts';
 import { ReplicaChecker } from './checkers/replicaChecker.ts';
-import { ReplicaWatch } from './checkers/replicaWatch.ts';
+import { ReplicaWatcher } from './checkers/replicaWatch.ts';
 import { TransactionLedger } from './checkers/transactionLedger.ts';
 import { check } from './checkers/violation.ts';
 import type { ClientHost } from './clients/clientHost.ts';
@@ -145,14 +145,14 @@ class ClusterSimulator {
   readonly #clients: ClientNetwork;
   readonly #disks: SimulatedDisks | undefined;
   readonly #cluster: Cluster;
-  readonly #eye: ClusterEye;
+  readonly #eye: ClusterInspector;
   readonly #records: RecordsChecker;
   readonly #owners = new OwnerChecker();
   readonly #offsets: OffsetsChecker;
   readonly #compaction: CompactionChecker;
   readonly #leadership: LeadershipChecker;
   readonly #metadata: MetadataChecker;
-  readonly #replicas: ReplicaWatch;
+  readonly #replicas: ReplicaWatcher;
   readonly #faults: Faults;
   readonly #workload: Workload;
   #jumpBy = 0;
@@ -190,8 +190,8 @@ class ClusterSimulator {
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.#clients = new ClientNetwork({ cluster: this.#cluster, timers: this.#timers, random: stream(3) });
-    this.#eye = new ClusterEye(this.#cluster);
-    this.#records = new RecordsChecker(this.#eye, new Removals(this.#eye, isCapped), (topic) =>
+    this.#eye = new ClusterInspector(this.#cluster);
+    this.#records = new RecordsChecker(this.#eye, new DeletionTracker(this.#eye, isCapped), (topic) =>
       this.#workload.minInsyncReplicas(topic),
     );
     this.#offsets = new OffsetsChecker(this.#eye);
@@ -199,7 +199,7 @@ class ClusterSimulator {
     this.#metadata = new MetadataChecker(this.#eye);
     this.#leadership = this.#makeLeadershipChecker();
     const observers = [this.#leadership, new ReplicaChecker(this.#eye), this.#compaction];
-    this.#replicas = new ReplicaWatch(this.#eye, observers);
+    this.#replicas = new ReplicaWatcher(this.#eye, observers);
     this.#faults = this.#makeFaults(stream(4));
     const host = this.#clientHost(stream(5));
     this.#workload = new Workload(host, this.#eye, this.#climate, options);
@@ -241,7 +241,7 @@ class ClusterSimulator {
     // Longer than any message is under way: what strays from before the end is still a fault.
     this.#runUntil(from + 2_000, () => false);
     const calm = this.#timers.now;
-    this.#clients.onUnanswered = (what, since) =>
+    this.#clients.onRequestTimeout = (what, since) =>
       check(since < calm, `${what} has waited since ${since - epoch}`);
     this.#workload.finish();
     this.#settle('all replicas are in sync', () => this.#cluster.isReady && this.#allInSync());
@@ -252,10 +252,10 @@ class ClusterSimulator {
     this.#settle('replicas know what is committed', () => this.#allInSync() && this.#allCommitted());
     // That may have been more than consumers could be shown before.
     this.#settle('everything is consumed again', () => this.#workload.isConsumed);
-    this.#records.endsWell();
-    this.#offsets.endsWell();
-    this.#compaction.endsWell();
-    this.#workload.endsWell();
+    this.#records.checkFinalState();
+    this.#offsets.checkFinalState();
+    this.#compaction.checkFinalState();
+    this.#workload.checkFinalState();
     const recoveryMs = this.#timers.now - from;
     this.#fallsSilent();
     return recoveryMs;
@@ -268,7 +268,7 @@ class ClusterSimulator {
     if (nodeId === undefined || nodeIds.length < 3) return;
     this.#note(`kill ${nodeId}, with all else well`);
     this.#cluster.killNode(nodeId);
-    this.#clients.nodeGone(nodeId);
+    this.#clients.disconnectNode(nodeId);
     this.#settle(`nobody waits for ${nodeId}`, () => !this.#leadsStill(nodeId));
     this.#cluster.startNode(nodeId);
     this.#settle('all replicas are in sync again', () => this.#cluster.isReady && this.#allInSync());
@@ -320,9 +320,9 @@ class ClusterSimulator {
     check(this.#stepsNow < 10_000, 'time does not go on');
     this.#cluster.advanceTo(now);
     this.#timers.advanceTo(now);
-    this.#leadership.look();
-    this.#replicas.look();
-    this.#metadata.look();
+    this.#leadership.poll();
+    this.#replicas.poll();
+    this.#metadata.poll();
   }
 
   #allInSync(): boolean {
@@ -382,8 +382,8 @@ class ClusterSimulator {
       random,
       reopened: (nodeId, before, after) => {
         const { powerCuts } = this.#eye;
-        if (powerCuts.isDamaged(nodeId)) this.#leadership.damage(nodeId);
-        powerCuts.reopened(nodeId, before, after);
+        if (powerCuts.isDamaged(nodeId)) this.#leadership.markDamaged(nodeId);
+        powerCuts.onReopened(nodeId, before, after);
       },
     });
   }
@@ -434,7 +434,7 @@ class ClusterSimulator {
       note: (event) => this.#note(event),
       leaderEpoch: (nodeId, topic, partition) => this.#leaderEpoch(nodeId, topic, partition),
       isCompactedAway: (place, producerId, baseSequence) => {
-        const found = this.#eye.sequencesOf(place, producerId);
+        const found = this.#eye.baseSequences(place, producerId);
         const isGone = !found.includes(baseSequence) && found.some((other) => other > baseSequence);
         return isGone && this.#eye.isCompacted(place.topic);
       },

@@ -7,7 +7,7 @@
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
 import type { Timers } from '../../src/broker/timers.ts';
-import type { PowerCuts } from './checkers/powerCuts.ts';
+import type { PowerCutTracker } from './checkers/powerCuts.ts';
 import type { ClientNetwork } from './clients/clientNetwork.ts';
 import type { Climate } from './climates.ts';
 import { damageFiles, sparedCopies } from './diskDamage.ts';
@@ -21,7 +21,7 @@ export interface FaultHost {
   readonly clients: ClientNetwork;
   /** Where disks can lose something, they and what is known of it. */
   readonly disks: SimulatedDisks | undefined;
-  readonly powerCuts: PowerCuts;
+  readonly powerCuts: PowerCutTracker;
   /** The newest metadata that any node has. */
   readonly image: MetadataImage | undefined;
   random(): number;
@@ -57,7 +57,7 @@ export class Faults {
 
   /** A node that was in a controlled stop when the faults ended comes back too. */
   stopped(nodeId: number): void {
-    this.#host.clients.nodeGone(nodeId);
+    this.#host.clients.disconnectNode(nodeId);
     this.#host.note(`${nodeId} has stopped`);
     if (this.#calm) this.#soon(100, () => this.#startNode(nodeId), true);
     else this.#restartLater(nodeId);
@@ -131,11 +131,11 @@ export class Faults {
     const { cluster, clients, disks, network, powerCuts } = this.#host;
     if (cluster.broker(nodeId) === undefined) return;
     if (this.#isNeeded(nodeId)) return;
-    const cutsPower = disks !== undefined && powerCuts.isCovered(nodeId) && this.#chance(0.8);
+    const cutsPower = disks !== undefined && powerCuts.canLosePower(nodeId) && this.#chance(0.8);
     if (!cutsPower) this.#host.note(`kill ${nodeId}`);
     cluster.killNode(nodeId);
     if (this.#chance(0.5)) network.lose(nodeId);
-    clients.nodeGone(nodeId);
+    clients.disconnectNode(nodeId);
     if (cutsPower) this.#losePower(nodeId, disks);
     this.#restartLater(nodeId);
   }
@@ -145,11 +145,11 @@ export class Faults {
    * that they stop: who is not answered when it registers again cannot prove that it had stopped.
    */
   #isNeeded(nodeId: number): boolean {
-    return (this.#host.powerCuts.atStake ?? nodeId) !== nodeId;
+    return (this.#host.powerCuts.atRiskNode ?? nodeId) !== nodeId;
   }
 
   #losePower(nodeId: number, disks: SimulatedDisks): void {
-    this.#host.powerCuts.cut(nodeId);
+    this.#host.powerCuts.onPowerCut(nodeId);
     const lost = disks.cutPower(nodeId);
     this.#host.note(`power cut of ${nodeId}: ${lost} operations lost`);
   }
@@ -161,7 +161,7 @@ export class Faults {
    */
   #restartProcess(disks: SimulatedDisks): boolean {
     const { cluster, clients, network, powerCuts } = this.#host;
-    if (powerCuts.atStake !== undefined || powerCuts.unregistered !== undefined) return false;
+    if (powerCuts.atRiskNode !== undefined || powerCuts.unregistered !== undefined) return false;
     const isCrash = this.#chance(0.5);
     this.#host.note(isCrash ? 'the process is killed' : 'the process ends in order');
     const spared = sparedCopies(this.#host);
@@ -169,10 +169,10 @@ export class Faults {
     for (const nodeId of cluster.nodeIds) {
       cluster.killNode(nodeId);
       network.lose(nodeId);
-      clients.nodeGone(nodeId);
+      clients.disconnectNode(nodeId);
     }
     disks.reopenAll((nodeId, files) => {
-      powerCuts.damage(nodeId);
+      powerCuts.markDamaged(nodeId);
       damageFiles(this.#host, spared, nodeId, files);
     });
     for (const nodeId of cluster.nodeIds) this.#startNode(nodeId);

@@ -6,7 +6,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { extrasOf } from './clients/workload.ts';
+import { defaultExtras } from './clients/workload.ts';
 import { type History, type HistoryOutcome, runHistories } from './histories.ts';
 
 const { values } = parseArgs({
@@ -52,7 +52,7 @@ function* histories(): Generator<History> {
     const shareGroup = values['share-group'];
     const streamsGroup = values['streams-group'];
     const isSaid = plain || transactions || consumerGroup || shareGroup || streamsGroup;
-    const extras = isSaid ? { transactions, consumerGroup, shareGroup, streamsGroup } : extrasOf(seed);
+    const extras = isSaid ? { transactions, consumerGroup, shareGroup, streamsGroup } : defaultExtras(seed);
     yield { seed, durationMs: seconds * 1000, trace, ...extras };
   }
 }

@@ -20,31 +20,31 @@ import {
   readProducerId,
 } from '../../../src/protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
-import { PowerCuts } from './powerCuts.ts';
+import { PowerCutTracker } from './powerCuts.ts';
 
-export interface ReplicaPlace {
+export interface ReplicaId {
   readonly nodeId: number;
   readonly topic: string;
   readonly partition: number;
 }
 
-export class ClusterEye {
+export class ClusterInspector {
   readonly cluster: Cluster;
-  readonly powerCuts: PowerCuts;
-  #newest: MetadataImage | undefined;
+  readonly powerCuts: PowerCutTracker;
+  #latestImage: MetadataImage | undefined;
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
-    this.powerCuts = new PowerCuts(cluster, () => this.image);
+    this.powerCuts = new PowerCutTracker(cluster, () => this.image);
   }
 
   /** The image with the highest offset seen so far, also when the node that had it is down. */
   get image(): MetadataImage | undefined {
     for (const nodeId of this.cluster.nodeIds) {
       const image = this.cluster.broker(nodeId)?.image;
-      if (image !== undefined && image.offset > (this.#newest?.offset ?? -1)) this.#newest = image;
+      if (image !== undefined && image.offset > (this.#latestImage?.offset ?? -1)) this.#latestImage = image;
     }
-    return this.#newest;
+    return this.#latestImage;
   }
 
   registration(topic: string, partition: number): PartitionRegistration | undefined {
@@ -55,17 +55,17 @@ export class ClusterEye {
    * The in-sync replicas that may lead next: one whose power was cut must register first, and is not in sync
    * then.
    */
-  inSync(registration: PartitionRegistration | undefined): readonly number[] {
+  electableIsr(registration: PartitionRegistration | undefined): readonly number[] {
     const { unregistered } = this.powerCuts;
     const isr = registration?.isr ?? [];
     return unregistered === undefined ? isr : isr.filter((nodeId) => nodeId !== unregistered);
   }
 
   /** The leader's replica, while that runs. */
-  leading(topic: string, partition: number): Partition | undefined {
-    const found = this.image?.topicsByName.get(topic);
-    const leader = found?.partitions[partition]?.leader ?? -1;
-    return found && this.cluster.broker(leader)?.replicas.find(found.id, partition);
+  leaderReplica(topic: string, partition: number): Partition | undefined {
+    const topicImage = this.image?.topicsByName.get(topic);
+    const leader = topicImage?.partitions[partition]?.leader ?? -1;
+    return topicImage && this.cluster.broker(leader)?.replicas.find(topicImage.id, partition);
   }
 
   /**
@@ -83,13 +83,13 @@ export class ClusterEye {
   }
 
   /** Base sequences of a producer's batches on a node's disk. */
-  sequencesOf({ nodeId, topic, partition }: ReplicaPlace, producerId: number): readonly number[] {
+  baseSequences({ nodeId, topic, partition }: ReplicaId, producerId: number): readonly number[] {
     const sequences: number[] = [];
     for (const segment of this.log(nodeId, topic, partition)?.segments ?? []) {
-      for (let at = segment.first(); !segment.isEnd(at); at = segment.next(at)) {
-        const bytes = segment.bytes(at);
-        if (readProducerId(bytes, at.position) === producerId)
-          sequences.push(readBaseSequence(bytes, at.position));
+      for (let cursor = segment.first(); !segment.isEnd(cursor); cursor = segment.next(cursor)) {
+        const bytes = segment.bytes(cursor);
+        if (readProducerId(bytes, cursor.position) === producerId)
+          sequences.push(readBaseSequence(bytes, cursor.position));
       }
     }
     return sequences;
@@ -108,9 +108,9 @@ export class ClusterEye {
     const end = Math.min(baseOffset + count, log?.logEndOffset ?? 0);
     for (let offset = Math.max(baseOffset, log?.logStartOffset ?? 0); log !== undefined && offset < end; ) {
       const { records, nextOffset } = log.read(offset, 1, log.logEndOffset, true);
-      for (const record of recordsIn(records)) {
+      for (const record of dataRecords(records)) {
         if (record.offset >= baseOffset && record.offset < end) {
-          values[record.offset - baseOffset] = textOf(record.value);
+          values[record.offset - baseOffset] = decodeText(record.value);
         }
       }
       if (nextOffset <= offset) break;
@@ -133,7 +133,7 @@ export class ClusterEye {
 }
 
 /** The data records of whole batches, in order. */
-export function* recordsIn(buffers: readonly Buffer[]): Generator<DecodedRecord> {
+export function* dataRecords(buffers: readonly Buffer[]): Generator<DecodedRecord> {
   for (const buffer of buffers) {
     for (const position of batchPositions(buffer)) {
       if (!isControl(buffer, position)) yield* decodeRecords(batchView(buffer, position));
@@ -145,7 +145,7 @@ export function* recordsIn(buffers: readonly Buffer[]): Generator<DecodedRecord>
  * What a consumer of committed messages reads, in the order of the log, once no transaction is open: all but
  * what was aborted. Compaction may have removed the marker of a commit.
  */
-export function committedIn(bytes: Buffer): readonly DecodedRecord[] {
+export function committedRecords(bytes: Buffer): readonly DecodedRecord[] {
   const open = new Map<number, DecodedRecord[]>();
   const committed: DecodedRecord[] = [];
   for (const position of batchPositions(bytes)) {
@@ -160,9 +160,9 @@ export function committedIn(bytes: Buffer): readonly DecodedRecord[] {
     } else committed.push(...records);
   }
   for (const records of open.values()) committed.push(...records);
-  return committed.toSorted((one, other) => one.offset - other.offset);
+  return committed.toSorted((a, b) => a.offset - b.offset);
 }
 
-export function textOf(bytes: Buffer | null): string {
+export function decodeText(bytes: Buffer | null): string {
   return bytes === null ? '' : bytes.toString();
 }

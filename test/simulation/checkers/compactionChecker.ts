@@ -6,20 +6,20 @@
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
-import { type ClusterEye, committedIn, textOf } from './clusterEye.ts';
+import { type ClusterInspector, committedRecords, decodeText } from './clusterEye.ts';
 import type { ReplicaObserver } from './replicaWatch.ts';
 import { check } from './violation.ts';
 
 /** The last number of each key; undefined when a tombstone was last. */
 export type KeyState = ReadonlyMap<string, number | undefined>;
 
-interface Acknowledged {
+interface AcknowledgedRecord {
   readonly partition: number;
   readonly offset: number;
   readonly number: number;
 }
 
-export interface Expectation {
+export interface ReplayExpectation {
   readonly numbers: ReadonlyMap<string, number>;
   /**
    * After the last of them, and after all that compaction may have gone by: a new leader may not tell as much
@@ -29,20 +29,20 @@ export interface Expectation {
 }
 
 export class CompactionChecker implements ReplicaObserver {
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   /** Numbers of the tombstones of each key. */
   readonly #tombstones = new Map<string, number[]>();
-  readonly #acknowledged = new Map<string, Acknowledged>();
+  readonly #acknowledged = new Map<string, AcknowledgedRecord>();
   /** By partition, the highest high watermark that any replica had. */
   readonly #committed = new Map<number, number>();
   #replays = 0;
 
-  constructor(eye: ClusterEye) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector) {
+    this.#inspector = inspector;
   }
 
   replicaChanged(_nodeId: number, { topic, index, highWatermark }: Partition): void {
-    if (topic.name.startsWith('__') || !this.#eye.isCompacted(topic.name)) return;
+    if (topic.name.startsWith('__') || !this.#inspector.isCompacted(topic.name)) return;
     this.#committed.set(index, Math.max(this.#committed.get(index) ?? 0, highWatermark));
   }
 
@@ -55,23 +55,23 @@ export class CompactionChecker implements ReplicaObserver {
   get removedRecords(): number {
     let removed = 0;
     for (const { topic, partition, leader } of this.#partitions()) {
-      const log = this.#eye.log(leader, topic, partition);
+      const log = this.#inspector.log(leader, topic, partition);
       if (log !== undefined)
-        removed += log.logEndOffset - log.logStartOffset - recordsOf(this.#eye, log).length;
+        removed += log.logEndOffset - log.logStartOffset - readCommittedRecords(this.#inspector, log).length;
     }
     return removed;
   }
 
-  sent(key: string, number: number, isTombstone: boolean): void {
+  onSent(key: string, number: number, isTombstone: boolean): void {
     if (!isTombstone) return;
     const numbers = this.#tombstones.get(key) ?? [];
     this.#tombstones.set(key, numbers);
     numbers.push(number);
   }
 
-  acknowledged(key: string, partition: number, offset: number, number: number): void {
-    const known = this.#acknowledged.get(key);
-    if (known === undefined || known.number < number)
+  onAcknowledged(key: string, partition: number, offset: number, number: number): void {
+    const previous = this.#acknowledged.get(key);
+    if (previous === undefined || previous.number < number)
       this.#acknowledged.set(key, { partition, offset, number });
   }
 
@@ -79,11 +79,13 @@ export class CompactionChecker implements ReplicaObserver {
    * What a replay that begins now must find at least: the last acknowledged record of each of a partition's
    * keys.
    */
-  acknowledgedSoFar(partition: number): Expectation {
-    const own = [...this.#acknowledged].filter(([, acknowledged]) => acknowledged.partition === partition);
+  acknowledgedSoFar(partition: number): ReplayExpectation {
+    const entries = [...this.#acknowledged].filter(
+      ([, acknowledged]) => acknowledged.partition === partition,
+    );
     return {
-      numbers: new Map(own.map(([key, { number }]) => [key, number])),
-      endOffset: own.reduce(
+      numbers: new Map(entries.map(([key, { number }]) => [key, number])),
+      endOffset: entries.reduce(
         (end, [, { offset }]) => Math.max(end, offset + 1),
         this.#committed.get(partition) ?? 0,
       ),
@@ -95,38 +97,40 @@ export class CompactionChecker implements ReplicaObserver {
    * @param upTo where he stopped: a new leader may not tell yet what the one before has acknowledged
    * @param expected `acknowledgedSoFar` when he began
    */
-  replayed(who: string, state: KeyState, upTo: number, expected: Expectation): void {
+  onReplayed(reader: string, state: KeyState, upTo: number, expected: ReplayExpectation): void {
     if (upTo < expected.endOffset) return;
     this.#replays += 1;
     for (const [key, number] of expected.numbers) {
-      const found = state.get(key);
-      if (found !== undefined && found >= number) continue;
+      const actual = state.get(key);
+      if (actual !== undefined && actual >= number) continue;
       const deleted = this.#tombstones.get(key)?.some((tombstone) => tombstone >= number) === true;
       check(
-        found === undefined && deleted,
-        `${who} finds ${found} for ${key}, and ${number} was acknowledged`,
+        actual === undefined && deleted,
+        `${reader} finds ${actual} for ${key}, and ${number} was acknowledged`,
       );
     }
   }
 
   /** Once all is quiet. */
-  endsWell(): void {
+  checkFinalState(): void {
     for (const { topic, partition, replicas } of this.#partitions()) {
-      const logs = replicas.map((nodeId) => this.#eye.log(nodeId, topic, partition));
-      const [first = [], ...others] = logs.map((log) => (log === undefined ? [] : recordsOf(this.#eye, log)));
+      const logs = replicas.map((nodeId) => this.#inspector.log(nodeId, topic, partition));
+      const [first = [], ...others] = logs.map((log) =>
+        log === undefined ? [] : readCommittedRecords(this.#inspector, log),
+      );
       const name = `${topic}-${partition}`;
       others.forEach((records, index) => {
-        sameState(`replicas ${replicas[0]} and ${replicas[index + 1]} of ${name}`, first, records);
+        checkSameState(`replicas ${replicas[0]} and ${replicas[index + 1]} of ${name}`, first, records);
       });
       if (!topic.startsWith('__')) {
-        this.replayed(`a look at ${name}`, stateOf(first), Infinity, this.acknowledgedSoFar(partition));
+        this.onReplayed(`a look at ${name}`, toKeyState(first), Infinity, this.acknowledgedSoFar(partition));
       }
     }
   }
 
   *#partitions() {
-    for (const topic of this.#eye.image?.topicsByName.values() ?? []) {
-      if (!this.#eye.isCompacted(topic.name)) continue;
+    for (const topic of this.#inspector.image?.topicsByName.values() ?? []) {
+      if (!this.#inspector.isCompacted(topic.name)) continue;
       for (const [partition, { leader, replicas }] of topic.partitions.entries()) {
         yield { topic: topic.name, partition, leader, replicas };
       }
@@ -135,24 +139,27 @@ export class CompactionChecker implements ReplicaObserver {
 }
 
 /** Takes in records in the order of the log. */
-export function stateOf(records: readonly DecodedRecord[]): KeyState {
+export function toKeyState(records: readonly DecodedRecord[]): KeyState {
   return new Map(
-    records.map(({ key, value }) => [textOf(key), value === null ? undefined : Number(textOf(value))]),
+    records.map(({ key, value }) => [
+      decodeText(key),
+      value === null ? undefined : Number(decodeText(value)),
+    ]),
   );
 }
 
-function sameState(who: string, a: readonly DecodedRecord[], b: readonly DecodedRecord[]): void {
+function checkSameState(reader: string, a: readonly DecodedRecord[], b: readonly DecodedRecord[]): void {
   const [lastOfA, lastOfB] = [lastValues(a), lastValues(b)];
   for (const key of new Set([...lastOfA.keys(), ...lastOfB.keys()])) {
-    check(lastOfA.get(key) === lastOfB.get(key), `${who} have different values for ${key}`);
+    check(lastOfA.get(key) === lastOfB.get(key), `${reader} have different values for ${key}`);
   }
   const byOffset = new Map(a.map((record) => [record.offset, record]));
   for (const record of b) {
     const other = byOffset.get(record.offset);
     const isSame =
       other === undefined ||
-      (bytesOf(other.key) === bytesOf(record.key) && bytesOf(other.value) === bytesOf(record.value));
-    check(isSame, `${who} differ at offset ${record.offset}`);
+      (toLatin1(other.key) === toLatin1(record.key) && toLatin1(other.value) === toLatin1(record.value));
+    check(isSame, `${reader} differ at offset ${record.offset}`);
   }
 }
 
@@ -160,16 +167,16 @@ function sameState(who: string, a: readonly DecodedRecord[], b: readonly Decoded
 function lastValues(records: readonly DecodedRecord[]): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { key, value } of records) {
-    if (value === null) values.delete(bytesOf(key));
-    else values.set(bytesOf(key), bytesOf(value));
+    if (value === null) values.delete(toLatin1(key));
+    else values.set(toLatin1(key), toLatin1(value));
   }
   return values;
 }
 
-function bytesOf(bytes: Buffer | null): string {
+function toLatin1(bytes: Buffer | null): string {
   return bytes === null ? 'null' : bytes.toString('latin1');
 }
 
-function recordsOf(eye: ClusterEye, log: Log): readonly DecodedRecord[] {
-  return committedIn(eye.bytesBefore(log, log.logEndOffset));
+function readCommittedRecords(inspector: ClusterInspector, log: Log): readonly DecodedRecord[] {
+  return committedRecords(inspector.bytesBefore(log, log.logEndOffset));
 }

@@ -4,7 +4,7 @@
  * committed.
  */
 import type { Partition } from '../../../src/broker/replica/partition.ts';
-import type { ClusterEye } from './clusterEye.ts';
+import type { ClusterInspector } from './clusterEye.ts';
 import type { ReplicaObserver, ReplicaState } from './replicaWatch.ts';
 import { check } from './violation.ts';
 
@@ -18,7 +18,7 @@ export interface LeadershipEvents {
 }
 
 export class LeadershipChecker implements ReplicaObserver {
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   readonly #events: LeadershipEvents;
   /** By `topicId:partition:leaderEpoch`. */
   readonly #leaders = new Map<string, number>();
@@ -29,8 +29,8 @@ export class LeadershipChecker implements ReplicaObserver {
   /** Nodes that are about to start from damaged files. */
   readonly #damaged = new Set<number>();
 
-  constructor(eye: ClusterEye, events: LeadershipEvents) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector, events: LeadershipEvents) {
+    this.#inspector = inspector;
     this.#events = events;
   }
 
@@ -50,14 +50,14 @@ export class LeadershipChecker implements ReplicaObserver {
    * A node's files have been damaged while no node ran. It may forget an epoch that nobody else has heard of,
    * and so none in which somebody was elected.
    */
-  damage(nodeId: number): void {
+  markDamaged(nodeId: number): void {
     this.#damaged.add(nodeId);
   }
 
   /** Epochs of the quorum, and who is controller in them. */
-  look(): void {
-    for (const nodeId of this.#eye.cluster.nodeIds) {
-      const broker = this.#eye.cluster.broker(nodeId);
+  poll(): void {
+    for (const nodeId of this.#inspector.cluster.nodeIds) {
+      const broker = this.#inspector.cluster.broker(nodeId);
       if (broker === undefined) continue;
       const { epoch } = broker.quorum;
       const before = this.#quorumEpochs.get(nodeId) ?? 0;
@@ -67,24 +67,27 @@ export class LeadershipChecker implements ReplicaObserver {
         this.#quorumEpochs.set(nodeId, epoch);
       }
       this.#damaged.delete(nodeId);
-      if (broker.controller !== undefined) this.#controls(nodeId, epoch);
+      if (broker.controller !== undefined) this.#checkController(nodeId, epoch);
     }
   }
 
   replicaChanged(nodeId: number, partition: Partition, before: ReplicaState | undefined): void {
     const { leaderEpoch, role, log } = partition;
     if (before !== undefined && leaderEpoch < before.leaderEpoch) {
-      check(false, `${nameOf(partition, nodeId)}: leader epoch ${before.leaderEpoch}, then ${leaderEpoch}`);
+      check(
+        false,
+        `${formatReplica(partition, nodeId)}: leader epoch ${before.leaderEpoch}, then ${leaderEpoch}`,
+      );
     }
-    if (role === 'leader') this.#leads(nodeId, partition);
+    if (role === 'leader') this.#checkLeader(nodeId, partition);
     const isShorter = before !== undefined && log.logEndOffset < before.logEndOffset;
-    if (role === 'leader' || isShorter) this.#inSyncHold(partition);
+    if (role === 'leader' || isShorter) this.#checkIsrHasCommitted(partition);
     if (before === undefined) return;
     if (role === 'leader' && partition.highWatermark > before.highWatermark) this.#events.committed(nodeId);
     if (role === 'follower' && isShorter) this.#events.truncated(partition.leader);
   }
 
-  #controls(nodeId: number, epoch: number): void {
+  #checkController(nodeId: number, epoch: number): void {
     const other = this.#controllers.get(epoch);
     if (other === nodeId) return;
     check(other === undefined, `${other} and ${nodeId} are both controller of epoch ${epoch}`);
@@ -92,7 +95,7 @@ export class LeadershipChecker implements ReplicaObserver {
     this.#events.controller(nodeId, epoch);
   }
 
-  #leads(nodeId: number, { key, leaderEpoch, topic, index }: Partition): void {
+  #checkLeader(nodeId: number, { key, leaderEpoch, topic, index }: Partition): void {
     const term = `${key}:${leaderEpoch}`;
     const other = this.#leaders.get(term);
     if (other === nodeId) return;
@@ -105,18 +108,18 @@ export class LeadershipChecker implements ReplicaObserver {
    * What a leader has called committed lies on every replica that the newest metadata calls in sync:
    * whichever of them leads next, and however soon, has it.
    */
-  #inSyncHold({ key, role, highWatermark, topic, index }: Partition): void {
+  #checkIsrHasCommitted({ key, role, highWatermark, topic, index }: Partition): void {
     const before = this.#committed.get(key) ?? 0;
     const committed = role === 'leader' ? Math.max(before, highWatermark) : before;
     this.#committed.set(key, committed);
-    for (const replica of this.#eye.inSync(this.#eye.image?.partition(topic.id, index))) {
-      const end = this.#eye.cluster.disk(replica).log(topic.id, index)?.logEndOffset ?? 0;
+    for (const replica of this.#inspector.electableIsr(this.#inspector.image?.partition(topic.id, index))) {
+      const end = this.#inspector.cluster.disk(replica).log(topic.id, index)?.logEndOffset ?? 0;
       if (end >= committed) continue;
       check(false, `${topic.name}-${index}: committed up to ${committed}, in-sync ${replica} ends at ${end}`);
     }
   }
 }
 
-export function nameOf({ topic, index }: Partition, nodeId: number): string {
+export function formatReplica({ topic, index }: Partition, nodeId: number): string {
   return `${topic.name}-${index} on ${nodeId}`;
 }

@@ -7,23 +7,23 @@ import type {
   PartitionRegistration,
   ResourceConfigs,
 } from '../../../src/broker/controller/metadataImage.ts';
-import type { ClusterEye } from './clusterEye.ts';
+import type { ClusterInspector } from './clusterEye.ts';
 import { check } from './violation.ts';
 
 export class MetadataChecker {
-  readonly #eye: ClusterEye;
-  readonly #known = new Map<number, string>();
-  readonly #seen = new Map<MetadataImage, number>();
+  readonly #inspector: ClusterInspector;
+  readonly #imagesByOffset = new Map<number, string>();
+  readonly #comparedOffsets = new Map<MetadataImage, number>();
   readonly #epochs = new Map<string, { readonly leaderEpoch: number; readonly partitionEpoch: number }>();
-  #newest = -1;
+  #latestOffset = -1;
 
-  constructor(eye: ClusterEye) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector) {
+    this.#inspector = inspector;
   }
 
-  look(): void {
-    for (const nodeId of this.#eye.cluster.nodeIds) {
-      const broker = this.#eye.cluster.broker(nodeId);
+  poll(): void {
+    for (const nodeId of this.#inspector.cluster.nodeIds) {
+      const broker = this.#inspector.cluster.broker(nodeId);
       if (broker === undefined) continue;
       this.#compare(`node ${nodeId}`, broker.image);
       const { controller } = broker;
@@ -31,39 +31,49 @@ export class MetadataChecker {
       if (controller === undefined || controller.state.image.offset !== broker.image.offset) continue;
       this.#compare(`controller ${nodeId}`, controller.state.image);
     }
-    const image = this.#eye.image;
-    if (image === undefined || image.offset === this.#newest) return;
-    this.#newest = image.offset;
-    this.#grows(image);
+    const image = this.#inspector.image;
+    if (image === undefined || image.offset === this.#latestOffset) return;
+    this.#latestOffset = image.offset;
+    this.#checkPartitions(image);
   }
 
-  #compare(who: string, image: MetadataImage): void {
-    if (image.offset < 0 || this.#seen.get(image) === image.offset) return;
-    this.#seen.set(image, image.offset);
-    const now = describe(image);
-    const known = this.#known.get(image.offset);
-    check(known === undefined || known === now, `${who} at offset ${image.offset}: ${now}, others ${known}`);
-    this.#known.set(image.offset, now);
+  #compare(source: string, image: MetadataImage): void {
+    if (image.offset < 0 || this.#comparedOffsets.get(image) === image.offset) return;
+    this.#comparedOffsets.set(image, image.offset);
+    const actual = serializeImage(image);
+    const expected = this.#imagesByOffset.get(image.offset);
+    check(
+      expected === undefined || expected === actual,
+      `${source} at offset ${image.offset}: ${actual}, others ${expected}`,
+    );
+    this.#imagesByOffset.set(image.offset, actual);
   }
 
-  #grows(image: MetadataImage): void {
+  #checkPartitions(image: MetadataImage): void {
     for (const topic of image.topicsById.values()) {
       topic.partitions.forEach((partition, index) => {
-        inKeeping(`${topic.name}-${index}`, partition, image);
+        checkPartitionInvariants(`${topic.name}-${index}`, partition, image);
         const { leaderEpoch, partitionEpoch } = partition;
         const key = `${topic.id}:${index}`;
         const before = this.#epochs.get(key);
-        const grows =
+        const isMonotonic =
           before === undefined ||
           (leaderEpoch >= before.leaderEpoch && partitionEpoch >= before.partitionEpoch);
-        check(grows, `${topic.name}-${index}: epochs ${leaderEpoch}/${partitionEpoch} after ${show(before)}`);
+        check(
+          isMonotonic,
+          `${topic.name}-${index}: epochs ${leaderEpoch}/${partitionEpoch} after ${formatEpochs(before)}`,
+        );
         this.#epochs.set(key, { leaderEpoch, partitionEpoch });
       });
     }
   }
 }
 
-function inKeeping(name: string, partition: PartitionRegistration, image: MetadataImage): void {
+function checkPartitionInvariants(
+  name: string,
+  partition: PartitionRegistration,
+  image: MetadataImage,
+): void {
   const { leader, isr, elr, lastKnownElr, replicas } = partition;
   const rules: readonly (readonly [string, boolean])[] = [
     ['has its leader in the ISR', leader === -1 || isr.includes(leader)],
@@ -78,22 +88,24 @@ function inKeeping(name: string, partition: PartitionRegistration, image: Metada
   }
 }
 
-function describe(image: MetadataImage): string {
+function serializeImage(image: MetadataImage): string {
   const topics = [...image.topicsById.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   return JSON.stringify({
     brokers: [...image.brokers.values()].sort((a, b) => a.id - b.id),
     topics,
-    configs: [...image.allConfigs()].map(describeConfigs).sort(),
+    configs: [...image.allConfigs()].map(serializeConfigs).sort(),
     features: [...image.featureLevels],
     producers: image.nextProducerId,
   });
 }
 
 /** The order in which they were set says nothing. */
-function describeConfigs({ resourceType, resourceName, values }: ResourceConfigs): string {
+function serializeConfigs({ resourceType, resourceName, values }: ResourceConfigs): string {
   return JSON.stringify([resourceType, resourceName, [...values].sort()]);
 }
 
-function show(epochs: { readonly leaderEpoch: number; readonly partitionEpoch: number } | undefined): string {
+function formatEpochs(
+  epochs: { readonly leaderEpoch: number; readonly partitionEpoch: number } | undefined,
+): string {
   return `${epochs?.leaderEpoch}/${epochs?.partitionEpoch}`;
 }

@@ -3,21 +3,21 @@
  * coordinator tells, and what is before them was processed.
  */
 import { decodeClassicGroupRecord } from '../../../src/broker/group/records.ts';
-import { type ClusterEye, committedIn } from './clusterEye.ts';
+import { type ClusterInspector, committedRecords } from './clusterEye.ts';
 import { check } from './violation.ts';
 
 export class OffsetsChecker {
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   /** The largest offset whose commit was acknowledged, by `group topic-partition`. */
   readonly #committed = new Map<string, number>();
   /** Values that members have processed, by group. */
   readonly #processed = new Map<string, Set<string>>();
 
-  constructor(eye: ClusterEye) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector) {
+    this.#inspector = inspector;
   }
 
-  committed(group: string, partition: string, offset: number): void {
+  onCommitted(group: string, partition: string, offset: number): void {
     const key = `${group} ${partition}`;
     this.#committed.set(key, Math.max(offset, this.#committed.get(key) ?? -1));
   }
@@ -29,16 +29,16 @@ export class OffsetsChecker {
 
   /**
    * A coordinator told a committed offset.
-   * @param atLeast `committedSoFar` when it was asked
+   * @param minOffset `committedSoFar` when it was asked
    */
-  fetched(group: string, partition: string, offset: number, atLeast: number): void {
+  onFetched(group: string, partition: string, offset: number, minOffset: number): void {
     const key = `${group} ${partition}`;
-    check(offset >= atLeast, `${key}: ${offset} is committed, after ${atLeast}`);
+    check(offset >= minOffset, `${key}: ${offset} is committed, after ${minOffset}`);
     // What was told must not go back either, acknowledged or not.
-    if (offset >= 0) this.committed(group, partition, offset);
+    if (offset >= 0) this.onCommitted(group, partition, offset);
   }
 
-  processed(group: string, value: string): void {
+  onProcessed(group: string, value: string): void {
     const values = this.#processed.get(group) ?? new Set();
     this.#processed.set(group, values);
     values.add(value);
@@ -49,13 +49,13 @@ export class OffsetsChecker {
   }
 
   /** Once all is quiet: every commit in the log of __consumer_offsets, in its order. */
-  endsWell(): void {
-    const topic = this.#eye.image?.topicsByName.get('__consumer_offsets');
+  checkFinalState(): void {
+    const topic = this.#inspector.image?.topicsByName.get('__consumer_offsets');
     const last = new Map<string, number>();
     topic?.partitions.forEach(({ leader }, index) => {
-      const log = this.#eye.log(leader, topic.name, index);
+      const log = this.#inspector.log(leader, topic.name, index);
       if (log === undefined) return;
-      for (const { key, value } of committedIn(this.#eye.bytesBefore(log, log.logEndOffset))) {
+      for (const { key, value } of committedRecords(this.#inspector.bytesBefore(log, log.logEndOffset))) {
         if (key === null) continue;
         const record = decodeClassicGroupRecord(key, value);
         if (record.type !== 'offset' || record.offset === null) continue;

@@ -5,7 +5,7 @@
  */
 import { check } from './violation.ts';
 
-interface Reader {
+interface PartitionOwner {
   readonly since: number;
   /** Another member that the coordinator knew as a reader of the partition meanwhile. */
   rival: { readonly member: string; readonly since: number } | undefined;
@@ -15,9 +15,9 @@ export class OwnerChecker {
   /** By `group generation partition`. */
   readonly #owners = new Map<string, string>();
   readonly #generations = new Map<string, number>();
-  readonly #changing = new Set<string>();
+  readonly #migratingGroups = new Set<string>();
   /** By `group topic-partition` and member. */
-  readonly #readers = new Map<string, Map<string, Reader>>();
+  readonly #readers = new Map<string, Map<string, PartitionOwner>>();
 
   get generations(): number {
     return new Set([...this.#owners.keys()].map((key) => key.split(' ').slice(0, -1).join(' '))).size;
@@ -27,16 +27,16 @@ export class OwnerChecker {
    * The group changes its protocol when it is empty, and counts from the start then, in Kafka too: its
    * generations tell nothing.
    */
-  changesProtocol(group: string): void {
-    this.#changing.add(group);
+  markMigrating(group: string): void {
+    this.#migratingGroups.add(group);
   }
 
   /**
    * A member was given its partitions. Only such generations count: one that was announced and not yet stored
    * is announced again by the next coordinator, in Kafka too.
    */
-  assigned(group: string, memberId: string, generation: number, partitions: readonly string[]): void {
-    if (this.#changing.has(group)) return;
+  onAssigned(group: string, memberId: string, generation: number, partitions: readonly string[]): void {
+    if (this.#migratingGroups.has(group)) return;
     const before = this.#generations.get(`${group} ${memberId}`) ?? -1;
     check(generation >= before, `${memberId} of ${group} is in generation ${before}, then ${generation}`);
     this.#generations.set(`${group} ${memberId}`, generation);
@@ -49,13 +49,13 @@ export class OwnerChecker {
   }
 
   /** A member begins to read a partition. */
-  reads(group: string, member: string, partition: string, now: number): void {
+  onReadStarted(group: string, member: string, partition: string, now: number): void {
     const key = `${group} ${partition}`;
-    const readers = this.#readers.get(key) ?? new Map<string, Reader>();
+    const readers = this.#readers.get(key) ?? new Map<string, PartitionOwner>();
     this.#readers.set(key, readers.set(member, { since: now, rival: undefined }));
   }
 
-  readsNoMore(group: string, member: string, partition: string): void {
+  onReadStopped(group: string, member: string, partition: string): void {
     this.#readers.get(`${group} ${partition}`)?.delete(member);
   }
 
@@ -64,19 +64,19 @@ export class OwnerChecker {
    * taken out of the group may go on for a while, and is not answered like this: so no two may be that read
    * the same.
    */
-  stillReads(
+  onHeartbeatAccepted(
     group: string,
     member: string,
     partitions: readonly string[],
-    { askedAt, now }: { readonly askedAt: number; readonly now: number },
+    { sentAtMs, now }: { readonly sentAtMs: number; readonly now: number },
   ): void {
     for (const partition of partitions) {
       for (const [other, reader] of this.#readers.get(`${group} ${partition}`) ?? []) {
-        if (other !== member && reader.since < askedAt) reader.rival ??= { member, since: now };
+        if (other !== member && reader.since < sentAtMs) reader.rival ??= { member, since: now };
         const { rival } = reader;
         // An answer that waited for the log tells how things were when it was asked for.
         check(
-          other !== member || rival === undefined || rival.since >= askedAt,
+          other !== member || rival === undefined || rival.since >= sentAtMs,
           `${partition} of ${group} is read by ${member} and ${rival?.member}`,
         );
       }
@@ -84,10 +84,10 @@ export class OwnerChecker {
   }
 
   /** An offset that a member sent then was taken. */
-  commits(group: string, member: string, partition: string, askedAt: number): void {
+  onCommitAccepted(group: string, member: string, partition: string, sentAtMs: number): void {
     const rival = this.#readers.get(`${group} ${partition}`)?.get(member)?.rival;
     check(
-      rival === undefined || rival.since >= askedAt,
+      rival === undefined || rival.since >= sentAtMs,
       `${member} of ${group} commits for ${partition}, which ${rival?.member} reads`,
     );
   }

@@ -16,11 +16,11 @@ interface LostRange {
   readonly to: number;
 }
 
-export class PowerCuts {
+export class PowerCutTracker {
   readonly #cluster: Cluster;
   readonly #image: () => MetadataImage | undefined;
-  #unregistered: number | undefined;
-  #atStake: number | undefined;
+  #unregisteredNode: number | undefined;
+  #atRiskNode: number | undefined;
   #count = 0;
   /**
    * Nodes whose files were damaged while they were down: what they alone had, which nobody was promised, may
@@ -28,7 +28,7 @@ export class PowerCuts {
    */
   readonly #damaged = new Set<number>();
   /** By node, topic id and partition. */
-  readonly #lost = new Map<string, LostRange[]>();
+  readonly #lostRanges = new Map<string, LostRange[]>();
 
   /** @param image the newest that any node has replayed */
   constructor(cluster: Cluster, image: () => MetadataImage | undefined) {
@@ -42,20 +42,20 @@ export class PowerCuts {
 
   /** The node whose power was cut and that has not registered since. */
   get unregistered(): number | undefined {
-    if (this.#unregistered !== undefined && this.#isRegistered(this.#unregistered))
-      this.#unregistered = undefined;
-    return this.#unregistered;
+    if (this.#unregisteredNode !== undefined && this.#isRegistered(this.#unregisteredNode))
+      this.#unregisteredNode = undefined;
+    return this.#unregisteredNode;
   }
 
   /**
    * The node that lost something and would lead if others crashed now: until it has registered, and after
    * that where it led last and nobody leads yet (`lastKnownElr`). Kafka, too, loses records then.
    */
-  get atStake(): number | undefined {
-    const nodeId = this.#atStake;
-    if (nodeId !== undefined && this.unregistered === undefined && !this.#ledLast(nodeId))
-      this.#atStake = undefined;
-    return this.#atStake;
+  get atRiskNode(): number | undefined {
+    const nodeId = this.#atRiskNode;
+    if (nodeId !== undefined && this.unregistered === undefined && !this.#isLastKnownLeader(nodeId))
+      this.#atRiskNode = undefined;
+    return this.#atRiskNode;
   }
 
   /**
@@ -63,8 +63,8 @@ export class PowerCuts {
    * sync there are others that are, all of them up and believed. A crash before made those that are not
    * themselves incredible.
    */
-  isCovered(nodeId: number): boolean {
-    if (this.atStake !== undefined || !this.#isRegistered(nodeId)) return false;
+  canLosePower(nodeId: number): boolean {
+    if (this.atRiskNode !== undefined || !this.#isRegistered(nodeId)) return false;
     for (const { partitions } of this.#image()?.topicsById.values() ?? []) {
       for (const { isr, replicas, addingReplicas, removingReplicas } of partitions) {
         if (!replicas.includes(nodeId)) continue;
@@ -78,9 +78,9 @@ export class PowerCuts {
   }
 
   /** The power of a node is cut. */
-  cut(nodeId: number): void {
-    this.#unregistered = nodeId;
-    this.#atStake = nodeId;
+  onPowerCut(nodeId: number): void {
+    this.#unregisteredNode = nodeId;
+    this.#atRiskNode = nodeId;
     this.#count += 1;
   }
 
@@ -88,7 +88,7 @@ export class PowerCuts {
    * The files of a node have been damaged. What is committed must be there all the same: that is looked after
    * elsewhere.
    */
-  damage(nodeId: number): void {
+  markDamaged(nodeId: number): void {
     this.#damaged.add(nodeId);
   }
 
@@ -101,7 +101,7 @@ export class PowerCuts {
    * A node starts with what its disk has; a crash of its process alone loses nothing.
    * @param before what that had
    */
-  reopened(nodeId: number, before: Disk, after: Disk): void {
+  onReopened(nodeId: number, before: Disk, after: Disk): void {
     for (const topic of this.#image()?.topicsById.values() ?? []) {
       for (const index of topic.partitions.keys()) {
         const from = after.log(topic.id, index)?.logEndOffset ?? 0;
@@ -111,8 +111,8 @@ export class PowerCuts {
           nodeId === this.unregistered || this.#damaged.has(nodeId),
           `${topic.name}-${index} on ${nodeId} ends at ${from}, not at ${to}`,
         );
-        const key = keyOf(nodeId, topic.id, index);
-        this.#lost.set(key, [...(this.#lost.get(key) ?? []), { from, to }]);
+        const key = replicaKey(nodeId, topic.id, index);
+        this.#lostRanges.set(key, [...(this.#lostRanges.get(key) ?? []), { from, to }]);
       }
     }
     this.#damaged.delete(nodeId);
@@ -120,12 +120,12 @@ export class PowerCuts {
 
   /** Whether a node once had something at this offset, and lost it. */
   hasLost(nodeId: number, topicId: string, partition: number, offset: number): boolean {
-    const ranges = this.#lost.get(keyOf(nodeId, topicId, partition));
+    const ranges = this.#lostRanges.get(replicaKey(nodeId, topicId, partition));
     return ranges?.some(({ from, to }) => offset >= from && offset < to) === true;
   }
 
   /** Whether a partition without a leader had this one last. */
-  #ledLast(nodeId: number): boolean {
+  #isLastKnownLeader(nodeId: number): boolean {
     const topics = [...(this.#image()?.topicsById.values() ?? [])];
     return topics.some(({ partitions }) => partitions.some(({ lastKnownElr: [last] }) => last === nodeId));
   }
@@ -149,6 +149,6 @@ function endOfRecords(log: Log | undefined, from: number): number {
   return last === undefined || position === undefined ? from : readLastOffset(last, position) + 1;
 }
 
-function keyOf(nodeId: number, topicId: string, partition: number): string {
+function replicaKey(nodeId: number, topicId: string, partition: number): string {
   return `${nodeId}:${topicId}:${partition}`;
 }

@@ -11,35 +11,35 @@ import {
   readBaseOffset,
   readLastOffset,
 } from '../../../src/protocol/recordBatch.ts';
-import type { ClusterEye } from './clusterEye.ts';
-import { nameOf } from './leadershipChecker.ts';
+import type { ClusterInspector } from './clusterEye.ts';
+import { formatReplica } from './leadershipChecker.ts';
 import type { ReplicaObserver, ReplicaState } from './replicaWatch.ts';
 import { check } from './violation.ts';
 
 export class ReplicaChecker implements ReplicaObserver {
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   /** Committed batches by base offset, of each partition: copies, so that a change in place is found out. */
   readonly #committed = new Map<string, Map<number, Buffer>>();
   /** Up to where a log was compared. By log: a node that restarts has the log that it had. */
   readonly #comparedTo = new WeakMap<Log, number>();
 
-  constructor(eye: ClusterEye) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector) {
+    this.#inspector = inspector;
   }
 
   replicaChanged(nodeId: number, partition: Partition, before: ReplicaState | undefined): void {
     const { log, highWatermark, leaderEpoch } = partition;
-    this.#inOrder(nodeId, partition);
+    this.#checkOffsetOrder(nodeId, partition);
     if (
       before !== undefined &&
       leaderEpoch === before.leaderEpoch &&
       highWatermark < before.highWatermark &&
-      !this.#fetchesAgain(partition, before)
+      !this.#isRefetchAfterCompaction(partition, before)
     ) {
-      const name = nameOf(partition, nodeId);
+      const name = formatReplica(partition, nodeId);
       check(false, `${name}: high watermark ${before.highWatermark}, then ${highWatermark}`);
     }
-    if (this.#eye.isCompacted(partition.topic.name)) return;
+    if (this.#inspector.isCompacted(partition.topic.name)) return;
     const compared = Math.min(this.#comparedTo.get(log) ?? 0, log.logEndOffset);
     const from = Math.max(compared, log.logStartOffset);
     if (highWatermark > from) this.#compare(nodeId, partition, from);
@@ -50,12 +50,12 @@ export class ReplicaChecker implements ReplicaObserver {
    * Where compaction has removed all that an epoch held, a leader does not know that epoch any more. A
    * follower that knows it is told to cut off what it has of it, and fetches again what is left, as in Kafka.
    */
-  #fetchesAgain({ topic, role, log, highWatermark }: Partition, before: ReplicaState): boolean {
-    const isCut = log.logEndOffset === highWatermark && highWatermark < before.logEndOffset;
-    return role === 'follower' && isCut && this.#eye.isCompacted(topic.name);
+  #isRefetchAfterCompaction({ topic, role, log, highWatermark }: Partition, before: ReplicaState): boolean {
+    const isTruncated = log.logEndOffset === highWatermark && highWatermark < before.logEndOffset;
+    return role === 'follower' && isTruncated && this.#inspector.isCompacted(topic.name);
   }
 
-  #inOrder(nodeId: number, partition: Partition): void {
+  #checkOffsetOrder(nodeId: number, partition: Partition): void {
     const { log, highWatermark, lastStableOffset } = partition;
     const { logStartOffset, logEndOffset } = log;
     const isInOrder =
@@ -65,7 +65,7 @@ export class ReplicaChecker implements ReplicaObserver {
     if (isInOrder) return;
     check(
       false,
-      `${nameOf(partition, nodeId)}: log start ${logStartOffset}, last stable offset ${lastStableOffset}, ` +
+      `${formatReplica(partition, nodeId)}: log start ${logStartOffset}, last stable offset ${lastStableOffset}, ` +
         `high watermark ${highWatermark}, log end ${logEndOffset}`,
     );
   }
@@ -80,11 +80,14 @@ export class ReplicaChecker implements ReplicaObserver {
         for (const position of batchPositions(buffer)) {
           const batch = batchView(buffer, position);
           const baseOffset = readBaseOffset(batch, 0);
-          const known = committed.get(baseOffset);
-          if (known === undefined) committed.set(baseOffset, Buffer.from(batch));
-          else if (!known.equals(batch)) {
+          const expected = committed.get(baseOffset);
+          if (expected === undefined) committed.set(baseOffset, Buffer.from(batch));
+          else if (!expected.equals(batch)) {
             const last = readLastOffset(batch, 0);
-            check(false, `${nameOf(partition, nodeId)}: ${baseOffset} to ${last} is not what was committed`);
+            check(
+              false,
+              `${formatReplica(partition, nodeId)}: ${baseOffset} to ${last} is not what was committed`,
+            );
           }
         }
       }

@@ -4,7 +4,7 @@
  */
 import type { Broker } from '../../../src/broker/broker.ts';
 import type { Partition, ReplicaRole } from '../../../src/broker/replica/partition.ts';
-import type { ClusterEye } from './clusterEye.ts';
+import type { ClusterInspector } from './clusterEye.ts';
 
 /** How a replica stood at the last look. */
 export interface ReplicaState {
@@ -21,7 +21,7 @@ export interface ReplicaObserver {
   replicaChanged(nodeId: number, partition: Partition, before: ReplicaState | undefined): void;
 }
 
-interface Watched {
+interface WatchedReplica {
   readonly partition: Partition;
   before: ReplicaState | undefined;
 }
@@ -30,37 +30,39 @@ interface WatchedNode {
   readonly broker: Broker;
   /** Partitions come and go by the metadata log alone. */
   imageOffset: number;
-  replicas: readonly Watched[];
+  replicas: readonly WatchedReplica[];
 }
 
-export class ReplicaWatch {
-  readonly #eye: ClusterEye;
+export class ReplicaWatcher {
+  readonly #inspector: ClusterInspector;
   readonly #observers: readonly ReplicaObserver[];
   readonly #nodes = new Map<number, WatchedNode>();
 
-  constructor(eye: ClusterEye, observers: readonly ReplicaObserver[]) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector, observers: readonly ReplicaObserver[]) {
+    this.#inspector = inspector;
     this.#observers = observers;
   }
 
-  look(): void {
-    for (const nodeId of this.#eye.cluster.nodeIds) {
-      const broker = this.#eye.cluster.broker(nodeId);
+  poll(): void {
+    for (const nodeId of this.#inspector.cluster.nodeIds) {
+      const broker = this.#inspector.cluster.broker(nodeId);
       if (broker === undefined) continue;
-      for (const watched of this.#replicasOf(broker)) {
+      for (const watched of this.#getReplicas(broker)) {
         const { partition, before } = watched;
         if (before !== undefined && !hasChanged(before, partition)) continue;
         for (const observer of this.#observers) observer.replicaChanged(nodeId, partition, before);
-        watched.before = stateOf(partition);
+        watched.before = captureState(partition);
       }
     }
   }
 
-  #replicasOf(broker: Broker): readonly Watched[] {
-    const known = this.#nodes.get(broker.nodeId);
-    const isKnown = known?.broker === broker;
-    if (isKnown && known.imageOffset === broker.image.offset) return known.replicas;
-    const before = new Map(isKnown ? known.replicas.map((watched) => [watched.partition, watched]) : []);
+  #getReplicas(broker: Broker): readonly WatchedReplica[] {
+    const cached = this.#nodes.get(broker.nodeId);
+    const isSameBroker = cached?.broker === broker;
+    if (isSameBroker && cached.imageOffset === broker.image.offset) return cached.replicas;
+    const before = new Map(
+      isSameBroker ? cached.replicas.map((watched) => [watched.partition, watched]) : [],
+    );
     const replicas = [...broker.replicas.all()].map(
       (partition) => before.get(partition) ?? { partition, before: undefined },
     );
@@ -81,7 +83,7 @@ function hasChanged(before: ReplicaState, partition: Partition): boolean {
   );
 }
 
-function stateOf({ role, leaderEpoch, isr, highWatermark, log }: Partition): ReplicaState {
+function captureState({ role, leaderEpoch, isr, highWatermark, log }: Partition): ReplicaState {
   const { logStartOffset, logEndOffset } = log;
   return { role, leaderEpoch, isr, highWatermark, logStartOffset, logEndOffset };
 }

@@ -6,7 +6,7 @@
 import { check } from './violation.ts';
 
 /** What a member did with a record: it had it from the one time to the other, and its word was heard. */
-export interface Held {
+export interface RecordAcquisition {
   readonly member: string;
   readonly from: number;
   readonly until: number;
@@ -15,28 +15,28 @@ export interface Held {
 
 export class ShareChecker {
   /** By partition and offset. */
-  readonly #held = new Map<string, Held[]>();
+  readonly #acquisitions = new Map<string, RecordAcquisition[]>();
   readonly #processed = new Set<string>();
 
   /** A member has done its work, and will say so; whether it is heard or not, the record was not lost. */
-  processed(value: string): void {
+  onProcessed(value: string): void {
     this.#processed.add(value);
   }
 
   /** The leader has answered that the member's word holds. */
-  heard(partition: string, offset: number, held: Held): void {
+  onAcknowledged(partition: string, offset: number, acquisition: RecordAcquisition): void {
     const record = `${partition}/${offset}`;
-    const others = this.#held.get(record) ?? [];
+    const others = this.#acquisitions.get(record) ?? [];
     for (const other of others) {
-      const [first, second] = other.from < held.from ? [other, held] : [held, other];
+      const [first, second] = other.from < acquisition.from ? [other, acquisition] : [acquisition, other];
       check(first.until <= second.from, `${first.member} and ${second.member} both had ${record}`);
       check(!first.isAccepted, `${second.member} got ${record}, which ${first.member} had accepted`);
     }
-    this.#held.set(record, [...others, held]);
+    this.#acquisitions.set(record, [...others, acquisition]);
   }
 
   /** The first of the records that nobody has processed. */
-  missing(values: Iterable<string>): string | undefined {
+  findUnprocessed(values: Iterable<string>): string | undefined {
     for (const value of values) if (!this.#processed.has(value)) return value;
     return undefined;
   }

@@ -3,63 +3,67 @@
  * whose end nobody was told may be either, and is the same everywhere. The offset that was committed last is
  * the last transaction's.
  */
-import { type ClusterEye, committedIn } from './clusterEye.ts';
-import { type TransactionLedger, transactionIn } from './transactionLedger.ts';
+import { type ClusterInspector, committedRecords } from './clusterEye.ts';
+import { readTransactionNumber, type TransactionLedger } from './transactionLedger.ts';
 import { check } from './violation.ts';
 
 export class TransactionChecker {
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   readonly #ledger: TransactionLedger;
   readonly #topic: string;
   readonly #partitions: number;
   readonly #transactions: number[] = [];
 
-  constructor(eye: ClusterEye, ledger: TransactionLedger, topic: string, partitions: number) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector, ledger: TransactionLedger, topic: string, partitions: number) {
+    this.#inspector = inspector;
     this.#ledger = ledger;
     this.#topic = topic;
     this.#partitions = partitions;
   }
 
   get committed(): number {
-    return this.#transactions.filter((each) => this.#ledger.fateOf(each) === 'committed').length;
+    return this.#transactions.filter((transaction) => this.#ledger.getStatus(transaction) === 'committed')
+      .length;
   }
 
   /**
    * The transaction writes a record to every partition of the topic, and its own number as the group's
    * offset.
    */
-  begins(transaction: number): void {
+  onBegin(transaction: number): void {
     this.#transactions.push(transaction);
   }
 
-  endsWell(committedOffset: number): void {
-    const all = Array.from({ length: this.#partitions }, (_, partition) => this.#committedIn(partition));
-    all.forEach((found, partition) => {
-      const where = `${this.#topic}-${partition}`;
-      check(new Set(found).size === found.length, `${where} has a transaction twice`);
+  checkFinalState(committedOffset: number): void {
+    const visibleByPartition = Array.from({ length: this.#partitions }, (_, partition) =>
+      this.#readCommitted(partition),
+    );
+    visibleByPartition.forEach((visible, partition) => {
+      const partitionName = `${this.#topic}-${partition}`;
+      check(new Set(visible).size === visible.length, `${partitionName} has a transaction twice`);
       for (const transaction of this.#transactions) {
-        const fate = this.#ledger.fateOf(transaction);
-        const isThere = found.includes(transaction);
-        const isDue = fate === 'committing' ? all[0]?.includes(transaction) : fate === 'committed';
+        const status = this.#ledger.getStatus(transaction);
+        const isPresent = visible.includes(transaction);
+        const isExpected =
+          status === 'committing' ? visibleByPartition[0]?.includes(transaction) : status === 'committed';
         check(
-          isThere === isDue,
-          `transaction ${transaction}, ${fate}, is ${isThere ? '' : 'not '}in ${where}`,
+          isPresent === isExpected,
+          `transaction ${transaction}, ${status}, is ${isPresent ? '' : 'not '}in ${partitionName}`,
         );
       }
     });
-    const last = all[0]?.at(-1) ?? -1;
+    const last = visibleByPartition[0]?.at(-1) ?? -1;
     check(
       committedOffset === last,
       `the group's offset is ${committedOffset}, and the last transaction ${last}`,
     );
   }
 
-  #committedIn(partition: number): readonly number[] {
-    const leader = this.#eye.registration(this.#topic, partition)?.leader ?? -1;
-    const log = this.#eye.log(leader, this.#topic, partition);
+  #readCommitted(partition: number): readonly number[] {
+    const leader = this.#inspector.registration(this.#topic, partition)?.leader ?? -1;
+    const log = this.#inspector.log(leader, this.#topic, partition);
     return log === undefined
       ? []
-      : committedIn(this.#eye.bytesBefore(log, log.logEndOffset)).map(transactionIn);
+      : committedRecords(this.#inspector.bytesBefore(log, log.logEndOffset)).map(readTransactionNumber);
   }
 }

@@ -7,27 +7,33 @@ import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { check } from '../checkers/violation.ts';
-import { type AssignedWork, readAndCommit, type Work } from './assignedPartitions.ts';
-import { after, backoffAfter, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
+import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
+import {
+  type ClientHost,
+  exponentialBackoffMs,
+  randomInt,
+  requestTimeoutMs,
+  schedule,
+} from './clientHost.ts';
 import { ConsumerHeartbeats } from './consumerHeartbeats.ts';
-import type { Beat, BeatAnswer, Heartbeats } from './heartbeats.ts';
+import type { HeartbeatResult, Heartbeats, MemberHeartbeat } from './heartbeats.ts';
 import { StreamsHeartbeats } from './streamsHeartbeats.ts';
 import { WireClient } from './wireClient.ts';
 
-const heartbeatsOf = {
+const heartbeatsByProtocol = {
   consumer: ConsumerHeartbeats,
   streams: StreamsHeartbeats,
 };
 
-export interface AssignedMemberOptions {
-  readonly protocol: keyof typeof heartbeatsOf;
+export interface ServerAssignedMemberOptions {
+  readonly protocol: keyof typeof heartbeatsByProtocol;
   readonly group: string;
   readonly name: string;
   readonly topic: string;
   /** Of the group: another process may have had it before. */
   readonly instanceId: string | null;
   /** What it does with each partition; when left out, it reads it and commits. */
-  readonly work?: Work;
+  readonly work?: WorkFactory;
 }
 
 /**
@@ -40,13 +46,13 @@ const versions: ReadonlyMap<number, number> = new Map([
 ]);
 const heartbeatIntervalMs = 150;
 
-const lookElsewhere: ReadonlySet<number> = new Set([
+const coordinatorErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
   errorCodes.COORDINATOR_NOT_AVAILABLE,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
 ]);
 /** Answers after which the member gives up all it has and joins again. */
-const joinAgain: ReadonlySet<number> = new Set([
+const rejoinErrors: ReadonlySet<number> = new Set([
   errorCodes.FENCED_MEMBER_EPOCH,
   errorCodes.UNKNOWN_MEMBER_ID,
   // All were silent for too long, and the group has gone over to the classic protocol.
@@ -55,9 +61,9 @@ const joinAgain: ReadonlySet<number> = new Set([
   errorCodes.UNRELEASED_INSTANCE_ID,
 ]);
 
-export class AssignedMember {
+export class ServerAssignedMember {
   readonly #host: ClientHost;
-  readonly #options: AssignedMemberOptions;
+  readonly #options: ServerAssignedMemberOptions;
   readonly #client: WireClient;
   readonly #heartbeats: Heartbeats;
   readonly #readers = new Map<number, AssignedWork>();
@@ -66,17 +72,17 @@ export class AssignedMember {
   #closed = false;
   /** In a row. */
   #failures = 0;
-  #silentUntil = 0;
+  #pausedUntilMs = 0;
 
-  constructor(host: ClientHost, options: AssignedMemberOptions) {
+  constructor(host: ClientHost, options: ServerAssignedMemberOptions) {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, options.name, versions);
-    this.#heartbeats = new heartbeatsOf[options.protocol](options.topic);
+    this.#heartbeats = new heartbeatsByProtocol[options.protocol](options.topic);
   }
 
   start(): void {
-    this.#beat();
+    this.#sendHeartbeat();
   }
 
   get partitions(): readonly number[] {
@@ -87,110 +93,115 @@ export class AssignedMember {
     return this.#options.instanceId;
   }
 
-  get protocol(): AssignedMemberOptions['protocol'] {
+  get protocol(): ServerAssignedMemberOptions['protocol'] {
     return this.#options.protocol;
   }
 
   /** Works on and does not beat, as if that thread stood still: it does not hear when others take over. */
-  fallSilent(ms: number): void {
-    this.#silentUntil = this.#host.timers.now + ms;
+  pauseHeartbeats(ms: number): void {
+    this.#pausedUntilMs = this.#host.timers.now + ms;
   }
 
   /** Dies without a word; its session will tell. */
   crash(): void {
     this.#closed = true;
-    this.#readOnly([]);
+    this.#setAssignment([]);
     this.#client.close();
   }
 
   /** Says goodbye, and does not wait for the answer. A static member says that it will be back. */
   leave(): void {
-    this.#readOnly([]);
+    this.#setAssignment([]);
     this.#closed = true;
     const memberEpoch = this.instanceId === null ? -1 : -2;
     if (this.#coordinator === undefined) {
       this.crash();
       return;
     }
-    const last = { ...this.#present, memberEpoch, isWhole: false };
+    const last = { ...this.#heartbeatState, memberEpoch, isWhole: false };
     this.#heartbeats.send(this.#client, this.#coordinator, last, () => this.crash());
   }
 
-  get #present(): Beat {
+  get #heartbeatState(): MemberHeartbeat {
     const { group, name, instanceId } = this.#options;
     const { partitions } = this;
     // After a failure it says everything.
-    const isWhole = this.#epoch === 0 || this.#failures > 0;
-    return { groupId: group, memberId: name, instanceId, memberEpoch: this.#epoch, partitions, isWhole };
+    const isFull = this.#epoch === 0 || this.#failures > 0;
+    return { groupId: group, memberId: name, instanceId, memberEpoch: this.#epoch, partitions, isFull };
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     this.#withCoordinator((coordinator) => {
-      const beat = this.#present;
+      const heartbeat = this.#heartbeatState;
       const { group, name } = this.#options;
-      const askedAt = this.#host.timers.now;
+      const sentAtMs = this.#host.timers.now;
       const coordinatorEpoch = this.#host.coordinatorEpoch(coordinator, group);
-      this.#heartbeats.send(this.#client, coordinator, beat, (answer) => {
+      this.#heartbeats.send(this.#client, coordinator, heartbeat, (response) => {
         if (this.#closed) return;
         const isCurrent = coordinatorEpoch === this.#host.coordinatorEpoch(coordinator, group);
-        if (answer?.errorCode === errorCodes.NONE && isCurrent && coordinatorEpoch !== undefined) {
+        if (response?.errorCode === errorCodes.NONE && isCurrent && coordinatorEpoch !== undefined) {
           const { now } = this.#host.timers;
-          this.#host.owners.stillReads(group, name, beat.partitions.map(this.#nameOf), { askedAt, now });
+          this.#host.owners.onHeartbeatAccepted(group, name, heartbeat.partitions.map(this.#partitionName), {
+            sentAtMs,
+            now,
+          });
         }
-        if (answer?.errorCode === errorCodes.NONE) this.#obey(answer);
-        else this.#failed(answer?.errorCode);
+        if (response?.errorCode === errorCodes.NONE) this.#applyResponse(response);
+        else this.#handleError(response?.errorCode);
       });
     });
   }
 
-  readonly #nameOf = (partition: number): string => `${this.#options.topic}-${partition}`;
+  readonly #partitionName = (partition: number): string => `${this.#options.topic}-${partition}`;
 
-  #obey({ memberEpoch, partitions }: BeatAnswer): void {
+  #applyResponse({ memberEpoch, partitions }: HeartbeatResult): void {
     const { group, name } = this.#options;
     this.#failures = 0;
     this.#epoch = memberEpoch;
     if (partitions !== undefined) {
       this.#host.note(`${name} of ${group} has [${partitions}] in epoch ${memberEpoch}`);
-      this.#readOnly(partitions);
+      this.#setAssignment(partitions);
     }
-    const names = this.partitions.map(this.#nameOf);
+    const names = this.partitions.map(this.#partitionName);
     // A process has the partitions, in the same epoch, of the one whose instance it goes on with.
-    this.#host.owners.assigned(group, this.instanceId ?? name, memberEpoch, names);
-    const silentMs = this.#silentUntil - this.#host.timers.now;
-    after(this.#host, Math.max(heartbeatIntervalMs, silentMs), () => this.#beat());
+    this.#host.owners.onAssigned(group, this.instanceId ?? name, memberEpoch, names);
+    const pauseMs = this.#pausedUntilMs - this.#host.timers.now;
+    schedule(this.#host, Math.max(heartbeatIntervalMs, pauseMs), () => this.#sendHeartbeat());
   }
 
-  #failed(error: number | undefined): void {
+  #handleError(error: number | undefined): void {
     const { group, name } = this.#options;
-    const why = error === undefined ? 'no response' : errorByCode(error).name;
-    this.#host.note(`${name} of ${group}: ${why}`);
+    const reason = error === undefined ? 'no response' : errorByCode(error).name;
+    this.#host.note(`${name} of ${group}: ${reason}`);
     check(
-      error === undefined || joinAgain.has(error) || lookElsewhere.has(error),
-      `${name} of ${group} is rejected: ${why}`,
+      error === undefined || rejoinErrors.has(error) || coordinatorErrors.has(error),
+      `${name} of ${group} is rejected: ${reason}`,
     );
-    if (error === undefined || lookElsewhere.has(error)) this.#coordinator = undefined;
+    if (error === undefined || coordinatorErrors.has(error)) this.#coordinator = undefined;
     else {
-      this.#readOnly([]);
+      this.#setAssignment([]);
       this.#epoch = 0;
     }
-    after(this.#host, 1 + below(this.#host, backoffAfter(this.#failures++)), () => this.#beat());
+    schedule(this.#host, 1 + randomInt(this.#host, exponentialBackoffMs(this.#failures++)), () =>
+      this.#sendHeartbeat(),
+    );
   }
 
   /** Ceases to read what is not among them, and begins with what is new. */
-  #readOnly(partitions: readonly number[]): void {
+  #setAssignment(partitions: readonly number[]): void {
     for (const [partition, reader] of this.#readers) {
       if (partitions.includes(partition)) continue;
       reader.close();
       this.#readers.delete(partition);
       const { group, name } = this.#options;
-      this.#host.owners.readsNoMore(group, name, this.#nameOf(partition));
+      this.#host.owners.onReadStopped(group, name, this.#partitionName(partition));
     }
-    for (const partition of partitions) if (!this.#readers.has(partition)) this.#read(partition);
+    for (const partition of partitions) if (!this.#readers.has(partition)) this.#startReading(partition);
   }
 
-  #read(partition: number): void {
+  #startReading(partition: number): void {
     const { group, name, topic, work = readAndCommit } = this.#options;
-    this.#host.owners.reads(group, name, this.#nameOf(partition), this.#host.timers.now);
+    this.#host.owners.onReadStarted(group, name, this.#partitionName(partition), this.#host.timers.now);
     const epoch = (): number => this.#epoch;
     const reader = work(this.#host, {
       group,
@@ -203,9 +214,9 @@ export class AssignedMember {
         return epoch();
       },
       coordinator: () => this.#coordinator,
-      standStill: (ms) => this.fallSilent(ms),
+      pause: (ms) => this.pauseHeartbeats(ms),
       // The next heartbeat will tell what is wrong.
-      refused: () => {},
+      onError: () => {},
     });
     this.#readers.set(partition, reader);
     reader.start();
@@ -217,13 +228,13 @@ export class AssignedMember {
       run(this.#coordinator);
       return;
     }
-    const node = this.#host.nodeIds[below(this.#host, this.#host.nodeIds.length)] as number;
+    const node = this.#host.nodeIds[randomInt(this.#host, this.#host.nodeIds.length)] as number;
     const body = { coordinatorKeys: [this.#options.group] };
-    this.#client.ask(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
-      const found = response?.coordinators[0];
-      if (found?.errorCode === errorCodes.NONE) this.#coordinator = found.nodeId;
+    this.#client.request(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
+      const coordinator = response?.coordinators[0];
+      if (coordinator?.errorCode === errorCodes.NONE) this.#coordinator = coordinator.nodeId;
       if (this.#coordinator !== undefined) run(this.#coordinator);
-      else after(this.#host, backoffAfter(this.#failures++), () => this.#withCoordinator(run));
+      else schedule(this.#host, exponentialBackoffMs(this.#failures++), () => this.#withCoordinator(run));
     });
   }
 }

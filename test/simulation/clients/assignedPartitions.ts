@@ -6,8 +6,8 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
 import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
-import { after, backoffMs, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { backoffMs, type ClientHost, requestTimeoutMs, schedule } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { PartitionReader } from './partitionReader.ts';
 import { WireClient } from './wireClient.ts';
 
@@ -23,9 +23,9 @@ export interface AssignedPartitionsOptions {
   /** Undefined while it is not known. */
   coordinator(): number | undefined;
   /** The whole process stands still, and with it the member's heartbeats. */
-  standStill(ms: number): void;
+  pause(ms: number): void;
   /** The coordinator did not take a request; undefined when it did not answer. */
-  refused(error: number | undefined): void;
+  onError(error: number | undefined): void;
 }
 
 /** What a member does with the partitions of one assignment, until they are no longer its own. */
@@ -35,17 +35,17 @@ export interface AssignedWork {
   close(): void;
 }
 
-export type Work = (host: ClientHost, options: AssignedPartitionsOptions) => AssignedWork;
+export type WorkFactory = (host: ClientHost, options: AssignedPartitionsOptions) => AssignedWork;
 
 /** As most consumers do. */
-export const readAndCommit: Work = (host, options) => new AssignedPartitions(host, options);
+export const readAndCommit: WorkFactory = (host, options) => new AssignedPartitions(host, options);
 
 type FetchedPartition = Decoded<typeof offsetFetchApi.response>['topics'][number]['partitions'][number];
 
 const commitIntervalMs = 120;
 
 /** Answers that pass by themselves: commits under way, a coordinator whose metadata is behind ours. */
-const retriable: ReadonlySet<number> = new Set([
+const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNSTABLE_OFFSET_COMMIT,
   errorCodes.UNKNOWN_TOPIC_ID,
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
@@ -56,8 +56,8 @@ export class AssignedPartitions implements AssignedWork {
   readonly #options: AssignedPartitionsOptions;
   readonly #clients: WireClient[] = [];
   /** A connection of its own: a heartbeat must not wait behind a commit. */
-  readonly #offsets: WireClient;
-  readonly #view: ClusterView;
+  readonly #offsetsClient: WireClient;
+  readonly #view: MetadataCache;
   readonly #readers = new Map<number, PartitionReader>();
   readonly #committed = new Map<number, number>();
   #closed = false;
@@ -65,8 +65,8 @@ export class AssignedPartitions implements AssignedWork {
   constructor(host: ClientHost, options: AssignedPartitionsOptions) {
     this.#host = host;
     this.#options = options;
-    this.#offsets = this.#client('offsets');
-    this.#view = new ClusterView(host, this.#offsets, [options.topic]);
+    this.#offsetsClient = this.#createClient('offsets');
+    this.#view = new MetadataCache(host, this.#offsetsClient, [options.topic]);
   }
 
   get partitions(): readonly number[] {
@@ -90,49 +90,54 @@ export class AssignedPartitions implements AssignedWork {
     const node = coordinator();
     const needsId = this.#needsIds && this.#view.topicId(topic) === zeroUuid;
     if (node === undefined || needsId) {
-      after(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
+      schedule(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
       return;
     }
-    const several = this.#offsets.version(offsetFetchApi) >= 8;
+    const usesGroupList = this.#offsetsClient.version(offsetFetchApi) >= 8;
     const topics = [{ name: topic, topicId: this.#view.topicId(topic), partitionIndexes: this.partitions }];
-    const requireStable = this.#offsets.version(offsetFetchApi) >= 7;
-    const body = several
+    const requireStable = this.#offsetsClient.version(offsetFetchApi) >= 7;
+    const body = usesGroupList
       ? { groups: [{ groupId: group, topics }], requireStable }
       : { groupId: group, topics, requireStable };
-    const before = this.partitions.map((each) => this.#host.offsets.committedSoFar(group, this.#name(each)));
+    const minOffsets = this.partitions.map((item) =>
+      this.#host.offsets.committedSoFar(group, this.#partitionName(item)),
+    );
     const epoch = this.#host.coordinatorEpoch(node, group);
-    this.#offsets.ask(node, offsetFetchApi, body, requestTimeoutMs, (response) => {
-      const answer = several ? response?.groups[0] : response;
-      const fetched = answer?.topics[0]?.partitions ?? [];
-      const error = answer?.errorCode || fetched.find(({ errorCode }) => errorCode !== 0)?.errorCode;
-      if (answer === undefined || error !== undefined || fetched.length === 0) {
-        if (error === undefined || !retriable.has(error)) this.#options.refused(error);
-        after(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
+    this.#offsetsClient.request(node, offsetFetchApi, body, requestTimeoutMs, (response) => {
+      const groupResponse = usesGroupList ? response?.groups[0] : response;
+      const fetched = groupResponse?.topics[0]?.partitions ?? [];
+      const error = groupResponse?.errorCode || fetched.find(({ errorCode }) => errorCode !== 0)?.errorCode;
+      if (groupResponse === undefined || error !== undefined || fetched.length === 0) {
+        if (error === undefined || !retriableErrors.has(error)) this.#options.onError(error);
+        schedule(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
         return;
       }
       const isCurrent = epoch !== undefined && epoch === this.#host.coordinatorEpoch(node, group);
-      for (const each of fetched) this.#read(each, isCurrent ? before : []);
-      this.#commitLater();
+      for (const item of fetched) this.#startReading(item, isCurrent ? minOffsets : []);
+      this.#scheduleCommit();
     });
   }
 
-  #read({ partitionIndex: partition, committedOffset }: FetchedPartition, before: readonly number[]): void {
+  #startReading(
+    { partitionIndex: partition, committedOffset }: FetchedPartition,
+    minOffsets: readonly number[],
+  ): void {
     const { group, name, topic } = this.#options;
-    const atLeast = before[this.partitions.indexOf(partition)] ?? -1;
-    this.#host.offsets.fetched(group, this.#name(partition), committedOffset, atLeast);
-    const client = this.#client(`${partition}`);
-    const view = new ClusterView(this.#host, client, [topic]);
+    const minOffset = minOffsets[this.partitions.indexOf(partition)] ?? -1;
+    this.#host.offsets.onFetched(group, this.#partitionName(partition), committedOffset, minOffset);
+    const client = this.#createClient(`${partition}`);
+    const view = new MetadataCache(this.#host, client, [topic]);
     const from = Math.max(0, committedOffset);
-    this.#host.note(`${name} of ${group} reads ${this.#name(partition)} from ${from}`);
-    const received = (value: string): void => this.#host.offsets.processed(group, value);
+    this.#host.note(`${name} of ${group} reads ${this.#partitionName(partition)} from ${from}`);
+    const received = (value: string): void => this.#host.offsets.onProcessed(group, value);
     const reader = new PartitionReader(this.#host, { topic, partition, from, client, view, received });
     this.#readers.set(partition, reader);
     this.#committed.set(partition, from);
     reader.start();
   }
 
-  #commitLater(): void {
-    after(this.#host, commitIntervalMs, () => {
+  #scheduleCommit(): void {
+    schedule(this.#host, commitIntervalMs, () => {
       if (!this.#closed) this.#commit();
     });
   }
@@ -144,7 +149,7 @@ export class AssignedPartitions implements AssignedWork {
       .map(([partition, { position }]) => ({ partition, position }))
       .filter(({ partition, position }) => position > (this.#committed.get(partition) ?? 0));
     if (node === undefined || positions.length === 0) {
-      this.#commitLater();
+      this.#scheduleCommit();
       return;
     }
     const partitions = positions.map(({ partition, position }) => ({
@@ -159,29 +164,32 @@ export class AssignedPartitions implements AssignedWork {
       memberId,
       topics: [{ name: topic, topicId, partitions }],
     };
-    const askedAt = this.#host.timers.now;
-    this.#offsets.ask(node, offsetCommitApi, body, requestTimeoutMs, (response) => {
-      const answers = response?.topics[0]?.partitions ?? [];
-      const wrong = answers.find(({ errorCode }) => errorCode !== errorCodes.NONE);
-      if (answers.length === 0 || wrong !== undefined) {
-        if (wrong === undefined || !retriable.has(wrong.errorCode)) this.#options.refused(wrong?.errorCode);
+    const sentAtMs = this.#host.timers.now;
+    this.#offsetsClient.request(node, offsetCommitApi, body, requestTimeoutMs, (response) => {
+      const results = response?.topics[0]?.partitions ?? [];
+      const failed = results.find(({ errorCode }) => errorCode !== errorCodes.NONE);
+      if (results.length === 0 || failed !== undefined) {
+        if (failed === undefined || !retriableErrors.has(failed.errorCode))
+          this.#options.onError(failed?.errorCode);
       } else {
         for (const { partition, position } of positions) {
           this.#committed.set(partition, position);
-          this.#host.owners.commits(group, memberId, this.#name(partition), askedAt);
-          this.#host.offsets.committed(group, this.#name(partition), position);
-          this.#host.note(`${group} commits ${this.#name(partition)}@${position}`);
+          this.#host.owners.onCommitAccepted(group, memberId, this.#partitionName(partition), sentAtMs);
+          this.#host.offsets.onCommitted(group, this.#partitionName(partition), position);
+          this.#host.note(`${group} commits ${this.#partitionName(partition)}@${position}`);
         }
       }
-      this.#commitLater();
+      this.#scheduleCommit();
     });
   }
 
   get #needsIds(): boolean {
-    return this.#offsets.version(offsetFetchApi) >= 10 || this.#offsets.version(offsetCommitApi) >= 10;
+    return (
+      this.#offsetsClient.version(offsetFetchApi) >= 10 || this.#offsetsClient.version(offsetCommitApi) >= 10
+    );
   }
 
-  #client(purpose: string): WireClient {
+  #createClient(purpose: string): WireClient {
     const client = new WireClient(
       this.#host.network,
       `${this.#options.name}/${purpose}`,
@@ -191,7 +199,7 @@ export class AssignedPartitions implements AssignedWork {
     return client;
   }
 
-  #name(partition: number): string {
+  #partitionName(partition: number): string {
     return `${this.#options.topic}-${partition}`;
   }
 }

@@ -1,6 +1,6 @@
 /** What the simulation gives its clients: time, chance, connections, and the checkers that they report to. */
 import type { Timers } from '../../../src/broker/timers.ts';
-import type { ReplicaPlace } from '../checkers/clusterEye.ts';
+import type { ReplicaId } from '../checkers/clusterEye.ts';
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
 import type { OffsetsChecker } from '../checkers/offsetsChecker.ts';
 import type { OwnerChecker } from '../checkers/ownerChecker.ts';
@@ -29,7 +29,7 @@ export interface ClientHost {
    * Whether compaction may have removed a batch of a producer from a node's log: later ones are there, and
    * this one is not.
    */
-  isCompactedAway(place: ReplicaPlace, producerId: number, baseSequence: number): boolean;
+  isCompactedAway(replica: ReplicaId, producerId: number, baseSequence: number): boolean;
   /**
    * The leader epoch in which this node coordinates a group; undefined when another does: old news may come
    * from it.
@@ -41,20 +41,20 @@ export interface ClientHost {
 export const requestTimeoutMs = 3_000;
 /** How long clients wait before they try again, at first. */
 export const backoffMs = 40;
-const longestBackoffMs = 500;
+const maxBackoffMs = 500;
 
 /**
  * Longer after each failure in a row, as Kafka's clients wait: a history is about more than being refused.
  */
-export function backoffAfter(failures: number): number {
-  return Math.min(longestBackoffMs, backoffMs * 2 ** failures);
+export function exponentialBackoffMs(failures: number): number {
+  return Math.min(maxBackoffMs, backoffMs * 2 ** failures);
 }
 
 /** A whole number from 0 to `limit`, exclusive. */
-export function below(host: ClientHost, limit: number): number {
+export function randomInt(host: ClientHost, limit: number): number {
   return Math.floor(host.random() * limit);
 }
 
-export function after(host: ClientHost, delayMs: number, run: () => void): void {
+export function schedule(host: ClientHost, delayMs: number, run: () => void): void {
   host.timers.schedule(host.timers.now + delayMs, run);
 }

@@ -25,16 +25,16 @@ export interface ClientSocket {
   close(): void;
 }
 
-const longestDelay = 2;
+const maxDelayMs = 2;
 /**
  * What a chunk is overwritten with as soon as the host may use it again: whoever still reads it is found out.
  */
-const spent = 0xdb;
+const poisonByte = 0xdb;
 
 export class ClientNetwork {
   readonly options: ClientNetworkOptions;
   /** Told when a client gave up on an answer. @param since when it asked */
-  onUnanswered: (what: string, since: number) => void = () => {};
+  onRequestTimeout: (request: string, since: number) => void = () => {};
   readonly #sockets = new Set<Socket>();
   readonly #stalledUntil = new Map<number, number>();
 
@@ -51,7 +51,7 @@ export class ClientNetwork {
   }
 
   /** The node's process is gone: the system closes its connections. */
-  nodeGone(nodeId: number): void {
+  disconnectNode(nodeId: number): void {
     for (const socket of [...this.#sockets]) if (socket.nodeId === nodeId) socket.break();
   }
 
@@ -64,13 +64,13 @@ export class ClientNetwork {
 
   /**
    * Between some clients and a node nothing moves for a while.
-   * @param share of its connections, from 0 to 1
+   * @param fraction of its connections, from 0 to 1
    */
-  stall(nodeId: number, until: number, share: number): void {
-    if (share === 1) this.#stalledUntil.set(nodeId, until);
+  stall(nodeId: number, until: number, fraction: number): void {
+    if (fraction === 1) this.#stalledUntil.set(nodeId, until);
     else {
       for (const socket of this.#sockets) {
-        if (socket.nodeId === nodeId && this.options.random() < share) socket.stalledUntil = until;
+        if (socket.nodeId === nodeId && this.options.random() < fraction) socket.stalledUntil = until;
       }
     }
   }
@@ -81,9 +81,9 @@ export class ClientNetwork {
   }
 
   /** When something sent now, behind what arrives at `previous`, arrives. */
-  arrival(nodeId: number, previous: number): number {
+  arrivalTime(nodeId: number, previous: number): number {
     const { random, timers } = this.options;
-    const delay = Math.floor(random() * (longestDelay + 1));
+    const delay = Math.floor(random() * (maxDelayMs + 1));
     return Math.max(previous, timers.now + delay, this.#stalledUntil.get(nodeId) ?? 0);
   }
 }
@@ -93,19 +93,19 @@ class Socket implements ClientSocket {
   stalledUntil = 0;
   readonly #network: ClientNetwork;
   readonly #events: SocketEvents;
-  readonly #forget: () => void;
+  readonly #unregister: () => void;
   readonly #connection: Connection;
   #open = true;
   #lastToNode = 0;
   #lastToClient = 0;
 
-  constructor(network: ClientNetwork, nodeId: number, events: SocketEvents, forget: () => void) {
+  constructor(network: ClientNetwork, nodeId: number, events: SocketEvents, unregister: () => void) {
     this.#network = network;
     this.nodeId = nodeId;
     this.#events = events;
-    this.#forget = forget;
+    this.#unregister = unregister;
     this.#connection = network.options.cluster.connect(nodeId, {
-      write: (parts) => this.#toClient(parts),
+      write: (parts) => this.#sendToClient(parts),
       close: (reason) => {
         throw new SafetyViolation(`node ${nodeId} closed a client connection: ${reason}`);
       },
@@ -119,12 +119,12 @@ class Socket implements ClientSocket {
     const middle = random() < 0.1 ? Math.floor(random() * bytes.length) : bytes.length;
     for (const piece of [bytes.subarray(0, middle), bytes.subarray(middle)]) {
       if (piece.length === 0) continue;
-      this.#lastToNode = this.#arrival(this.#lastToNode);
+      this.#lastToNode = this.#arrivalTime(this.#lastToNode);
       timers.schedule(this.#lastToNode, () => {
         if (!this.#open) return;
         const chunk = Buffer.from(piece);
         cluster.receive(this.#connection, chunk);
-        if (this.#connection.backlogBytes === 0) chunk.fill(spent);
+        if (this.#connection.backlogBytes === 0) chunk.fill(poisonByte);
       });
     }
   }
@@ -132,7 +132,7 @@ class Socket implements ClientSocket {
   close(): void {
     if (!this.#open) return;
     this.#open = false;
-    this.#forget();
+    this.#unregister();
     const { cluster, timers } = this.#network.options;
     timers.schedule(timers.now, () => cluster.disconnect(this.nodeId, this.#connection));
   }
@@ -142,17 +142,17 @@ class Socket implements ClientSocket {
     if (!this.#open) return;
     this.close();
     const { timers } = this.#network.options;
-    timers.schedule(this.#network.arrival(this.nodeId, 0), () => this.#events.closed());
+    timers.schedule(this.#network.arrivalTime(this.nodeId, 0), () => this.#events.closed());
   }
 
-  #arrival(previous: number): number {
-    return this.#network.arrival(this.nodeId, Math.max(previous, this.stalledUntil));
+  #arrivalTime(previous: number): number {
+    return this.#network.arrivalTime(this.nodeId, Math.max(previous, this.stalledUntil));
   }
 
   /** The parts are put together only when they arrive: until then nobody may change them. */
-  #toClient(parts: readonly Buffer[]): void {
+  #sendToClient(parts: readonly Buffer[]): void {
     const { timers } = this.#network.options;
-    this.#lastToClient = this.#arrival(this.#lastToClient);
+    this.#lastToClient = this.#arrivalTime(this.#lastToClient);
     timers.schedule(this.#lastToClient, () => {
       if (this.#open) this.#events.received(Buffer.concat(parts));
     });

@@ -4,7 +4,7 @@
  */
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
-import { below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
+import { type ClientHost, randomInt, requestTimeoutMs } from './clientHost.ts';
 import type { WireClient } from './wireClient.ts';
 
 interface Leader {
@@ -12,13 +12,13 @@ interface Leader {
   readonly epoch: number;
 }
 
-export class ClusterView {
+export class MetadataCache {
   readonly #host: ClientHost;
   readonly #client: WireClient;
   readonly #topics: readonly string[];
   readonly #leaders = new Map<string, Leader>();
   readonly #topicIds = new Map<string, string>();
-  #refreshing: (() => void)[] | undefined;
+  #refreshCallbacks: (() => void)[] | undefined;
 
   constructor(host: ClientHost, client: WireClient, topics: readonly string[]) {
     this.#host = host;
@@ -38,28 +38,28 @@ export class ClusterView {
 
   /** Asks any node; `done` is called whether or not it answered. */
   refresh(done: () => void): void {
-    if (this.#refreshing !== undefined) {
-      this.#refreshing.push(done);
+    if (this.#refreshCallbacks !== undefined) {
+      this.#refreshCallbacks.push(done);
       return;
     }
-    this.#refreshing = [done];
-    const nodeId = this.#host.nodeIds[below(this.#host, this.#host.nodeIds.length)] as number;
+    this.#refreshCallbacks = [done];
+    const nodeId = this.#host.nodeIds[randomInt(this.#host, this.#host.nodeIds.length)] as number;
     const topics = this.#topics.map((name) => ({ topicId: zeroUuid, name }));
     const body = { topics, allowAutoTopicCreation: true };
-    this.#client.ask(nodeId, metadataApi, body, requestTimeoutMs, (response) => {
+    this.#client.request(nodeId, metadataApi, body, requestTimeoutMs, (response) => {
       for (const { name, topicId, partitions } of response?.topics ?? []) {
         if (name === null) continue;
         if (topicId !== zeroUuid) this.#topicIds.set(name, topicId);
         for (const { partitionIndex, leaderId, leaderEpoch } of partitions) {
           const key = `${name}-${partitionIndex}`;
-          const known = this.#leaders.get(key);
-          const isOld = known !== undefined && leaderEpoch !== -1 && leaderEpoch < known.epoch;
-          if (!isOld) this.#leaders.set(key, { nodeId: leaderId, epoch: leaderEpoch });
+          const cached = this.#leaders.get(key);
+          const isStale = cached !== undefined && leaderEpoch !== -1 && leaderEpoch < cached.epoch;
+          if (!isStale) this.#leaders.set(key, { nodeId: leaderId, epoch: leaderEpoch });
         }
       }
-      const waiting = this.#refreshing ?? [];
-      this.#refreshing = undefined;
-      for (const each of waiting) each();
+      const waiting = this.#refreshCallbacks ?? [];
+      this.#refreshCallbacks = undefined;
+      for (const callback of waiting) callback();
     });
   }
 }

@@ -7,26 +7,26 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { batchPositions, batchView, isControl, readLastOffset } from '../../../src/protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
-import { transactionIn } from '../checkers/transactionLedger.ts';
-import { after, backoffMs, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { readTransactionNumber } from '../checkers/transactionLedger.ts';
+import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
-const waitMs = 100;
+const maxWaitMs = 100;
 /** Small, so that a transaction is read in pieces. */
 const maxBytes = 400;
 
 export class CommittedReader {
   readonly #host: ClientHost;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
+  readonly #metadata: MetadataCache;
   readonly #topic: string;
   #closed = false;
 
   constructor(host: ClientHost, name: string, topic: string) {
     this.#host = host;
     this.#client = new WireClient(host.network, name);
-    this.#view = new ClusterView(host, this.#client, [topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [topic]);
     this.#topic = topic;
   }
 
@@ -43,16 +43,16 @@ export class CommittedReader {
   ): void {
     if (this.#closed) return;
     const topic = this.#topic;
-    const nothing = (): void =>
-      after(this.#host, backoffMs, () => {
-        if (!this.#closed) this.#view.refresh(() => done([], from));
+    const returnEmpty = (): void =>
+      schedule(this.#host, backoffMs, () => {
+        if (!this.#closed) this.#metadata.refresh(() => done([], from));
       });
-    const leader = this.#view.leader(topic, partition);
+    const leader = this.#metadata.leader(topic, partition);
     if (leader === undefined) {
-      nothing();
+      returnEmpty();
       return;
     }
-    const asked = {
+    const fetchPartition = {
       partition,
       currentLeaderEpoch: leader.epoch,
       fetchOffset: from,
@@ -61,24 +61,24 @@ export class CommittedReader {
     };
     const body = {
       replicaState: {},
-      maxWaitMs: below(this.#host, waitMs),
+      maxWaitMs: randomInt(this.#host, maxWaitMs),
       minBytes: 1,
       maxBytes,
       isolationLevel: 1,
-      topics: [{ topic, topicId: this.#view.topicId(topic), partitions: [asked] }],
+      topics: [{ topic, topicId: this.#metadata.topicId(topic), partitions: [fetchPartition] }],
       forgottenTopicsData: [],
     };
-    this.#client.ask(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
-      const answer = response?.responses[0]?.partitions[0];
-      if (answer?.errorCode !== errorCodes.NONE) {
-        nothing();
+    this.#client.request(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
+      const result = response?.responses[0]?.partitions[0];
+      if (result?.errorCode !== errorCodes.NONE) {
+        returnEmpty();
         return;
       }
       const transactionOf = createTransactionLookup(
         { topic, partition },
-        { isolation: 'read_committed', aborted: answer.abortedTransactions ?? [] },
+        { isolation: 'read_committed', aborted: result.abortedTransactions ?? [] },
       );
-      const bytes = answer.records ?? Buffer.alloc(0);
+      const bytes = result.records ?? Buffer.alloc(0);
       const records: DecodedRecord[] = [];
       let next = from;
       for (const position of batchPositions(bytes)) {
@@ -87,11 +87,14 @@ export class CommittedReader {
         if (!isAborted && !isControl(batch, 0)) records.push(...decodeRecords(batch));
         next = readLastOffset(batch, 0) + 1;
       }
-      const shown = records.filter(({ offset }) => offset >= from);
-      for (const record of shown) {
-        this.#host.transactions.shown(transactionIn(record), `${topic}-${partition}@${record.offset}`);
+      const visible = records.filter(({ offset }) => offset >= from);
+      for (const record of visible) {
+        this.#host.transactions.checkVisible(
+          readTransactionNumber(record),
+          `${topic}-${partition}@${record.offset}`,
+        );
       }
-      done(shown, next);
+      done(visible, next);
     });
   }
 }

@@ -1,6 +1,6 @@
 /** A consumer outside of any group: reads every partition of a topic from its start. */
 import type { ClientHost } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { MetadataCache } from './clusterView.ts';
 import { PartitionReader } from './partitionReader.ts';
 import { WireClient } from './wireClient.ts';
 
@@ -13,7 +13,7 @@ export class Consumer {
       // A long poll holds up what follows it on its connection: a connection of its own for each.
       const client = new WireClient(host.network, `${name}/${partition}`);
       this.#clients.push(client);
-      const view = new ClusterView(host, client, [topic]);
+      const view = new MetadataCache(host, client, [topic]);
       return new PartitionReader(host, { topic, partition, from: 0, client, view });
     });
   }

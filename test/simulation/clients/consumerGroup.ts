@@ -4,38 +4,38 @@
  * threads of Kafka Streams (KIP-1071).
  */
 import { check } from '../checkers/violation.ts';
-import { AssignedMember } from './assignedMember.ts';
-import type { Work } from './assignedPartitions.ts';
-import { after, below, type ClientHost } from './clientHost.ts';
-import { GroupMember } from './groupMember.ts';
+import { ServerAssignedMember } from './assignedMember.ts';
+import type { WorkFactory } from './assignedPartitions.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
+import { ClassicMember } from './groupMember.ts';
 
 export interface ConsumerGroupOptions {
   readonly group: string;
   readonly topic: string;
   readonly partitions: number;
-  readonly protocols: readonly Protocol[];
+  readonly protocols: readonly GroupProtocol[];
   /** What members do with what they are assigned; when left out, they read it and commit. */
-  readonly work?: Work;
+  readonly work?: WorkFactory;
 }
 
-export type Protocol = 'classic' | 'consumer' | 'streams';
+export type GroupProtocol = 'classic' | 'consumer' | 'streams';
 
 /** Longest time between two comings or goings. */
-const churnMs = 2_500;
+const maxChurnIntervalMs = 2_500;
 /** Longer than a session. */
-const longestSilenceMs = 3_000;
+const maxPauseMs = 3_000;
 
 export class ConsumerGroup {
   readonly #host: ClientHost;
   readonly #options: ConsumerGroupOptions;
-  #members: (AssignedMember | GroupMember)[] = [];
-  #names = 0;
+  #members: (ServerAssignedMember | ClassicMember)[] = [];
+  #nextMemberNumber = 0;
   #finishing = false;
 
   constructor(host: ClientHost, options: ConsumerGroupOptions) {
     this.#host = host;
     this.#options = options;
-    if (options.protocols.length > 1) host.owners.changesProtocol(options.group);
+    if (options.protocols.length > 1) host.owners.markMigrating(options.group);
   }
 
   start(): void {
@@ -49,22 +49,22 @@ export class ConsumerGroup {
   }
 
   /** Every partition has one owner, and all that is in it is committed. */
-  isConsumed(endOf: (partition: number) => number): boolean {
+  isConsumed(getEndOffset: (partition: number) => number): boolean {
     const { group, topic, partitions } = this.#options;
     const owned = this.#members.flatMap((member) => member.partitions).sort();
     return (
       owned.length === partitions &&
       owned.every((partition, index) => {
-        const end = endOf(partition);
+        const end = getEndOffset(partition);
         const committed = this.#host.offsets.committedSoFar(group, `${topic}-${partition}`);
         return partition === index && (end <= 0 || committed === end);
       })
     );
   }
 
-  endsWell(): void {
+  checkFinalState(): void {
     const { group, topic } = this.#options;
-    for (const value of this.#host.records.valuesOf(topic)) {
+    for (const value of this.#host.records.observedValues(topic)) {
       check(this.#host.offsets.hasProcessed(group, value), `${group} never processed ${value}`);
     }
   }
@@ -74,47 +74,47 @@ export class ConsumerGroup {
   }
 
   #churn(): void {
-    after(this.#host, 1 + below(this.#host, churnMs), () => {
+    schedule(this.#host, 1 + randomInt(this.#host, maxChurnIntervalMs), () => {
       if (this.#finishing) return;
       const { partitions, protocols } = this.#options;
-      const kind = below(this.#host, 5);
+      const kind = randomInt(this.#host, 5);
       // One has nothing to do.
       const hasRoom = this.#members.length <= partitions;
-      if (kind < 2 && hasRoom) this.#add(protocols[below(this.#host, protocols.length)] ?? 'consumer');
-      else if (kind === 2 || kind === 3) this.#silence();
-      else if (this.#members.length > 1) this.#remove(below(this.#host, 2) === 0);
+      if (kind < 2 && hasRoom) this.#add(protocols[randomInt(this.#host, protocols.length)] ?? 'consumer');
+      else if (kind === 2 || kind === 3) this.#pauseRandomMember();
+      else if (this.#members.length > 1) this.#remove(randomInt(this.#host, 2) === 0);
       this.#churn();
     });
   }
 
   /** @param instanceId of a static member, which the classic protocol does not have here */
-  #add(protocol: Protocol, instanceId: string | null = null): void {
+  #add(protocol: GroupProtocol, instanceId: string | null = null): void {
     const { group, topic, partitions, work } = this.#options;
-    const name = `${protocol} member ${this.#names++}`;
+    const name = `${protocol} member ${this.#nextMemberNumber++}`;
     this.#host.note(`${name} of ${group} starts`);
     const common = { group, name, topic, ...(work && { work }) };
     const member =
       protocol === 'classic'
-        ? new GroupMember(this.#host, { ...common, partitions, sessionTimeoutMs: 900 })
-        : new AssignedMember(this.#host, { ...common, protocol, instanceId });
+        ? new ClassicMember(this.#host, { ...common, partitions, sessionTimeoutMs: 900 })
+        : new ServerAssignedMember(this.#host, { ...common, protocol, instanceId });
     this.#members.push(member);
     member.start();
   }
 
-  #silence(): void {
-    const ms = below(this.#host, longestSilenceMs);
+  #pauseRandomMember(): void {
+    const ms = randomInt(this.#host, maxPauseMs);
     this.#host.note(`a member of ${this.#options.group} is silent for ${ms} ms`);
-    this.#members[below(this.#host, this.#members.length)]?.fallSilent(ms);
+    this.#members[randomInt(this.#host, this.#members.length)]?.pauseHeartbeats(ms);
   }
 
   /** Another process takes the place of a static member. */
-  #remove(gently: boolean): void {
-    const [member] = this.#members.splice(below(this.#host, this.#members.length), 1);
+  #remove(isGraceful: boolean): void {
+    const [member] = this.#members.splice(randomInt(this.#host, this.#members.length), 1);
     if (member === undefined) return;
-    this.#host.note(`a member of ${this.#options.group} ${gently ? 'leaves' : 'dies'}`);
-    if (gently) member.leave();
+    this.#host.note(`a member of ${this.#options.group} ${isGraceful ? 'leaves' : 'dies'}`);
+    if (isGraceful) member.leave();
     else member.crash();
-    if (member instanceof AssignedMember && member.instanceId !== null)
+    if (member instanceof ServerAssignedMember && member.instanceId !== null)
       this.#add(member.protocol, member.instanceId);
   }
 }

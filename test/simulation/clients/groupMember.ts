@@ -10,19 +10,25 @@ import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
 import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
 import { check } from '../checkers/violation.ts';
-import { type AssignedWork, readAndCommit, type Work } from './assignedPartitions.ts';
-import { after, backoffAfter, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
+import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
+import {
+  type ClientHost,
+  exponentialBackoffMs,
+  randomInt,
+  requestTimeoutMs,
+  schedule,
+} from './clientHost.ts';
 import { decodeAssignment, encodeAssignment, encodeSubscription } from './consumerProtocol.ts';
 import { WireClient } from './wireClient.ts';
 
-export interface GroupMemberOptions {
+export interface ClassicMemberOptions {
   readonly group: string;
   readonly name: string;
   readonly topic: string;
   readonly partitions: number;
   readonly sessionTimeoutMs: number;
   /** What it does with its partitions; when left out, it reads them and commits. */
-  readonly work?: Work;
+  readonly work?: WorkFactory;
 }
 
 const heartbeatIntervalMs = 150;
@@ -31,7 +37,7 @@ const rebalanceTimeoutMs = 1_500;
 const joinTimeoutMs = 8_000;
 
 /** Answers that are about the coordinator, not about the member. */
-const lookElsewhere: ReadonlySet<number> = new Set([
+const coordinatorErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
   errorCodes.COORDINATOR_NOT_AVAILABLE,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
@@ -40,28 +46,28 @@ const lookElsewhere: ReadonlySet<number> = new Set([
 /**
  * Answers after which the member joins again, under its id or, when that is not known any more, a new one.
  */
-const joinAgain: ReadonlySet<number> = new Set([
+const rejoinErrors: ReadonlySet<number> = new Set([
   errorCodes.REBALANCE_IN_PROGRESS,
   errorCodes.ILLEGAL_GENERATION,
   errorCodes.UNKNOWN_MEMBER_ID,
 ]);
 
-type Joined = Decoded<typeof joinGroupApi.response>;
+type JoinGroupResponse = Decoded<typeof joinGroupApi.response>;
 
-export class GroupMember {
+export class ClassicMember {
   readonly #host: ClientHost;
-  readonly #options: GroupMemberOptions;
+  readonly #options: ClassicMemberOptions;
   readonly #client: WireClient;
   #coordinator: number | undefined;
   #memberId = '';
   #generation = -1;
   #assigned: AssignedWork | undefined;
-  #silentUntil = 0;
+  #pausedUntilMs = 0;
   #closed = false;
   /** In a row. */
   #failures = 0;
 
-  constructor(host: ClientHost, options: GroupMemberOptions) {
+  constructor(host: ClientHost, options: ClassicMemberOptions) {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, options.name);
@@ -77,8 +83,8 @@ export class GroupMember {
   }
 
   /** Works on and does not beat, as if that thread stood still: it does not hear when others take over. */
-  fallSilent(ms: number): void {
-    this.#silentUntil = this.#host.timers.now + ms;
+  pauseHeartbeats(ms: number): void {
+    this.#pausedUntilMs = this.#host.timers.now + ms;
   }
 
   /** Dies without a word; its session will tell. */
@@ -94,9 +100,9 @@ export class GroupMember {
     this.#revoke();
     if (this.#coordinator !== undefined && this.#memberId !== '') {
       const members = [{ memberId: this.#memberId }];
-      const one = this.#client.version(leaveGroupApi) < 3;
-      const body = { groupId: group, ...(one ? { memberId: this.#memberId } : { members }) };
-      this.#client.ask(this.#coordinator, leaveGroupApi, body, requestTimeoutMs, () => this.crash());
+      const usesSingleMember = this.#client.version(leaveGroupApi) < 3;
+      const body = { groupId: group, ...(usesSingleMember ? { memberId: this.#memberId } : { members }) };
+      this.#client.request(this.#coordinator, leaveGroupApi, body, requestTimeoutMs, () => this.crash());
     }
     this.#closed = true;
   }
@@ -113,56 +119,56 @@ export class GroupMember {
         protocolType: 'consumer',
         protocols: [{ name: 'range', metadata: encodeSubscription(topic) }],
       };
-      this.#client.ask(coordinator, joinGroupApi, body, joinTimeoutMs, (response) => {
+      this.#client.request(coordinator, joinGroupApi, body, joinTimeoutMs, (response) => {
         if (response?.errorCode === errorCodes.NONE) this.#sync(coordinator, response);
         else if (response?.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
           this.#memberId = response.memberId;
           this.#unlessClosed(() => this.#join());
-        } else this.#failed(response?.errorCode, () => this.#join());
+        } else this.#handleError(response?.errorCode, () => this.#join());
       });
     });
   }
 
-  #sync(coordinator: number, joined: Joined): void {
+  #sync(coordinator: number, joined: JoinGroupResponse): void {
     const { group, name, topic } = this.#options;
     this.#memberId = joined.memberId;
     this.#generation = joined.generationId;
     this.#host.note(`${name} joins generation ${joined.generationId} of ${group} at ${coordinator}`);
-    const leads = joined.leader === joined.memberId;
+    const isLeader = joined.leader === joined.memberId;
     const body = {
       groupId: group,
       generationId: this.#generation,
       memberId: this.#memberId,
       protocolType: 'consumer',
       protocolName: 'range',
-      assignments: leads ? this.#assignments(joined) : [],
+      assignments: isLeader ? this.#computeAssignments(joined) : [],
     };
-    this.#client.ask(coordinator, syncGroupApi, body, joinTimeoutMs, (response) => {
+    this.#client.request(coordinator, syncGroupApi, body, joinTimeoutMs, (response) => {
       if (response?.errorCode !== errorCodes.NONE) {
-        this.#failed(response?.errorCode, () => this.#join());
+        this.#handleError(response?.errorCode, () => this.#join());
         return;
       }
       this.#failures = 0;
       const partitions = decodeAssignment(response.assignment);
       this.#host.note(`${name} has [${partitions}] in generation ${this.#generation} of ${group}`);
       const names = partitions.map((partition) => `${topic}-${partition}`);
-      this.#host.owners.assigned(group, this.#memberId, this.#generation, names);
-      if (!this.#closed) this.#own(partitions);
+      this.#host.owners.onAssigned(group, this.#memberId, this.#generation, names);
+      if (!this.#closed) this.#startAssignment(partitions);
     });
   }
 
-  #assignments({ members }: Joined) {
+  #computeAssignments({ members }: JoinGroupResponse) {
     const { topic, partitions } = this.#options;
     const ids = members.map(({ memberId }) => memberId).sort();
     return ids.map((memberId, index) => {
-      const own = Array.from({ length: partitions }, (_, each) => each).filter(
-        (each) => each % ids.length === index,
+      const own = Array.from({ length: partitions }, (_, partition) => partition).filter(
+        (partition) => partition % ids.length === index,
       );
       return { memberId, assignment: encodeAssignment(topic, own) };
     });
   }
 
-  #own(partitions: readonly number[]): void {
+  #startAssignment(partitions: readonly number[]): void {
     const { group, name, topic, work = readAndCommit } = this.#options;
     const assigned = work(this.#host, {
       group,
@@ -172,66 +178,66 @@ export class GroupMember {
       memberId: this.#memberId,
       generation: this.#generation,
       coordinator: () => this.#coordinator,
-      standStill: (ms) => this.fallSilent(ms),
-      refused: (error) => {
-        if (this.#assigned === assigned) this.#refused(error);
+      pause: (ms) => this.pauseHeartbeats(ms),
+      onError: (error) => {
+        if (this.#assigned === assigned) this.#handleErrorWhileAssigned(error);
       },
     });
     this.#assigned = assigned;
     for (const partition of partitions) {
-      this.#host.owners.reads(group, this.#memberId, `${topic}-${partition}`, this.#host.timers.now);
+      this.#host.owners.onReadStarted(group, this.#memberId, `${topic}-${partition}`, this.#host.timers.now);
     }
     assigned.start();
-    this.#beatLater(assigned);
+    this.#scheduleHeartbeat(assigned);
   }
 
-  #beatLater(assigned: AssignedWork): void {
-    const silentMs = this.#silentUntil - this.#host.timers.now;
-    after(this.#host, Math.max(heartbeatIntervalMs, silentMs), () => {
+  #scheduleHeartbeat(assigned: AssignedWork): void {
+    const pauseMs = this.#pausedUntilMs - this.#host.timers.now;
+    schedule(this.#host, Math.max(heartbeatIntervalMs, pauseMs), () => {
       if (this.#assigned !== assigned) return;
       const { group } = this.#options;
       const body = { groupId: group, generationId: this.#generation, memberId: this.#memberId };
       this.#withCoordinator((coordinator) => {
-        const askedAt = this.#host.timers.now;
+        const sentAtMs = this.#host.timers.now;
         const coordinatorEpoch = this.#host.coordinatorEpoch(coordinator, group);
-        this.#client.ask(coordinator, heartbeatApi, body, requestTimeoutMs, (response) => {
+        this.#client.request(coordinator, heartbeatApi, body, requestTimeoutMs, (response) => {
           if (this.#assigned !== assigned) return;
           const isCurrent = coordinatorEpoch === this.#host.coordinatorEpoch(coordinator, group);
           if (response?.errorCode === errorCodes.NONE && isCurrent && coordinatorEpoch !== undefined) {
             const names = assigned.partitions.map((partition) => `${this.#options.topic}-${partition}`);
             const { now } = this.#host.timers;
-            this.#host.owners.stillReads(group, this.#memberId, names, { askedAt, now });
+            this.#host.owners.onHeartbeatAccepted(group, this.#memberId, names, { sentAtMs, now });
           }
-          this.#beatLater(assigned);
-          if (response?.errorCode !== errorCodes.NONE) this.#refused(response?.errorCode);
+          this.#scheduleHeartbeat(assigned);
+          if (response?.errorCode !== errorCodes.NONE) this.#handleErrorWhileAssigned(response?.errorCode);
         });
       });
     });
   }
 
   /** A member that has its partitions hears that it may not go on like this. */
-  #refused(error: number | undefined): void {
-    if (error === undefined || !joinAgain.has(error)) {
-      this.#failed(error, () => {});
+  #handleErrorWhileAssigned(error: number | undefined): void {
+    if (error === undefined || !rejoinErrors.has(error)) {
+      this.#handleError(error, () => {});
       return;
     }
     // At once, so that the next refusal finds nobody to join a second time.
     this.#revoke();
-    this.#failed(error, () => this.#join());
+    this.#handleError(error, () => this.#join());
   }
 
-  #failed(error: number | undefined, again: () => void): void {
+  #handleError(error: number | undefined, retry: () => void): void {
     const { group, name } = this.#options;
-    const why = error === undefined ? 'no response' : errorByCode(error).name;
-    this.#host.note(`${name} of ${group}: ${why}`);
+    const reason = error === undefined ? 'no response' : errorByCode(error).name;
+    this.#host.note(`${name} of ${group}: ${reason}`);
     check(
-      error === undefined || joinAgain.has(error) || lookElsewhere.has(error),
-      `${name} of ${group} is rejected: ${why}`,
+      error === undefined || rejoinErrors.has(error) || coordinatorErrors.has(error),
+      `${name} of ${group} is rejected: ${reason}`,
     );
-    if (error === undefined || lookElsewhere.has(error)) this.#coordinator = undefined;
+    if (error === undefined || coordinatorErrors.has(error)) this.#coordinator = undefined;
     if (error === errorCodes.UNKNOWN_MEMBER_ID) this.#memberId = '';
-    const longest = backoffAfter(this.#failures++);
-    after(this.#host, 1 + below(this.#host, longest), () => this.#unlessClosed(again));
+    const maxDelayMs = exponentialBackoffMs(this.#failures++);
+    schedule(this.#host, 1 + randomInt(this.#host, maxDelayMs), () => this.#unlessClosed(retry));
   }
 
   #withCoordinator(run: (coordinator: number) => void): void {
@@ -241,21 +247,22 @@ export class GroupMember {
       return;
     }
     const { group } = this.#options;
-    const node = this.#host.nodeIds[below(this.#host, this.#host.nodeIds.length)] as number;
-    const several = this.#client.version(findCoordinatorApi) >= 4;
-    const body = several ? { coordinatorKeys: [group] } : { key: group };
-    this.#client.ask(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
-      const found = several ? response?.coordinators[0] : response;
-      if (found !== undefined && found.errorCode === errorCodes.NONE) this.#coordinator = found.nodeId;
+    const node = this.#host.nodeIds[randomInt(this.#host, this.#host.nodeIds.length)] as number;
+    const usesKeyList = this.#client.version(findCoordinatorApi) >= 4;
+    const body = usesKeyList ? { coordinatorKeys: [group] } : { key: group };
+    this.#client.request(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
+      const coordinator = usesKeyList ? response?.coordinators[0] : response;
+      if (coordinator !== undefined && coordinator.errorCode === errorCodes.NONE)
+        this.#coordinator = coordinator.nodeId;
       if (this.#coordinator !== undefined) run(this.#coordinator);
-      else after(this.#host, backoffAfter(this.#failures++), () => this.#withCoordinator(run));
+      else schedule(this.#host, exponentialBackoffMs(this.#failures++), () => this.#withCoordinator(run));
     });
   }
 
   #revoke(): void {
     const { group, topic } = this.#options;
     for (const partition of this.partitions) {
-      this.#host.owners.readsNoMore(group, this.#memberId, `${topic}-${partition}`);
+      this.#host.owners.onReadStopped(group, this.#memberId, `${topic}-${partition}`);
     }
     this.#assigned?.close();
     this.#assigned = undefined;

@@ -1,7 +1,7 @@
 /** What the protocols have in common whose members beat, and with each answer are told what they have. */
 import type { WireClient } from './wireClient.ts';
 
-export interface Beat {
+export interface MemberHeartbeat {
   readonly groupId: string;
   readonly memberId: string;
   readonly instanceId: string | null;
@@ -10,10 +10,10 @@ export interface Beat {
   /** What it has. */
   readonly partitions: readonly number[];
   /** Nobody knows what the coordinator has heard: the member says everything. */
-  readonly isWhole: boolean;
+  readonly isFull: boolean;
 }
 
-export interface BeatAnswer {
+export interface HeartbeatResult {
   readonly errorCode: number;
   readonly memberEpoch: number;
   /** What the member has from now on; undefined where that is as before. */
@@ -26,8 +26,8 @@ export interface Heartbeats {
   send(
     client: WireClient,
     coordinator: number,
-    beat: Beat,
-    answered: (answer: BeatAnswer | undefined) => void,
+    heartbeat: MemberHeartbeat,
+    onResponse: (result: HeartbeatResult | undefined) => void,
   ): void;
 }
 

@@ -4,12 +4,12 @@
  * committing (KIP-447).
  */
 import type { NewTopic } from './admin.ts';
-import type { AssignedPartitionsOptions, AssignedWork, Work } from './assignedPartitions.ts';
-import { below, type ClientHost } from './clientHost.ts';
+import type { AssignedPartitionsOptions, AssignedWork, WorkFactory } from './assignedPartitions.ts';
+import { type ClientHost, randomInt } from './clientHost.ts';
 import { Processor } from './processor.ts';
 
 /** @param topic gets the results */
-export function processInto(topic: NewTopic): Work {
+export function createExactlyOnceWork(topic: NewTopic): WorkFactory {
   let count = 0;
   return (host, assignment) => {
     const { group, name, partitions: reads, topic: source, memberId } = assignment;
@@ -21,7 +21,7 @@ export function processInto(topic: NewTopic): Work {
       source,
       reads,
       member: () => ({ memberId, generation: assignment.generation }),
-      standStill: (ms) => assignment.standStill(ms),
+      pause: (ms) => assignment.pause(ms),
     });
     return new MemberProcessing(host, assignment, processor);
   };
@@ -44,7 +44,7 @@ class MemberProcessing implements AssignedWork {
 
   /** In order, or as a process that dies: its transaction is open then until it times out. */
   close(): void {
-    if (below(this.#host, 2) === 0) this.#processor.stop();
+    if (randomInt(this.#host, 2) === 0) this.#processor.stop();
     else this.#processor.crash();
   }
 }

@@ -4,10 +4,10 @@
  */
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { electLeadersApi } from '../../../src/protocol/messages/electLeaders.ts';
-import { after, below, type ClientHost } from './clientHost.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { WireClient } from './wireClient.ts';
 
-export interface MovedTopic {
+export interface ReassignedTopic {
   readonly name: string;
   readonly partitions: number;
   /** A partition never gets fewer replicas, or what was acknowledged could not be on as many. */
@@ -16,53 +16,53 @@ export interface MovedTopic {
 
 const timeoutMs = 5_000;
 
-export class Mover {
+export class Reassigner {
   readonly #host: ClientHost;
-  readonly #topics: readonly MovedTopic[];
+  readonly #topics: readonly ReassignedTopic[];
   readonly #client: WireClient;
-  #going = true;
+  #isRunning = true;
 
-  constructor(host: ClientHost, topics: readonly MovedTopic[]) {
+  constructor(host: ClientHost, topics: readonly ReassignedTopic[]) {
     this.#host = host;
     this.#topics = topics;
     this.#client = new WireClient(host.network, 'mover');
   }
 
   /** Something moves every `intervalMs` at most. */
-  stir(intervalMs: number): void {
-    after(this.#host, 1 + below(this.#host, intervalMs), () => {
-      if (!this.#going) return;
-      const kind = below(this.#host, 6);
-      if (kind === 0) this.#elect();
-      else this.#move(kind === 1);
-      this.stir(intervalMs);
+  startRandomChanges(intervalMs: number): void {
+    schedule(this.#host, 1 + randomInt(this.#host, intervalMs), () => {
+      if (!this.#isRunning) return;
+      const kind = randomInt(this.#host, 6);
+      if (kind === 0) this.#electPreferredLeaders();
+      else this.#reassign(kind === 1);
+      this.startRandomChanges(intervalMs);
     });
   }
 
   finish(): void {
-    this.#going = false;
+    this.#isRunning = false;
   }
 
   close(): void {
     this.#client.close();
   }
 
-  #elect(): void {
+  #electPreferredLeaders(): void {
     this.#host.note('elect preferred leaders');
     const body = { electionType: 0, topicPartitions: null, timeoutMs };
-    this.#client.ask(this.#anyOf(this.#host.nodeIds), electLeadersApi, body, timeoutMs, () => {});
+    this.#client.request(this.#pickRandom(this.#host.nodeIds), electLeadersApi, body, timeoutMs, () => {});
   }
 
-  #move(back: boolean): void {
-    const topic = this.#anyOf(this.#topics);
-    const partitionIndex = below(this.#host, topic.partitions);
-    const replicas = back ? null : this.#anyReplicas(topic.minInsyncReplicas);
+  #reassign(isCancel: boolean): void {
+    const topic = this.#pickRandom(this.#topics);
+    const partitionIndex = randomInt(this.#host, topic.partitions);
+    const replicas = isCancel ? null : this.#randomReplicas(topic.minInsyncReplicas);
     this.#host.note(
       `move ${topic.name}-${partitionIndex} to ${replicas === null ? 'where it was' : replicas}`,
     );
     const body = { timeoutMs, topics: [{ name: topic.name, partitions: [{ partitionIndex, replicas }] }] };
-    this.#client.ask(
-      this.#anyOf(this.#host.nodeIds),
+    this.#client.request(
+      this.#pickRandom(this.#host.nodeIds),
       alterPartitionReassignmentsApi,
       body,
       timeoutMs,
@@ -70,13 +70,16 @@ export class Mover {
     );
   }
 
-  #anyReplicas(least: number): number[] {
+  #randomReplicas(minCount: number): number[] {
     const nodes = [...this.#host.nodeIds];
-    const count = least + below(this.#host, nodes.length - least + 1);
-    return Array.from({ length: count }, () => nodes.splice(below(this.#host, nodes.length), 1)[0] as number);
+    const count = minCount + randomInt(this.#host, nodes.length - minCount + 1);
+    return Array.from(
+      { length: count },
+      () => nodes.splice(randomInt(this.#host, nodes.length), 1)[0] as number,
+    );
   }
 
-  #anyOf<Item>(items: readonly Item[]): Item {
-    return items[below(this.#host, items.length)] as Item;
+  #pickRandom<Item>(items: readonly Item[]): Item {
+    return items[randomInt(this.#host, items.length)] as Item;
   }
 }

@@ -4,41 +4,41 @@
  */
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
-import { after, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
-export interface NoiseOptions {
+export interface NoiseProducerOptions {
   readonly topic: string;
   readonly partitions: number;
   readonly intervalMs: number;
 }
 
-export class Noise {
+export class NoiseProducer {
   readonly #host: ClientHost;
-  readonly #options: NoiseOptions;
+  readonly #options: NoiseProducerOptions;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
-  #going = true;
+  readonly #metadata: MetadataCache;
+  #isRunning = true;
   #count = 0;
 
-  constructor(host: ClientHost, options: NoiseOptions) {
+  constructor(host: ClientHost, options: NoiseProducerOptions) {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, 'noise');
-    this.#view = new ClusterView(host, this.#client, [options.topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [options.topic]);
   }
 
   start(): void {
-    after(this.#host, 1 + below(this.#host, this.#options.intervalMs), () => {
-      if (!this.#going) return;
+    schedule(this.#host, 1 + randomInt(this.#host, this.#options.intervalMs), () => {
+      if (!this.#isRunning) return;
       this.#send();
       this.start();
     });
   }
 
   finish(): void {
-    this.#going = false;
+    this.#isRunning = false;
   }
 
   close(): void {
@@ -47,21 +47,21 @@ export class Noise {
 
   #send(): void {
     const { topic, partitions } = this.#options;
-    const index = below(this.#host, partitions);
-    const leader = this.#view.leader(topic, index);
-    if (leader === undefined || below(this.#host, 20) === 0) {
-      this.#view.refresh(() => {});
+    const index = randomInt(this.#host, partitions);
+    const leader = this.#metadata.leader(topic, index);
+    if (leader === undefined || randomInt(this.#host, 20) === 0) {
+      this.#metadata.refresh(() => {});
       return;
     }
-    const values = Array.from({ length: 1 + below(this.#host, 4) }, () => `noise ${this.#count++}`);
+    const values = Array.from({ length: 1 + randomInt(this.#host, 4) }, () => `noise ${this.#count++}`);
     const timestamp = this.#host.timers.now;
     const records = encodeBatch({
       records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp })),
     });
     const topicData = [
-      { name: topic, topicId: this.#view.topicId(topic), partitionData: [{ index, records }] },
+      { name: topic, topicId: this.#metadata.topicId(topic), partitionData: [{ index, records }] },
     ];
     const body = { acks: 1, timeoutMs: 1_000, topicData };
-    this.#client.ask(leader.nodeId, produceApi, body, requestTimeoutMs, () => {});
+    this.#client.request(leader.nodeId, produceApi, body, requestTimeoutMs, () => {});
   }
 }

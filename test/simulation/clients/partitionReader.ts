@@ -6,10 +6,16 @@ import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { recordsIn, textOf } from '../checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
 import { check } from '../checkers/violation.ts';
-import { after, backoffAfter, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import type { ClusterView } from './clusterView.ts';
+import {
+  type ClientHost,
+  exponentialBackoffMs,
+  randomInt,
+  requestTimeoutMs,
+  schedule,
+} from './clientHost.ts';
+import type { MetadataCache } from './clusterView.ts';
 import type { WireClient } from './wireClient.ts';
 
 type FetchResponse = Decoded<typeof fetchApi.response>;
@@ -20,17 +26,17 @@ export interface PartitionReaderOptions {
   readonly partition: number;
   readonly from: number;
   readonly client: WireClient;
-  readonly view: ClusterView;
+  readonly view: MetadataCache;
   received?(value: string, offset: number): void;
 }
 
-const waitMs = 200;
-const earliest = -2;
+const maxWaitMs = 200;
+const earliestTimestamp = -2;
 /** Small, so that answers are cut in the middle of what there is. */
 const maxBytes = 400;
 
 /** Answers after which the leader is looked up and asked again. */
-const retriable: ReadonlySet<number> = new Set([
+const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
   errorCodes.LEADER_NOT_AVAILABLE,
@@ -42,19 +48,19 @@ const retriable: ReadonlySet<number> = new Set([
 export class PartitionReader {
   readonly #host: ClientHost;
   readonly #options: PartitionReaderOptions;
-  #next: number;
+  #nextOffset: number;
   #failures = 0;
   #closed = false;
 
   constructor(host: ClientHost, options: PartitionReaderOptions) {
     this.#host = host;
     this.#options = options;
-    this.#next = options.from;
+    this.#nextOffset = options.from;
   }
 
   /** The offset that it reads next. */
   get position(): number {
-    return this.#next;
+    return this.#nextOffset;
   }
 
   start(): void {
@@ -73,51 +79,51 @@ export class PartitionReader {
       this.#lookUpLeader();
       return;
     }
-    const asked = {
+    const fetchPartition = {
       partition,
       currentLeaderEpoch: leader.epoch,
-      fetchOffset: this.#next,
+      fetchOffset: this.#nextOffset,
       logStartOffset: -1,
       partitionMaxBytes: maxBytes,
     };
     const body = {
       replicaState: {},
-      maxWaitMs: below(this.#host, waitMs),
+      maxWaitMs: randomInt(this.#host, maxWaitMs),
       minBytes: 1,
       maxBytes: 10_000,
-      isolationLevel: below(this.#host, 2),
-      topics: [{ topic, topicId: view.topicId(topic), partitions: [asked] }],
+      isolationLevel: randomInt(this.#host, 2),
+      topics: [{ topic, topicId: view.topicId(topic), partitions: [fetchPartition] }],
       forgottenTopicsData: [],
     };
-    client.ask(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
+    client.request(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
       if (this.#closed) return;
-      const answer = response?.responses[0]?.partitions[0];
-      if (answer?.errorCode === errorCodes.NONE) this.#take(answer);
-      else if (answer?.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) this.#findStart(leader);
-      else this.#failed(answer?.errorCode);
+      const result = response?.responses[0]?.partitions[0];
+      if (result?.errorCode === errorCodes.NONE) this.#handleRecords(result);
+      else if (result?.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) this.#resetToLogStart(leader);
+      else this.#handleError(result?.errorCode);
     });
   }
 
-  #take(answer: PartitionResponse): void {
+  #handleRecords(result: PartitionResponse): void {
     const { topic, partition, received } = this.#options;
     this.#failures = 0;
-    const from = this.#next;
+    const from = this.#nextOffset;
     const values: string[] = [];
-    for (const record of recordsIn(answer.records === null ? [] : [answer.records])) {
+    for (const record of dataRecords(result.records === null ? [] : [result.records])) {
       if (record.offset < from) continue;
       check(
-        record.offset === this.#next,
-        `${topic}-${partition}: ${record.offset} is read after ${this.#next}`,
+        record.offset === this.#nextOffset,
+        `${topic}-${partition}: ${record.offset} is read after ${this.#nextOffset}`,
       );
       check(
-        record.offset < answer.highWatermark,
-        `${topic}-${partition}: ${record.offset} is read, the high watermark is ${answer.highWatermark}`,
+        record.offset < result.highWatermark,
+        `${topic}-${partition}: ${record.offset} is read, the high watermark is ${result.highWatermark}`,
       );
-      this.#next += 1;
-      values.push(textOf(record.value));
+      this.#nextOffset += 1;
+      values.push(decodeText(record.value));
     }
     if (values.length > 0) {
-      this.#host.records.read(topic, partition, from, values);
+      this.#host.records.onRead(topic, partition, from, values);
       values.forEach((value, index) => {
         received?.(value, from + index);
       });
@@ -130,33 +136,35 @@ export class PartitionReader {
    * What it was to read may have been removed: it goes on where the log begins
    * (`auto.offset.reset=earliest`).
    */
-  #findStart({ nodeId, epoch }: { readonly nodeId: number; readonly epoch: number }): void {
+  #resetToLogStart({ nodeId, epoch }: { readonly nodeId: number; readonly epoch: number }): void {
     const { client, topic, partition } = this.#options;
-    const partitions = [{ partitionIndex: partition, currentLeaderEpoch: epoch, timestamp: earliest }];
+    const partitions = [
+      { partitionIndex: partition, currentLeaderEpoch: epoch, timestamp: earliestTimestamp },
+    ];
     const body = { replicaId: -1, topics: [{ name: topic, partitions }] };
-    client.ask(nodeId, listOffsetsApi, body, requestTimeoutMs, (response) => {
+    client.request(nodeId, listOffsetsApi, body, requestTimeoutMs, (response) => {
       if (this.#closed) return;
       const { errorCode, offset = -1 } = response?.topics[0]?.partitions[0] ?? {};
-      if (errorCode === errorCodes.NONE && offset > this.#next) {
+      if (errorCode === errorCodes.NONE && offset > this.#nextOffset) {
         this.#host.note(`${client.name} finds ${topic}-${partition} to begin at ${offset}`);
-        this.#host.records.passedOver(topic, partition, this.#next, offset);
-        this.#next = offset;
+        this.#host.records.onSkipped(topic, partition, this.#nextOffset, offset);
+        this.#nextOffset = offset;
       }
       this.#lookUpLeader();
     });
   }
 
-  #failed(error: number | undefined): void {
+  #handleError(error: number | undefined): void {
     const { topic, partition } = this.#options;
     check(
-      error === undefined || retriable.has(error),
+      error === undefined || retriableErrors.has(error),
       `${topic}-${partition} cannot be read: ${errorByCode(error ?? 0).name}`,
     );
     this.#lookUpLeader();
   }
 
   #lookUpLeader(): void {
-    after(this.#host, backoffAfter(this.#failures++), () => {
+    schedule(this.#host, exponentialBackoffMs(this.#failures++), () => {
       if (!this.#closed) this.#options.view.refresh(() => this.#fetch());
     });
   }

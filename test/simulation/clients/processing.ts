@@ -2,11 +2,11 @@
  * One step of a read-process-write chain: somebody processes each message of a topic, and a reader of
  * committed messages sees the results.
  */
-import type { ClusterEye } from '../checkers/clusterEye.ts';
-import { textOf } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterEye.ts';
+import { decodeText } from '../checkers/clusterEye.ts';
 import { ResultChecker } from '../checkers/resultChecker.ts';
 import type { Admin, NewTopic } from './admin.ts';
-import { after, type ClientHost } from './clientHost.ts';
+import { type ClientHost, schedule } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
 
 /** Whoever processes. */
@@ -17,7 +17,7 @@ export interface Workers {
   close(): void;
 }
 
-export class Processing {
+export class ProcessingPipeline {
   readonly #host: ClientHost;
   readonly #source: string;
   readonly #topic: NewTopic;
@@ -26,12 +26,18 @@ export class Processing {
   readonly #readers: readonly CommittedReader[];
 
   /** @param source gets a result for each of its messages, in the same partition of `topic` */
-  constructor(host: ClientHost, eye: ClusterEye, source: string, topic: NewTopic, workers: Workers) {
+  constructor(
+    host: ClientHost,
+    inspector: ClusterInspector,
+    source: string,
+    topic: NewTopic,
+    workers: Workers,
+  ) {
     this.#host = host;
     this.#source = source;
     this.#topic = topic;
     this.#workers = workers;
-    this.#checker = new ResultChecker(eye, source, topic.name, topic.partitions);
+    this.#checker = new ResultChecker(inspector, source, topic.name, topic.partitions);
     this.#readers = Array.from(
       { length: topic.partitions },
       (_, partition) => new CommittedReader(host, `reader of ${topic.name}/${partition}`, topic.name),
@@ -39,9 +45,9 @@ export class Processing {
   }
 
   start(admin: Admin): void {
-    admin.ensure(this.#topic, () => {
+    admin.ensureTopic(this.#topic, () => {
       this.#workers.start();
-      for (const [partition, reader] of this.#readers.entries()) this.#follow(reader, partition, 0);
+      for (const [partition, reader] of this.#readers.entries()) this.#readResults(reader, partition, 0);
     });
   }
 
@@ -53,8 +59,8 @@ export class Processing {
     return this.#checker.isSettled;
   }
 
-  endsWell(): void {
-    this.#checker.endsWell();
+  checkFinalState(): void {
+    this.#checker.checkFinalState();
     this.#host.note(`${this.#checker.results} messages of ${this.#source} were processed`);
   }
 
@@ -63,10 +69,10 @@ export class Processing {
     for (const reader of this.#readers) reader.close();
   }
 
-  #follow(reader: CommittedReader, partition: number, from: number): void {
+  #readResults(reader: CommittedReader, partition: number, from: number): void {
     reader.read(partition, from, (records, next) => {
-      for (const { value } of records) this.#checker.seen(partition, Number(textOf(value)));
-      after(this.#host, 1, () => this.#follow(reader, partition, next));
+      for (const { value } of records) this.#checker.onResult(partition, Number(decodeText(value)));
+      schedule(this.#host, 1, () => this.#readResults(reader, partition, next));
     });
   }
 }

@@ -3,10 +3,10 @@
  * another, and commits the group's offset in the same transaction. Whoever was replaced, or has lost its
  * partitions, goes on until it is rejected, since nobody has told it.
  */
-import { after, backoffMs, below, type ClientHost } from './clientHost.ts';
+import { backoffMs, type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
 import {
-  type Member,
+  type GroupMembership,
   TransactionalProducer,
   type TransactionalProducerOptions,
 } from './transactionalProducer.ts';
@@ -15,16 +15,16 @@ export interface ProcessorOptions extends TransactionalProducerOptions {
   /** Partitions of the source. */
   readonly reads: readonly number[];
   /** As it is when a transaction begins. Left out where the transactional id alone tells who may process. */
-  member?(): Member;
+  member?(): GroupMembership;
   /** Told when the process stands still in the middle of a transaction. */
-  standStill?(ms: number): void;
+  pause?(ms: number): void;
 }
 
 /**
  * How long a process may stand still in the middle of a transaction: longer than a session, and than a
  * transaction may last.
  */
-const longestPauseMs = 3_000;
+const maxPauseMs = 3_000;
 
 export class Processor {
   readonly #host: ClientHost;
@@ -44,10 +44,10 @@ export class Processor {
   }
 
   start(): void {
-    this.#producer.initialise(() => {
+    this.#producer.initTransactions(() => {
       if (this.#isClosed) return;
-      this.#producer.committedOffsets(this.#options.reads, (offsets) => {
-        if (offsets === undefined) return this.#refused();
+      this.#producer.fetchCommittedOffsets(this.#options.reads, (offsets) => {
+        if (offsets === undefined) return this.#handleRejection();
         this.#positions = new Map(offsets);
         this.#host.note(`${this.#producer.name} begins at ${[...offsets.values()].join()}`);
         this.#readNext(0);
@@ -56,7 +56,7 @@ export class Processor {
   }
 
   /** Another process has its transactional id now. */
-  replace(): void {
+  markReplaced(): void {
     this.#isReplaced = true;
   }
 
@@ -73,20 +73,20 @@ export class Processor {
     this.#producer.close();
   }
 
-  /** @param turn counts the partitions round and round */
-  #readNext(turn: number): void {
+  /** @param round counts the partitions round and round */
+  #readNext(round: number): void {
     const { reads } = this.#options;
-    const partition = reads[turn % reads.length];
+    const partition = reads[round % reads.length];
     if (partition === undefined) return;
-    const goOn = (): void => this.#later(1, () => this.#readNext(turn + 1));
+    const readMore = (): void => this.#schedule(1, () => this.#readNext(round + 1));
     this.#reader.read(partition, Math.max(0, this.#positions.get(partition) ?? 0), (records, next) => {
       const results = records.map(({ offset }) => String(offset));
-      const isDone = (): void => {
+      const advance = (): void => {
         this.#positions.set(partition, next);
-        goOn();
+        readMore();
       };
-      if (results.length === 0) isDone();
-      else this.#process(partition, results, next, (isCommit) => (isCommit ? isDone() : goOn()));
+      if (results.length === 0) advance();
+      else this.#process(partition, results, next, (isCommit) => (isCommit ? advance() : readMore()));
     });
   }
 
@@ -97,54 +97,54 @@ export class Processor {
     next: number,
     done: (isCommit: boolean) => void,
   ): void {
-    const unlessRefused = (then: () => void) => (isDone: boolean) => {
+    const ifSucceeded = (then: () => void) => (isDone: boolean) => {
       if (this.#isClosed) return;
       if (isDone) then();
-      else this.#refused();
+      else this.#handleRejection();
     };
-    const isCommit = below(this.#host, 5) > 0;
+    const isCommit = randomInt(this.#host, 5) > 0;
     const member = this.#options.member?.();
     const end = (): void =>
       this.#producer.end(
         isCommit,
-        unlessRefused(() => {
+        ifSucceeded(() => {
           const { name } = this.#producer;
           this.#host.note(`${name} ${isCommit ? 'commits' : 'aborts'} ${partition}@${results.join()}`);
           done(isCommit);
         }),
       );
     const commitOffset = (): void =>
-      this.#pause(() =>
+      this.#maybePause(() =>
         this.#producer.commitOffset(
           partition,
           next,
-          unlessRefused(() => this.#pause(end)),
+          ifSucceeded(() => this.#maybePause(end)),
           member,
         ),
       );
-    const write = (): void => this.#producer.write(partition, results, unlessRefused(commitOffset));
-    this.#producer.add([partition], unlessRefused(write));
+    const write = (): void => this.#producer.write(partition, results, ifSucceeded(commitOffset));
+    this.#producer.addPartitions([partition], ifSucceeded(write));
   }
 
   /** Now and then others take over meanwhile. */
-  #pause(run: () => void): void {
-    if (below(this.#host, 20) > 0) {
+  #maybePause(run: () => void): void {
+    if (randomInt(this.#host, 20) > 0) {
       run();
       return;
     }
-    const ms = below(this.#host, longestPauseMs);
-    this.#options.standStill?.(ms);
-    this.#later(ms, run);
+    const ms = randomInt(this.#host, maxPauseMs);
+    this.#options.pause?.(ms);
+    this.#schedule(ms, run);
   }
 
-  #later(ms: number, run: () => void): void {
-    after(this.#host, ms, () => {
+  #schedule(ms: number, run: () => void): void {
+    schedule(this.#host, ms, () => {
       if (!this.#isClosed) run();
     });
   }
 
-  #refused(): void {
+  #handleRejection(): void {
     this.#host.note(`${this.#producer.name} is rejected`);
-    if (!this.#isReplaced) this.#later(backoffMs, () => this.start());
+    if (!this.#isReplaced) this.#schedule(backoffMs, () => this.start());
   }
 }

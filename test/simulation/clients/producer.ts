@@ -7,8 +7,15 @@ import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch, type NewRecord } from '../../../src/protocol/records.ts';
 import { check } from '../checkers/violation.ts';
-import { after, backoffAfter, backoffMs, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import {
+  backoffMs,
+  type ClientHost,
+  exponentialBackoffMs,
+  randomInt,
+  requestTimeoutMs,
+  schedule,
+} from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
 /** What a producer sends. */
@@ -18,7 +25,7 @@ export interface ProducerContent {
    * @param producer who writes them: unique in the cluster and for the partition
    * @param first number of the first of them, which count up for each partition
    */
-  make(
+  generate(
     producer: string,
     first: number,
     count: number,
@@ -34,7 +41,7 @@ export interface ProducerOptions {
   /** Longest time between two batches. */
   readonly intervalMs: number;
   /** In one batch. */
-  readonly mostRecords: number;
+  readonly maxBatchRecords: number;
 }
 
 interface Batch {
@@ -46,7 +53,7 @@ interface Batch {
    * The leader epoch in which its sequence must be taken: nothing before it was in doubt when it was sent.
    * Undefined when something was, or when it was sent to a leader that has been deposed and does not know it.
    */
-  fitsIn: number | undefined;
+  inSequenceEpoch: number | undefined;
 }
 
 interface PartitionState {
@@ -65,18 +72,18 @@ interface PartitionState {
   /**
    * Until its first batch is acknowledged no replica knows the producer, and would take any sequence from it.
    */
-  known: boolean;
+  hasAcknowledgedBatch: boolean;
   /** Of each batch that was, the offset behind it. */
-  readonly acknowledged: { readonly baseSequence: number; readonly to: number }[];
+  readonly acknowledged: { readonly baseSequence: number; readonly endOffset: number }[];
 }
 
-const mostInFlight = 3;
-const longestQueue = 20;
+const maxInFlight = 3;
+const maxQueuedBatches = 20;
 /** Kafka's clients would wait 30 s; the shorter time makes more retries of requests that did succeed. */
 const produceTimeoutMs = 1_500;
 
 /** Answers after which the same batch is sent again. */
-const retriable: ReadonlySet<number> = new Set([
+const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
   errorCodes.LEADER_NOT_AVAILABLE,
@@ -92,7 +99,7 @@ export class Producer {
   readonly #host: ClientHost;
   readonly #options: ProducerOptions;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
+  readonly #metadata: MetadataCache;
   readonly #partitions: readonly PartitionState[];
   #producerId = -1;
   #producing = true;
@@ -102,7 +109,7 @@ export class Producer {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, options.name);
-    this.#view = new ClusterView(host, this.#client, [options.topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [options.topic]);
     this.#partitions = Array.from({ length: options.partitions }, (_, index) => ({
       index,
       queue: [],
@@ -139,61 +146,61 @@ export class Producer {
 
   #initialize(): void {
     const body = { transactionalId: null, transactionTimeoutMs: 60_000 };
-    const node = this.#host.nodeIds[below(this.#host, this.#host.nodeIds.length)] as number;
-    this.#client.ask(node, initProducerIdApi, body, requestTimeoutMs, (response) => {
+    const node = this.#host.nodeIds[randomInt(this.#host, this.#host.nodeIds.length)] as number;
+    this.#client.request(node, initProducerIdApi, body, requestTimeoutMs, (response) => {
       if (response === undefined || response.errorCode !== errorCodes.NONE) {
-        after(this.#host, backoffMs, () => this.#unlessClosed(() => this.#initialize()));
+        schedule(this.#host, backoffMs, () => this.#unlessClosed(() => this.#initialize()));
         return;
       }
       this.#producerId = response.producerId;
       this.#host.note(`${this.#options.name} is producer ${response.producerId}`);
-      this.#produceLater();
+      this.#scheduleProduce();
     });
   }
 
-  #produceLater(): void {
-    after(this.#host, 1 + below(this.#host, this.#options.intervalMs), () =>
+  #scheduleProduce(): void {
+    schedule(this.#host, 1 + randomInt(this.#host, this.#options.intervalMs), () =>
       this.#unlessClosed(() => {
         if (!this.#producing) return;
-        const partition = this.#partitions[below(this.#host, this.#partitions.length)] as PartitionState;
-        if (partition.queue.length < longestQueue) this.#enqueue(partition);
+        const partition = this.#partitions[randomInt(this.#host, this.#partitions.length)] as PartitionState;
+        if (partition.queue.length < maxQueuedBatches) this.#enqueue(partition);
         this.#send(partition);
-        this.#produceLater();
+        this.#scheduleProduce();
       }),
     );
   }
 
   #enqueue(partition: PartitionState): void {
-    const { name, content, mostRecords } = this.#options;
+    const { name, content, maxBatchRecords } = this.#options;
     const timestamp = this.#host.timers.now;
-    const count = 1 + below(this.#host, mostRecords);
+    const count = 1 + randomInt(this.#host, maxBatchRecords);
     const producer = `${name}/${this.#producerId}/${partition.index}`;
-    const { values, records: made } = content.make(producer, partition.nextNumber, count);
+    const { values, records: generated } = content.generate(producer, partition.nextNumber, count);
     partition.nextNumber += count;
     const baseSequence = partition.nextSequence;
     partition.nextSequence += values.length;
     const records = encodeBatch({
-      records: made.map((record) => ({ ...record, timestamp })),
+      records: generated.map((record) => ({ ...record, timestamp })),
       producerId: this.#producerId,
       producerEpoch: 0,
       baseSequence,
     });
-    partition.queue.push({ baseSequence, values, records, inFlight: false, fitsIn: undefined });
+    partition.queue.push({ baseSequence, values, records, inFlight: false, inSequenceEpoch: undefined });
   }
 
   #send(partition: PartitionState): void {
     const inFlight = partition.queue.filter((batch) => batch.inFlight).length;
     if (partition.waiting || (partition.recovering && inFlight > 0)) return;
-    const leader = this.#view.leader(this.#options.topic, partition.index);
+    const leader = this.#metadata.leader(this.#options.topic, partition.index);
     if (leader === undefined) {
-      this.#recoverLater(partition);
+      this.#scheduleRetry(partition);
       return;
     }
     if (inFlight > 0 && leader.nodeId !== partition.sentTo) return;
     partition.recovering = false;
     partition.sentTo = leader.nodeId;
-    const most = partition.known ? mostInFlight : 1;
-    partition.queue.slice(0, most).forEach((batch, index) => {
+    const limit = partition.hasAcknowledgedBatch ? maxInFlight : 1;
+    partition.queue.slice(0, limit).forEach((batch, index) => {
       if (!batch.inFlight) this.#sendBatch(partition, batch, leader.nodeId, index === 0);
     });
   }
@@ -201,51 +208,54 @@ export class Producer {
   #sendBatch(partition: PartitionState, batch: Batch, nodeId: number, isFirst: boolean): void {
     const { topic } = this.#options;
     batch.inFlight = true;
-    batch.fitsIn = isFirst ? this.#host.leaderEpoch(nodeId, topic, partition.index) : undefined;
+    batch.inSequenceEpoch = isFirst ? this.#host.leaderEpoch(nodeId, topic, partition.index) : undefined;
     const partitionData = [{ index: partition.index, records: batch.records }];
     const body = {
       acks: -1,
       timeoutMs: produceTimeoutMs,
-      topicData: [{ name: topic, topicId: this.#view.topicId(topic), partitionData }],
+      topicData: [{ name: topic, topicId: this.#metadata.topicId(topic), partitionData }],
     };
-    this.#client.ask(nodeId, produceApi, body, requestTimeoutMs, (response) => {
+    this.#client.request(nodeId, produceApi, body, requestTimeoutMs, (response) => {
       batch.inFlight = false;
-      const answer = response?.responses[0]?.partitionResponses[0];
-      if (answer?.errorCode === errorCodes.NONE) this.#acknowledged(partition, batch, answer.baseOffset);
-      else this.#failed(partition, batch, answer?.errorCode);
+      const result = response?.responses[0]?.partitionResponses[0];
+      if (result?.errorCode === errorCodes.NONE)
+        this.#handleAcknowledgement(partition, batch, result.baseOffset);
+      else this.#handleError(partition, batch, result?.errorCode);
     });
   }
 
-  #acknowledged(partition: PartitionState, batch: Batch, baseOffset: number): void {
+  #handleAcknowledgement(partition: PartitionState, batch: Batch, baseOffset: number): void {
     const { content, topic } = this.#options;
-    this.#host.note(`${topic}-${partition.index}@${baseOffset} acknowledges ${shown(batch)}`);
+    this.#host.note(`${topic}-${partition.index}@${baseOffset} acknowledges ${formatBatch(batch)}`);
     content.acknowledged(topic, partition.index, baseOffset, batch.values);
     const { baseSequence, values } = batch;
-    partition.acknowledged.push({ baseSequence, to: baseOffset + values.length });
-    partition.known = true;
+    partition.acknowledged.push({ baseSequence, endOffset: baseOffset + values.length });
+    partition.hasAcknowledgedBatch = true;
     partition.failures = 0;
     partition.queue.splice(partition.queue.indexOf(batch), 1);
     this.#send(partition);
   }
 
-  #failed(partition: PartitionState, batch: Batch, error: number | undefined): void {
+  #handleError(partition: PartitionState, batch: Batch, error: number | undefined): void {
     const { topic } = this.#options;
-    const why = error === undefined ? 'no response' : errorByCode(error).name;
-    this.#host.note(`${topic}-${partition.index} fails ${shown(batch)} at ${partition.sentTo}: ${why}`);
+    const reason = error === undefined ? 'no response' : errorByCode(error).name;
+    this.#host.note(
+      `${topic}-${partition.index} fails ${formatBatch(batch)} at ${partition.sentTo}: ${reason}`,
+    );
     if (error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && this.#mayBeForgotten(partition, batch)) {
       partition.queue.splice(partition.queue.indexOf(batch), 1);
-      this.#recoverLater(partition);
+      this.#scheduleRetry(partition);
       return;
     }
-    const fits =
-      batch.fitsIn !== undefined &&
-      batch.fitsIn === this.#host.leaderEpoch(partition.sentTo, topic, partition.index);
-    const inDoubt = !fits && error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    const mustBeInSequence =
+      batch.inSequenceEpoch !== undefined &&
+      batch.inSequenceEpoch === this.#host.leaderEpoch(partition.sentTo, topic, partition.index);
+    const inDoubt = !mustBeInSequence && error === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
     check(
-      error === undefined || inDoubt || retriable.has(error),
-      `${topic}-${partition.index} rejects ${shown(batch)} of ${this.#options.name}: ${why}`,
+      error === undefined || inDoubt || retriableErrors.has(error),
+      `${topic}-${partition.index} rejects ${formatBatch(batch)} of ${this.#options.name}: ${reason}`,
     );
-    this.#recoverLater(partition);
+    this.#scheduleRetry(partition);
   }
 
   /**
@@ -253,10 +263,10 @@ export class Producer {
    * Kafka, a broker that starts again then knows the producer by later batches only.
    */
   #mayBeForgotten(partition: PartitionState, batch: Batch): boolean {
-    const place = { nodeId: partition.sentTo, topic: this.#options.topic, partition: partition.index };
+    const replica = { nodeId: partition.sentTo, topic: this.#options.topic, partition: partition.index };
     const { baseSequence } = batch;
     return (
-      this.#host.isCompactedAway(place, this.#producerId, baseSequence) ||
+      this.#host.isCompactedAway(replica, this.#producerId, baseSequence) ||
       this.#mayBeDeleted(partition, baseSequence)
     );
   }
@@ -265,20 +275,20 @@ export class Producer {
   #mayBeDeleted({ acknowledged, index }: PartitionState, baseSequence: number): boolean {
     if (!acknowledged.some((other) => other.baseSequence > baseSequence)) return false;
     const before = acknowledged.filter((other) => other.baseSequence < baseSequence);
-    const earliest = Math.max(0, ...before.map(({ to }) => to));
-    return this.#host.records.removals.mayBeUnread(this.#options.topic, index, earliest);
+    const earliest = Math.max(0, ...before.map(({ endOffset }) => endOffset));
+    return this.#host.records.removals.mayBeSkipped(this.#options.topic, index, earliest);
   }
 
-  #recoverLater(partition: PartitionState): void {
+  #scheduleRetry(partition: PartitionState): void {
     partition.recovering = true;
     if (partition.waiting || partition.queue.some(({ inFlight }) => inFlight)) return;
     partition.waiting = true;
-    const again = (): void => {
+    const retry = (): void => {
       partition.waiting = false;
       this.#send(partition);
     };
-    after(this.#host, backoffAfter(partition.failures++), () =>
-      this.#unlessClosed(() => this.#view.refresh(() => this.#unlessClosed(again))),
+    schedule(this.#host, exponentialBackoffMs(partition.failures++), () =>
+      this.#unlessClosed(() => this.#metadata.refresh(() => this.#unlessClosed(retry))),
     );
   }
 
@@ -288,6 +298,6 @@ export class Producer {
 }
 
 /** The first and the last of its values, or the one. */
-function shown({ values }: Batch): string {
+function formatBatch({ values }: Batch): string {
   return values.length === 1 ? `${values[0]}` : `${values[0]} to ${values.at(-1)}`;
 }

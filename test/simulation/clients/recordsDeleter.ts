@@ -2,8 +2,8 @@
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
 import { check } from '../checkers/violation.ts';
-import { after, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
 export interface RecordsDeleterOptions {
@@ -13,7 +13,7 @@ export interface RecordsDeleterOptions {
 }
 
 /** Answers after which nothing was promised. */
-const excused: ReadonlySet<number> = new Set([
+const expectedErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.NOT_LEADER_OR_FOLLOWER,
   errorCodes.REQUEST_TIMED_OUT,
@@ -25,28 +25,28 @@ export class RecordsDeleter {
   readonly #host: ClientHost;
   readonly #options: RecordsDeleterOptions;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
-  #going = true;
+  readonly #metadata: MetadataCache;
+  #isRunning = true;
 
   constructor(host: ClientHost, options: RecordsDeleterOptions) {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, 'deleter');
-    this.#view = new ClusterView(host, this.#client, [options.topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [options.topic]);
   }
 
   start(): void {
-    after(this.#host, 1 + below(this.#host, this.#options.intervalMs), () => {
-      if (!this.#going) return;
-      this.#view.refresh(() => {
-        if (this.#going) this.#delete();
+    schedule(this.#host, 1 + randomInt(this.#host, this.#options.intervalMs), () => {
+      if (!this.#isRunning) return;
+      this.#metadata.refresh(() => {
+        if (this.#isRunning) this.#delete();
       });
       this.start();
     });
   }
 
   finish(): void {
-    this.#going = false;
+    this.#isRunning = false;
   }
 
   close(): void {
@@ -56,22 +56,23 @@ export class RecordsDeleter {
   #delete(): void {
     const { topic, partitions } = this.#options;
     const { records } = this.#host;
-    const partition = below(this.#host, partitions);
-    const offset = below(this.#host, records.endShown(topic, partition) + 1);
-    const leader = this.#view.leader(topic, partition);
+    const partition = randomInt(this.#host, partitions);
+    const offset = randomInt(this.#host, records.observedEndOffset(topic, partition) + 1);
+    const leader = this.#metadata.leader(topic, partition);
     if (leader === undefined) return;
-    records.removals.deleting(topic, partition, offset);
+    records.removals.onDeleteRequested(topic, partition, offset);
     const body = {
       topics: [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }],
       timeoutMs: 1_000,
     };
-    this.#client.ask(leader.nodeId, deleteRecordsApi, body, requestTimeoutMs, (response) => {
+    this.#client.request(leader.nodeId, deleteRecordsApi, body, requestTimeoutMs, (response) => {
       const { errorCode, lowWatermark = -1 } = response?.topics[0]?.partitions[0] ?? {};
       const name = errorCode === undefined ? 'no response' : errorByCode(errorCode).name;
       this.#host.note(`delete ${topic}-${partition} before ${offset}: ${name}`);
-      if (errorCode === errorCodes.NONE) records.removals.deleted(topic, partition, offset, lowWatermark);
+      if (errorCode === errorCodes.NONE)
+        records.removals.onDeleteAcknowledged(topic, partition, offset, lowWatermark);
       else if (errorCode !== undefined) {
-        check(excused.has(errorCode), `${topic} cannot be deleted from: ${name}`);
+        check(expectedErrors.has(errorCode), `${topic} cannot be deleted from: ${name}`);
       }
     });
   }

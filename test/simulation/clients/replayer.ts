@@ -7,18 +7,18 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { batchPositions, readLastOffset } from '../../../src/protocol/recordBatch.ts';
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
-import { recordsIn } from '../checkers/clusterEye.ts';
-import { type CompactionChecker, type Expectation, stateOf } from '../checkers/compactionChecker.ts';
-import { after, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import { dataRecords } from '../checkers/clusterEye.ts';
+import { type CompactionChecker, type ReplayExpectation, toKeyState } from '../checkers/compactionChecker.ts';
+import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
 /** Longest pause between two replays. */
-const pauseMs = 1_000;
+const maxPauseMs = 1_000;
 
 interface Replay {
   readonly leader: { readonly nodeId: number; readonly epoch: number };
-  readonly expected: Expectation;
+  readonly expected: ReplayExpectation;
   readonly records: DecodedRecord[];
   next: number;
 }
@@ -29,7 +29,7 @@ export class Replayer {
   readonly #topic: string;
   readonly #partition: number;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
+  readonly #metadata: MetadataCache;
   #closed = false;
 
   constructor(host: ClientHost, checker: CompactionChecker, topic: string, partition: number) {
@@ -38,12 +38,12 @@ export class Replayer {
     this.#topic = topic;
     this.#partition = partition;
     this.#client = new WireClient(host.network, `replay of ${topic}/${partition}`);
-    this.#view = new ClusterView(host, this.#client, [topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [topic]);
   }
 
   start(): void {
-    after(this.#host, 1 + below(this.#host, pauseMs), () => {
-      if (!this.#closed) this.#view.refresh(() => this.#begin());
+    schedule(this.#host, 1 + randomInt(this.#host, maxPauseMs), () => {
+      if (!this.#closed) this.#metadata.refresh(() => this.#startReplay());
     });
   }
 
@@ -52,8 +52,8 @@ export class Replayer {
     this.#client.close();
   }
 
-  #begin(): void {
-    const leader = this.#view.leader(this.#topic, this.#partition);
+  #startReplay(): void {
+    const leader = this.#metadata.leader(this.#topic, this.#partition);
     if (leader === undefined) {
       this.start();
       return;
@@ -64,14 +64,18 @@ export class Replayer {
 
   #fetch(replay: Replay): void {
     const { leader, next } = replay;
-    const asked = {
+    const fetchPartition = {
       partition: this.#partition,
       currentLeaderEpoch: leader.epoch,
       fetchOffset: next,
       logStartOffset: -1,
       partitionMaxBytes: 2_000,
     };
-    const topic = { topic: this.#topic, topicId: this.#view.topicId(this.#topic), partitions: [asked] };
+    const topic = {
+      topic: this.#topic,
+      topicId: this.#metadata.topicId(this.#topic),
+      partitions: [fetchPartition],
+    };
     const body = {
       replicaState: {},
       maxWaitMs: 0,
@@ -81,26 +85,26 @@ export class Replayer {
       topics: [topic],
       forgottenTopicsData: [],
     };
-    this.#client.ask(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
-      const answer = response?.responses[0]?.partitions[0];
-      if (answer?.errorCode !== errorCodes.NONE) this.start();
-      else this.#take(replay, answer.records ?? Buffer.alloc(0), answer.highWatermark);
+    this.#client.request(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
+      const result = response?.responses[0]?.partitions[0];
+      if (result?.errorCode !== errorCodes.NONE) this.start();
+      else this.#handleRecords(replay, result.records ?? Buffer.alloc(0), result.highWatermark);
     });
   }
 
-  #take(replay: Replay, bytes: Buffer, highWatermark: number): void {
+  #handleRecords(replay: Replay, bytes: Buffer, highWatermark: number): void {
     for (const position of batchPositions(bytes)) replay.next = readLastOffset(bytes, position) + 1;
-    replay.records.push(...recordsIn([bytes]));
+    replay.records.push(...dataRecords([bytes]));
     if (bytes.length > 0 && replay.next < highWatermark) {
       this.#fetch(replay);
       return;
     }
     // An old leader that does not know of the new one may not have heard of what was acknowledged since.
-    const isLeading = this.#host.leaderEpoch(replay.leader.nodeId, this.#topic, this.#partition);
-    if (isLeading !== undefined && isLeading === replay.leader.epoch) {
+    const currentEpoch = this.#host.leaderEpoch(replay.leader.nodeId, this.#topic, this.#partition);
+    if (currentEpoch !== undefined && currentEpoch === replay.leader.epoch) {
       this.#host.note(`${this.#topic}-${this.#partition} is replayed up to ${replay.next}`);
-      const who = `a replay of ${this.#topic}-${this.#partition}`;
-      this.#checker.replayed(who, stateOf(replay.records), replay.next, replay.expected);
+      const description = `a replay of ${this.#topic}-${this.#partition}`;
+      this.#checker.onReplayed(description, toKeyState(replay.records), replay.next, replay.expected);
     }
     this.start();
   }

@@ -3,7 +3,7 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { ShareChecker } from '../checkers/shareChecker.ts';
 import { check } from '../checkers/violation.ts';
-import { after, backoffMs, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
+import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import { ShareMember } from './shareMember.ts';
 import { WireClient } from './wireClient.ts';
 
@@ -13,18 +13,18 @@ export interface ShareGroupOptions {
 }
 
 const groupResource = 32;
-const mostMembers = 4;
+const maxMembers = 4;
 /** Longest time between two comings or goings. */
-const churnMs = 1_500;
+const maxChurnIntervalMs = 1_500;
 /** Until all brokers have heard of a config. */
-const newsMs = 500;
+const configPropagationMs = 500;
 
 export class ShareGroup {
   readonly #host: ClientHost;
   readonly #options: ShareGroupOptions;
   readonly #checker = new ShareChecker();
   #members: ShareMember[] = [];
-  #names = 0;
+  #nextMemberNumber = 0;
   #finishing = false;
 
   constructor(host: ClientHost, options: ShareGroupOptions) {
@@ -38,7 +38,7 @@ export class ShareGroup {
     const configs = [{ name: 'share.auto.offset.reset', configOperation: 0, value: 'earliest' }];
     const resource = { resourceType: groupResource, resourceName: this.#options.group, configs };
     const [nodeId = 0] = this.#host.nodeIds;
-    client.ask(
+    client.request(
       nodeId,
       incrementalAlterConfigsApi,
       { resources: [resource] },
@@ -46,7 +46,11 @@ export class ShareGroup {
       (response) => {
         client.close();
         const isDone = response?.responses[0]?.errorCode === errorCodes.NONE;
-        after(this.#host, isDone ? newsMs : backoffMs, isDone ? done : () => this.prepare(done));
+        schedule(
+          this.#host,
+          isDone ? configPropagationMs : backoffMs,
+          isDone ? done : () => this.prepare(done),
+        );
       },
     );
   }
@@ -63,26 +67,26 @@ export class ShareGroup {
   }
 
   get isConsumed(): boolean {
-    return this.#missing === undefined;
+    return this.#firstUnprocessed === undefined;
   }
 
-  endsWell(): void {
-    check(this.isConsumed, `${this.#options.group} never processed ${this.#missing}`);
+  checkFinalState(): void {
+    check(this.isConsumed, `${this.#options.group} never processed ${this.#firstUnprocessed}`);
   }
 
   close(): void {
     for (const member of this.#members) member.crash();
   }
 
-  get #missing(): string | undefined {
-    return this.#checker.missing(this.#host.records.valuesOf(this.#options.topic));
+  get #firstUnprocessed(): string | undefined {
+    return this.#checker.findUnprocessed(this.#host.records.observedValues(this.#options.topic));
   }
 
   #churn(): void {
-    after(this.#host, 1 + below(this.#host, churnMs), () => {
+    schedule(this.#host, 1 + randomInt(this.#host, maxChurnIntervalMs), () => {
       if (this.#finishing) return;
-      const kind = below(this.#host, 4);
-      if (kind < 2 && this.#members.length < mostMembers) this.#add();
+      const kind = randomInt(this.#host, 4);
+      if (kind < 2 && this.#members.length < maxMembers) this.#add();
       else if (this.#members.length > 1) this.#remove(kind === 2);
       this.#churn();
     });
@@ -90,17 +94,17 @@ export class ShareGroup {
 
   #add(): void {
     const { group, topic } = this.#options;
-    const name = `share member ${this.#names++}`;
+    const name = `share member ${this.#nextMemberNumber++}`;
     this.#host.note(`${name} of ${group} starts`);
     const member = new ShareMember(this.#host, { group, name, topic, checker: this.#checker });
     this.#members.push(member);
     member.start();
   }
 
-  #remove(gently: boolean): void {
-    const [member] = this.#members.splice(below(this.#host, this.#members.length), 1);
-    this.#host.note(`a member of ${this.#options.group} ${gently ? 'leaves' : 'dies'}`);
-    if (gently) member?.leave();
+  #remove(isGraceful: boolean): void {
+    const [member] = this.#members.splice(randomInt(this.#host, this.#members.length), 1);
+    this.#host.note(`a member of ${this.#options.group} ${isGraceful ? 'leaves' : 'dies'}`);
+    if (isGraceful) member?.leave();
     else member?.crash();
   }
 }

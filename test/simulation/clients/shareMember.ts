@@ -10,10 +10,16 @@ import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowl
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { recordsIn, textOf } from '../checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
 import type { ShareChecker } from '../checkers/shareChecker.ts';
-import { after, backoffAfter, below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
+import {
+  type ClientHost,
+  exponentialBackoffMs,
+  randomInt,
+  requestTimeoutMs,
+  schedule,
+} from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
 export interface ShareMemberOptions {
@@ -24,13 +30,13 @@ export interface ShareMemberOptions {
 }
 
 /** Records that lie one after the other, and what is said of them all. */
-interface Taken {
+interface AcquiredRange {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly isAccepted: boolean;
   readonly from: number;
   /** The leader kept them for the member until then at least, if it leads in this epoch still. */
-  readonly keptUntil: number;
+  readonly lockedUntilMs: number;
   readonly leaderEpoch: number | undefined;
 }
 
@@ -39,10 +45,10 @@ interface Session {
   readonly nodeId: number;
   readonly partition: number;
   epoch: number;
-  taken: readonly Taken[];
+  acquired: readonly AcquiredRange[];
 }
 
-type Fetched = Decoded<typeof shareFetchApi.response>;
+type ShareFetchResponse = Decoded<typeof shareFetchApi.response>;
 
 /** Topics have ids, and one request asks for several coordinators, from these on. */
 const versions: ReadonlyMap<number, number> = new Map([
@@ -51,9 +57,9 @@ const versions: ReadonlyMap<number, number> = new Map([
 ]);
 const heartbeatIntervalMs = 150;
 const maxWaitMs = 200;
-const longestWorkMs = 60;
+const maxWorkMs = 60;
 /** Longer than the leader keeps records for a member. */
-const tooLongMs = 1_200;
+const slowWorkMs = 1_200;
 const accept = 1;
 const release = 2;
 
@@ -61,7 +67,7 @@ export class ShareMember {
   readonly #host: ClientHost;
   readonly #options: ShareMemberOptions;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
+  readonly #metadata: MetadataCache;
   #coordinator: number | undefined;
   #epoch = 0;
   #partitions: readonly number[] = [];
@@ -73,12 +79,12 @@ export class ShareMember {
     this.#host = host;
     this.#options = options;
     this.#client = new WireClient(host.network, options.name, versions);
-    this.#view = new ClusterView(host, this.#client, [options.topic]);
+    this.#metadata = new MetadataCache(host, this.#client, [options.topic]);
   }
 
   start(): void {
-    this.#beat();
-    this.#view.refresh(() => this.#open());
+    this.#sendHeartbeat();
+    this.#metadata.refresh(() => this.#openSession());
   }
 
   /** Dies without a word, whatever it has. */
@@ -90,12 +96,12 @@ export class ShareMember {
   /** Says goodbye, and does not wait for the answer. */
   leave(): void {
     this.#epoch = -1;
-    this.#beat();
+    this.#sendHeartbeat();
     this.#closed = true;
-    after(this.#host, requestTimeoutMs, () => this.#client.close());
+    schedule(this.#host, requestTimeoutMs, () => this.#client.close());
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     if (this.#closed) return;
     const nodeId = this.#coordinator;
     if (nodeId === undefined) {
@@ -105,48 +111,51 @@ export class ShareMember {
     const { group, name, topic } = this.#options;
     const subscribedTopicNames = this.#epoch === 0 ? [topic] : null;
     const body = { groupId: group, memberId: name, memberEpoch: this.#epoch, subscribedTopicNames };
-    this.#client.ask(nodeId, shareGroupHeartbeatApi, body, requestTimeoutMs, (response) => {
+    this.#client.request(nodeId, shareGroupHeartbeatApi, body, requestTimeoutMs, (response) => {
       if (response?.errorCode === errorCodes.NONE) {
         this.#epoch = response.memberEpoch;
         const assigned = response.assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
         if (assigned !== undefined) this.#host.note(`${name} of ${group} reads [${assigned}]`);
         this.#partitions = assigned ?? this.#partitions;
       } else {
-        this.#note('heartbeat', response?.errorCode);
+        this.#traceError('heartbeat', response?.errorCode);
         this.#coordinator = undefined;
         if (response !== undefined) this.#epoch = 0;
       }
-      after(this.#host, heartbeatIntervalMs, () => this.#beat());
+      schedule(this.#host, heartbeatIntervalMs, () => this.#sendHeartbeat());
     });
   }
 
   #findCoordinator(): void {
-    const node = this.#host.nodeIds[below(this.#host, this.#host.nodeIds.length)] as number;
+    const node = this.#host.nodeIds[randomInt(this.#host, this.#host.nodeIds.length)] as number;
     const body = { coordinatorKeys: [this.#options.group] };
-    this.#client.ask(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
-      const found = response?.coordinators[0];
-      if (found?.errorCode === errorCodes.NONE) this.#coordinator = found.nodeId;
-      after(this.#host, heartbeatIntervalMs, () => this.#beat());
+    this.#client.request(node, findCoordinatorApi, body, requestTimeoutMs, (response) => {
+      const result = response?.coordinators[0];
+      if (result?.errorCode === errorCodes.NONE) this.#coordinator = result.nodeId;
+      schedule(this.#host, heartbeatIntervalMs, () => this.#sendHeartbeat());
     });
   }
 
   /** Turns to any of its partitions. */
-  #open(): void {
+  #openSession(): void {
     if (this.#closed) return;
-    const partition = this.#partitions[below(this.#host, this.#partitions.length)];
-    const leader = partition === undefined ? undefined : this.#view.leader(this.#options.topic, partition);
-    if (partition === undefined || leader === undefined) this.#tryAgain();
-    else this.#fetch({ nodeId: leader.nodeId, partition, epoch: 0, taken: [] });
+    const partition = this.#partitions[randomInt(this.#host, this.#partitions.length)];
+    const leader =
+      partition === undefined ? undefined : this.#metadata.leader(this.#options.topic, partition);
+    if (partition === undefined || leader === undefined) this.#scheduleRetry();
+    else this.#fetch({ nodeId: leader.nodeId, partition, epoch: 0, acquired: [] });
   }
 
-  #tryAgain(): void {
-    after(this.#host, backoffAfter(this.#failures++), () => this.#view.refresh(() => this.#open()));
+  #scheduleRetry(): void {
+    schedule(this.#host, exponentialBackoffMs(this.#failures++), () =>
+      this.#metadata.refresh(() => this.#openSession()),
+    );
   }
 
   #fetch(session: Session): void {
-    const { taken, nodeId, partition } = session;
+    const { acquired, nodeId, partition } = session;
     const body = {
-      ...this.#whoIAm(session),
+      ...this.#sessionFields(session),
       maxWaitMs,
       minBytes: 1,
       maxRecords: 50,
@@ -154,80 +163,85 @@ export class ShareMember {
       topics: this.#topics(session),
       forgottenTopicsData: [],
     };
-    const saidAt = this.#host.timers.now;
+    const sentAtMs = this.#host.timers.now;
     session.epoch += 1;
-    this.#client.ask(nodeId, shareFetchApi, body, requestTimeoutMs, (response) => {
-      const found = response?.responses.flatMap(({ partitions }) => partitions)[0];
-      const error = response?.errorCode || found?.errorCode;
+    this.#client.request(nodeId, shareFetchApi, body, requestTimeoutMs, (response) => {
+      const result = response?.responses.flatMap(({ partitions }) => partitions)[0];
+      const error = response?.errorCode || result?.errorCode;
       // Nothing is said of a partition of which there is nothing to say: neither records nor an
       // acknowledgement.
       if (response === undefined || error) {
-        this.#note(`fetch of ${partition}`, error);
-        this.#tryAgain();
+        this.#traceError(`fetch of ${partition}`, error);
+        this.#scheduleRetry();
         return;
       }
-      if (found?.acknowledgeErrorCode === errorCodes.NONE) this.#heard(session, taken, saidAt);
-      session.taken = this.#take(response, session, saidAt);
-      this.#work(session);
+      if (result?.acknowledgeErrorCode === errorCodes.NONE)
+        this.#reportAcknowledged(session, acquired, sentAtMs);
+      session.acquired = this.#acquire(response, session, sentAtMs);
+      this.#processRecords(session);
     });
   }
 
   /** The last word of a session. */
-  #finish(session: Session): void {
-    const { taken, nodeId, partition } = session;
-    const saidAt = this.#host.timers.now;
-    const body = { ...this.#whoIAm(session), shareSessionEpoch: -1, topics: this.#topics(session) };
-    this.#client.ask(nodeId, shareAcknowledgeApi, body, requestTimeoutMs, (response) => {
-      const found = response?.responses.flatMap(({ partitions }) => partitions)[0];
-      const error = response?.errorCode || found?.errorCode;
-      if (found !== undefined && error === errorCodes.NONE) {
-        this.#heard(session, taken, saidAt);
-        this.#open();
+  #closeSession(session: Session): void {
+    const { acquired, nodeId, partition } = session;
+    const sentAtMs = this.#host.timers.now;
+    const body = { ...this.#sessionFields(session), shareSessionEpoch: -1, topics: this.#topics(session) };
+    this.#client.request(nodeId, shareAcknowledgeApi, body, requestTimeoutMs, (response) => {
+      const result = response?.responses.flatMap(({ partitions }) => partitions)[0];
+      const error = response?.errorCode || result?.errorCode;
+      if (result !== undefined && error === errorCodes.NONE) {
+        this.#reportAcknowledged(session, acquired, sentAtMs);
+        this.#openSession();
         return;
       }
-      this.#note(`acknowledgement of ${partition}`, error);
-      this.#tryAgain();
+      this.#traceError(`acknowledgement of ${partition}`, error);
+      this.#scheduleRetry();
     });
   }
 
-  #work(session: Session): void {
+  #processRecords(session: Session): void {
     this.#failures = 0;
-    const isSlow = below(this.#host, 30) === 0;
-    after(this.#host, 1 + (isSlow ? tooLongMs : below(this.#host, longestWorkMs)), () => {
+    const isSlow = randomInt(this.#host, 30) === 0;
+    schedule(this.#host, 1 + (isSlow ? slowWorkMs : randomInt(this.#host, maxWorkMs)), () => {
       if (this.#closed) return;
-      if (session.taken.length === 0 || below(this.#host, 3) === 0) this.#finish(session);
+      if (session.acquired.length === 0 || randomInt(this.#host, 3) === 0) this.#closeSession(session);
       else this.#fetch(session);
     });
   }
 
-  #take({ responses, acquisitionLockTimeoutMs }: Fetched, session: Session, askedAt: number) {
-    const [found] = responses.flatMap(({ partitions }) => partitions);
+  #acquire({ responses, acquisitionLockTimeoutMs }: ShareFetchResponse, session: Session, sentAtMs: number) {
+    const [result] = responses.flatMap(({ partitions }) => partitions);
     const leaderEpoch = this.#leaderEpoch(session);
-    const taken: readonly Taken[] = (found?.acquiredRecords ?? []).map(({ firstOffset, lastOffset }) => ({
-      firstOffset: Number(firstOffset),
-      lastOffset: Number(lastOffset),
-      isAccepted: below(this.#host, 8) > 0,
-      from: this.#host.timers.now,
-      keptUntil: askedAt + acquisitionLockTimeoutMs,
-      leaderEpoch,
-    }));
-    const records = found?.records ?? [];
-    for (const { offset, value } of recordsIn([records].flat())) {
-      const own = taken.find(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset);
-      if (own?.isAccepted) this.#options.checker.processed(textOf(value));
+    const acquired: readonly AcquiredRange[] = (result?.acquiredRecords ?? []).map(
+      ({ firstOffset, lastOffset }) => ({
+        firstOffset: Number(firstOffset),
+        lastOffset: Number(lastOffset),
+        isAccepted: randomInt(this.#host, 8) > 0,
+        from: this.#host.timers.now,
+        keptUntil: sentAtMs + acquisitionLockTimeoutMs,
+        leaderEpoch,
+      }),
+    );
+    const records = result?.records ?? [];
+    for (const { offset, value } of dataRecords([records].flat())) {
+      const range = acquired.find(
+        ({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset,
+      );
+      if (range?.isAccepted) this.#options.checker.onProcessed(decodeText(value));
     }
-    return taken;
+    return acquired;
   }
 
   /** What comes too late is answered as if it held, where all is settled already. */
-  #heard(session: Session, taken: readonly Taken[], until: number): void {
+  #reportAcknowledged(session: Session, acquired: readonly AcquiredRange[], until: number): void {
     const { checker, name: member, topic } = this.#options;
     const leaderEpoch = this.#leaderEpoch(session);
-    for (const { firstOffset, lastOffset, isAccepted, from, ...kept } of taken) {
-      const isLate = this.#host.timers.now >= kept.keptUntil;
-      if (isLate || leaderEpoch === undefined || leaderEpoch !== kept.leaderEpoch) continue;
+    for (const { firstOffset, lastOffset, isAccepted, from, ...lock } of acquired) {
+      const isLate = this.#host.timers.now >= lock.lockedUntilMs;
+      if (isLate || leaderEpoch === undefined || leaderEpoch !== lock.leaderEpoch) continue;
       for (let offset = firstOffset; offset <= lastOffset; offset += 1)
-        checker.heard(`${topic}-${session.partition}`, offset, { member, from, until, isAccepted });
+        checker.onAcknowledged(`${topic}-${session.partition}`, offset, { member, from, until, isAccepted });
     }
   }
 
@@ -235,23 +249,23 @@ export class ShareMember {
     return this.#host.leaderEpoch(nodeId, this.#options.topic, partition);
   }
 
-  #whoIAm({ epoch }: Session) {
+  #sessionFields({ epoch }: Session) {
     const { group, name } = this.#options;
     return { groupId: group, memberId: name, shareSessionEpoch: epoch };
   }
 
-  #topics({ partition, taken }: Session) {
-    const acknowledgementBatches = taken.map(({ firstOffset, lastOffset, isAccepted }) => ({
+  #topics({ partition, acquired }: Session) {
+    const acknowledgementBatches = acquired.map(({ firstOffset, lastOffset, isAccepted }) => ({
       firstOffset,
       lastOffset,
       acknowledgeTypes: [isAccepted ? accept : release],
     }));
     const partitions = [{ partitionIndex: partition, acknowledgementBatches }];
-    return [{ topicId: this.#view.topicId(this.#options.topic), partitions }];
+    return [{ topicId: this.#metadata.topicId(this.#options.topic), partitions }];
   }
 
-  #note(what: string, error: number | undefined): void {
-    const why = error === undefined ? 'no response' : errorByCode(error).name;
-    this.#host.note(`${what}, ${this.#options.name}: ${why}`);
+  #traceError(action: string, error: number | undefined): void {
+    const reason = error === undefined ? 'no response' : errorByCode(error).name;
+    this.#host.note(`${action}, ${this.#options.name}: ${reason}`);
   }
 }

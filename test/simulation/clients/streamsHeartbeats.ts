@@ -6,18 +6,23 @@
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
 import { requestTimeoutMs } from './clientHost.ts';
-import { type Beat, type BeatAnswer, type Heartbeats, rebalanceTimeoutMs } from './heartbeats.ts';
+import {
+  type HeartbeatResult,
+  type Heartbeats,
+  type MemberHeartbeat,
+  rebalanceTimeoutMs,
+} from './heartbeats.ts';
 import type { WireClient } from './wireClient.ts';
 
-type Answer = Decoded<typeof streamsGroupHeartbeatApi.response>;
+type HeartbeatResponse = Decoded<typeof streamsGroupHeartbeatApi.response>;
 
 const subtopologyId = '0';
 
 export class StreamsHeartbeats implements Heartbeats {
   readonly #topic: string;
-  #copies: NonNullable<Answer['standbyTasks']> = [];
+  #standbyTasks: NonNullable<HeartbeatResponse['standbyTasks']> = [];
   /** The tasks that it has named last. */
-  #said = '';
+  #lastSentTasks = '';
 
   constructor(topic: string) {
     this.#topic = topic;
@@ -26,33 +31,33 @@ export class StreamsHeartbeats implements Heartbeats {
   send(
     client: WireClient,
     coordinator: number,
-    { partitions, isWhole, ...whoIAm }: Beat,
-    answered: (answer: BeatAnswer | undefined) => void,
+    { partitions, isFull, ...identity }: MemberHeartbeat,
+    onResponse: (result: HeartbeatResult | undefined) => void,
   ): void {
-    const { memberId, memberEpoch } = whoIAm;
-    const joins = memberEpoch === 0;
-    if (joins) this.#copies = [];
+    const { memberId, memberEpoch } = identity;
+    const isJoining = memberEpoch === 0;
+    if (isJoining) this.#standbyTasks = [];
     const activeTasks = partitions.length === 0 ? [] : [{ subtopologyId, partitions }];
-    const tasks = { activeTasks, standbyTasks: this.#copies, warmupTasks: [] };
-    const said = JSON.stringify(tasks);
+    const tasks = { activeTasks, standbyTasks: this.#standbyTasks, warmupTasks: [] };
+    const serializedTasks = JSON.stringify(tasks);
     const body = {
-      ...whoIAm,
+      ...identity,
       endpointInformationEpoch: -1,
-      ...(isWhole ? { rebalanceTimeoutMs, processId: memberId, clientTags: [] } : {}),
-      ...(joins ? { topology: countingPerPartition(this.#topic) } : {}),
-      ...(isWhole || said !== this.#said ? tasks : {}),
+      ...(isFull ? { rebalanceTimeoutMs, processId: memberId, clientTags: [] } : {}),
+      ...(isJoining ? { topology: createCountingTopology(this.#topic) } : {}),
+      ...(isFull || serializedTasks !== this.#lastSentTasks ? tasks : {}),
     };
-    this.#said = said;
-    client.ask(coordinator, streamsGroupHeartbeatApi, body, requestTimeoutMs, (response) => {
-      this.#copies = response?.standbyTasks ?? this.#copies;
+    this.#lastSentTasks = serializedTasks;
+    client.request(coordinator, streamsGroupHeartbeatApi, body, requestTimeoutMs, (response) => {
+      this.#standbyTasks = response?.standbyTasks ?? this.#standbyTasks;
       const assigned = response?.activeTasks ?? undefined;
-      answered(response && { ...response, partitions: assigned && (assigned[0]?.partitions ?? []) });
+      onResponse(response && { ...response, partitions: assigned && (assigned[0]?.partitions ?? []) });
     });
   }
 }
 
 /** The coordinator has the changelog created before it gives anybody a task. */
-function countingPerPartition(topic: string) {
+function createCountingTopology(topic: string) {
   const changelog = {
     name: `${topic}-counts-changelog`,
     partitions: 0,

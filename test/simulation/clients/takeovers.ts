@@ -2,11 +2,11 @@
  * Processes that take turns with one transactional id: whoever comes next fences the one before, which may be
  * gone, or only seem so.
  */
-import { after, below, type ClientHost } from './clientHost.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { Processor, type ProcessorOptions } from './processor.ts';
 
 /** Longest time until another process takes over. */
-const takeoverMs = 4_000;
+const maxTakeoverIntervalMs = 4_000;
 
 export class Takeovers {
   readonly #host: ClientHost;
@@ -21,13 +21,13 @@ export class Takeovers {
 
   start(): void {
     if (this.#finishing) return;
-    const before = this.#processors.at(-1);
-    before?.replace();
-    if (below(this.#host, 2) === 0) before?.crash();
+    const previous = this.#processors.at(-1);
+    previous?.markReplaced();
+    if (randomInt(this.#host, 2) === 0) previous?.crash();
     const processor = new Processor(this.#host, `processor${this.#processors.length}`, this.#options);
     this.#processors.push(processor);
     processor.start();
-    after(this.#host, 1 + below(this.#host, takeoverMs), () => this.start());
+    schedule(this.#host, 1 + randomInt(this.#host, maxTakeoverIntervalMs), () => this.start());
   }
 
   /** The last one processes what is left. */

@@ -13,13 +13,13 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../src/protocol/messages/txnOffsetCommit.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
-import { below, type ClientHost, requestTimeoutMs } from './clientHost.ts';
-import { ClusterView } from './clusterView.ts';
-import { type Code, Coordinators, coordinatorOf, passing } from './coordinators.ts';
+import { type ClientHost, randomInt, requestTimeoutMs } from './clientHost.ts';
+import { MetadataCache } from './clusterView.ts';
+import { CoordinatorClient, coordinatorType, type ResponseCode, transientErrors } from './coordinators.ts';
 import { WireClient } from './wireClient.ts';
 
 /** A member of the group, which alone may commit offsets of what it was assigned (KIP-447). */
-export interface Member {
+export interface GroupMembership {
   readonly memberId: string;
   readonly generation: number;
 }
@@ -35,7 +35,7 @@ export interface TransactionalProducerOptions {
 }
 
 /** Newer producers leave it to the brokers to add partitions, and get an epoch for each transaction. */
-const versionsOfOld = new Map([
+const transactionV1Versions = new Map([
   [produceApi.key, 11],
   [endTxnApi.key, 4],
   [txnOffsetCommitApi.key, 4],
@@ -43,26 +43,26 @@ const versionsOfOld = new Map([
   [findCoordinatorApi.key, 3],
   [offsetFetchApi.key, 9],
 ]);
-const versionsOfNew = new Map([
+const transactionV2Versions = new Map([
   [produceApi.key, 12],
   [endTxnApi.key, 5],
   [txnOffsetCommitApi.key, 5],
   [findCoordinatorApi.key, 6],
   [offsetFetchApi.key, 9],
 ]);
-const mostAttempts = 60;
+const maxAttempts = 60;
 const transactionTimeoutMs = 2_500;
 
-type Done = (isDone: boolean) => void;
+type SuccessCallback = (isDone: boolean) => void;
 
 export class TransactionalProducer {
   readonly name: string;
   readonly #host: ClientHost;
   readonly #options: TransactionalProducerOptions;
   readonly #client: WireClient;
-  readonly #view: ClusterView;
-  readonly #coordinators: Coordinators;
-  readonly #isNew: boolean;
+  readonly #metadata: MetadataCache;
+  readonly #coordinators: CoordinatorClient;
+  readonly #usesTransactionV2: boolean;
   readonly #sequences: number[];
   #producer = { producerId: -1, producerEpoch: -1 };
   #transaction = -1;
@@ -71,10 +71,14 @@ export class TransactionalProducer {
     this.name = name;
     this.#host = host;
     this.#options = options;
-    this.#isNew = below(host, 2) === 0;
-    this.#client = new WireClient(host.network, name, this.#isNew ? versionsOfNew : versionsOfOld);
-    this.#view = new ClusterView(host, this.#client, [options.topic]);
-    this.#coordinators = new Coordinators(host, this.#client, options.group, options.transactionalId);
+    this.#usesTransactionV2 = randomInt(host, 2) === 0;
+    this.#client = new WireClient(
+      host.network,
+      name,
+      this.#usesTransactionV2 ? transactionV2Versions : transactionV1Versions,
+    );
+    this.#metadata = new MetadataCache(host, this.#client, [options.topic]);
+    this.#coordinators = new CoordinatorClient(host, this.#client, options.group, options.transactionalId);
     this.#sequences = new Array<number>(options.partitions).fill(0);
   }
 
@@ -89,25 +93,25 @@ export class TransactionalProducer {
   }
 
   /** Ends what another with the same transactional id has open; calls `done` once that is so. */
-  initialise(done: () => void): void {
+  initTransactions(done: () => void): void {
     const { transactionalId } = this.#options;
     const body = { transactionalId, transactionTimeoutMs };
-    const codeIn = ({ errorCode }: { readonly errorCode: number }): number => errorCode;
-    const { transaction } = coordinatorOf;
-    this.#coordinators.ask(transaction, initProducerIdApi, body, codeIn, (code, response) => {
+    const getErrorCode = ({ errorCode }: { readonly errorCode: number }): number => errorCode;
+    const { transaction } = coordinatorType;
+    this.#coordinators.request(transaction, initProducerIdApi, body, getErrorCode, (code, response) => {
       if (code !== errorCodes.NONE || response === undefined) {
-        this.#coordinators.later(() => this.initialise(done));
+        this.#coordinators.afterBackoff(() => this.initTransactions(done));
         return;
       }
       this.#setProducer(response);
-      this.#transaction = this.#host.transactions.begins();
+      this.#transaction = this.#host.transactions.begin();
       this.#host.note(`${this.name} is producer ${response.producerId}/${response.producerEpoch}`);
       done();
     });
   }
 
   /** What the group has committed, by partition; waits for open transactions. Undefined when nobody tells. */
-  committedOffsets(
+  fetchCommittedOffsets(
     partitionIndexes: readonly number[],
     done: (offsets: ReadonlyMap<number, number> | undefined) => void,
   ): void {
@@ -117,32 +121,39 @@ export class TransactionalProducer {
       requireStable: true,
     };
     type Response = Decoded<typeof offsetFetchApi.response>;
-    const codeIn = ({ groups: [answer] }: Response): number =>
-      answer?.errorCode || firstError(answer?.topics[0]?.partitions ?? []);
+    const getErrorCode = ({ groups: [groupResponse] }: Response): number =>
+      groupResponse?.errorCode || firstError(groupResponse?.topics[0]?.partitions ?? []);
     const { groupEpoch } = this.#coordinators;
-    this.#coordinators.until(coordinatorOf.group, offsetFetchApi, body, codeIn, (code, response) => {
-      if (code !== errorCodes.NONE) return done(undefined);
-      // Who was replaced and has not heard of it tells old offsets, in Kafka too: it asks nobody whether it
-      // still coordinates.
-      if (groupEpoch !== this.#coordinators.groupEpoch || groupEpoch === undefined) {
-        if (this.#coordinators.groupEpoch === undefined) this.#coordinators.forget(coordinatorOf.group);
-        this.#coordinators.later(() => this.committedOffsets(partitionIndexes, done));
-        return;
-      }
-      const offsets = new Map<number, number>();
-      for (const { partitionIndex, committedOffset, metadata } of response?.groups[0]?.topics[0]
-        ?.partitions ?? []) {
-        const what = `${source}-${partitionIndex}@${committedOffset} of ${group}`;
-        if (committedOffset >= 0) this.#host.transactions.shown(Number(metadata), what);
-        offsets.set(partitionIndex, committedOffset);
-      }
-      done(offsets);
-    });
+    this.#coordinators.requestWithRetries(
+      coordinatorType.group,
+      offsetFetchApi,
+      body,
+      getErrorCode,
+      (code, response) => {
+        if (code !== errorCodes.NONE) return done(undefined);
+        // Who was replaced and has not heard of it tells old offsets, in Kafka too: it asks nobody whether it
+        // still coordinates.
+        if (groupEpoch !== this.#coordinators.groupEpoch || groupEpoch === undefined) {
+          if (this.#coordinators.groupEpoch === undefined)
+            this.#coordinators.invalidate(coordinatorType.group);
+          this.#coordinators.afterBackoff(() => this.fetchCommittedOffsets(partitionIndexes, done));
+          return;
+        }
+        const offsets = new Map<number, number>();
+        for (const { partitionIndex, committedOffset, metadata } of response?.groups[0]?.topics[0]
+          ?.partitions ?? []) {
+          const description = `${source}-${partitionIndex}@${committedOffset} of ${group}`;
+          if (committedOffset >= 0) this.#host.transactions.checkVisible(Number(metadata), description);
+          offsets.set(partitionIndex, committedOffset);
+        }
+        done(offsets);
+      },
+    );
   }
 
   /** An older producer tells the coordinator before it writes. */
-  add(indexes: readonly number[], done: Done): void {
-    if (this.#isNew) {
+  addPartitions(indexes: readonly number[], done: SuccessCallback): void {
+    if (this.#usesTransactionV2) {
       done(true);
       return;
     }
@@ -153,26 +164,34 @@ export class TransactionalProducer {
       v3AndBelowProducerEpoch: this.#producer.producerEpoch,
       v3AndBelowTopics: [{ name: topic, partitions: indexes }],
     };
-    const codeIn = (response: Decoded<typeof addPartitionsToTxnApi.response>): number =>
+    const getErrorCode = (response: Decoded<typeof addPartitionsToTxnApi.response>): number =>
       response.resultsByTopicV3AndBelow
         .flatMap(({ resultsByPartition }) => resultsByPartition)
         .find(({ partitionErrorCode }) => partitionErrorCode !== errorCodes.NONE)?.partitionErrorCode ??
       errorCodes.NONE;
-    const { transaction } = coordinatorOf;
-    this.#coordinators.until(transaction, addPartitionsToTxnApi, body, codeIn, isFine(done));
+    const { transaction } = coordinatorType;
+    this.#coordinators.requestWithRetries(
+      transaction,
+      addPartitionsToTxnApi,
+      body,
+      getErrorCode,
+      reportSuccess(done),
+    );
   }
 
-  write(index: number, values: readonly string[], done: Done, attempt = 0): void {
+  write(index: number, values: readonly string[], done: SuccessCallback, attempt = 0): void {
     const { topic, transactionalId } = this.#options;
-    const again = (): void =>
-      this.#coordinators.later(() => this.#view.refresh(() => this.write(index, values, done, attempt + 1)));
-    const leader = this.#view.leader(topic, index);
-    if (attempt > mostAttempts) {
+    const retry = (): void =>
+      this.#coordinators.afterBackoff(() =>
+        this.#metadata.refresh(() => this.write(index, values, done, attempt + 1)),
+      );
+    const leader = this.#metadata.leader(topic, index);
+    if (attempt > maxAttempts) {
       done(false);
       return;
     }
     if (leader === undefined) {
-      again();
+      retry();
       return;
     }
     const timestamp = this.#host.timers.now;
@@ -188,23 +207,25 @@ export class TransactionalProducer {
       transactionalId,
       acks: -1,
       timeoutMs: 1_500,
-      topicData: [{ name: topic, topicId: this.#view.topicId(topic), partitionData: [{ index, records }] }],
+      topicData: [
+        { name: topic, topicId: this.#metadata.topicId(topic), partitionData: [{ index, records }] },
+      ],
     };
-    this.#client.ask(leader.nodeId, produceApi, body, requestTimeoutMs, (response) => {
+    this.#client.request(leader.nodeId, produceApi, body, requestTimeoutMs, (response) => {
       const code = response?.responses[0]?.partitionResponses[0]?.errorCode;
       if (code === errorCodes.NONE) {
         this.#sequences[index] = baseSequence + values.length;
         done(true);
-      } else if (code === undefined || passing.has(code)) again();
+      } else if (code === undefined || transientErrors.has(code)) retry();
       else {
-        this.#cannot(`write ${values.join()}`, code);
+        this.#traceFailure(`write ${values.join()}`, code);
         done(false);
       }
     });
   }
 
   /** @param member for which it commits; left out where the transactional id alone tells who may */
-  commitOffset(partition: number, offset: number, done: Done, member?: Member): void {
+  commitOffset(partition: number, offset: number, done: SuccessCallback, member?: GroupMembership): void {
     const { transactionalId, group, source } = this.#options;
     const committedMetadata = String(this.#transaction);
     const partitions = [{ partitionIndex: partition, committedOffset: offset, committedMetadata }];
@@ -214,51 +235,64 @@ export class TransactionalProducer {
       ...(member && { memberId: member.memberId, generationIdOrMemberEpoch: member.generation }),
       topics: [{ name: source, topicId: zeroUuid, partitions }],
     };
-    const codeIn = ({ topics }: Decoded<typeof txnOffsetCommitApi.response>): number =>
+    const getErrorCode = ({ topics }: Decoded<typeof txnOffsetCommitApi.response>): number =>
       firstError(topics[0]?.partitions ?? []);
     const commit = (): void => {
-      const askedAt = this.#host.timers.now;
-      this.#coordinators.until(coordinatorOf.group, txnOffsetCommitApi, body, codeIn, (code) => {
-        const isTaken = code === errorCodes.NONE;
-        const where = `${source}-${partition}`;
-        if (isTaken && member) this.#host.owners.commits(group, member.memberId, where, askedAt);
-        if (!isTaken) this.#cannot(`commit ${where}@${offset}`, code);
-        done(isTaken);
-      });
+      const sentAtMs = this.#host.timers.now;
+      this.#coordinators.requestWithRetries(
+        coordinatorType.group,
+        txnOffsetCommitApi,
+        body,
+        getErrorCode,
+        (code) => {
+          const isAccepted = code === errorCodes.NONE;
+          const partitionName = `${source}-${partition}`;
+          if (isAccepted && member)
+            this.#host.owners.onCommitAccepted(group, member.memberId, partitionName, sentAtMs);
+          if (!isAccepted) this.#traceFailure(`commit ${partitionName}@${offset}`, code);
+          done(isAccepted);
+        },
+      );
     };
-    if (this.#isNew) {
+    if (this.#usesTransactionV2) {
       commit();
       return;
     }
-    this.#coordinators.until(
-      coordinatorOf.transaction,
+    this.#coordinators.requestWithRetries(
+      coordinatorType.transaction,
       addOffsetsToTxnApi,
       producer,
       ({ errorCode }) => errorCode,
-      isFine((isAdded) => (isAdded ? commit() : done(false))),
+      reportSuccess((isAdded) => (isAdded ? commit() : done(false))),
     );
   }
 
   /** `done` is told false when it is in doubt how the transaction ended. */
-  end(isCommit: boolean, done: Done): void {
+  end(isCommit: boolean, done: SuccessCallback): void {
     const { transactionalId } = this.#options;
     const body = { transactionalId, ...this.#producer, committed: isCommit };
-    const codeIn = ({ errorCode }: { readonly errorCode: number }): number => errorCode;
+    const getErrorCode = ({ errorCode }: { readonly errorCode: number }): number => errorCode;
     const { transactions } = this.#host;
     const transaction = this.#transaction;
-    transactions.ends(transaction, isCommit);
-    this.#coordinators.until(coordinatorOf.transaction, endTxnApi, body, codeIn, (code, response) => {
-      const isEnded = code === errorCodes.NONE && response !== undefined;
-      if (isEnded && response.producerId !== -1) this.#setProducer(response);
-      if (isEnded && isCommit) transactions.committed(transaction);
-      if (isEnded) this.#transaction = transactions.begins();
-      done(isEnded);
-    });
+    transactions.onEndRequested(transaction, isCommit);
+    this.#coordinators.requestWithRetries(
+      coordinatorType.transaction,
+      endTxnApi,
+      body,
+      getErrorCode,
+      (code, response) => {
+        const isEnded = code === errorCodes.NONE && response !== undefined;
+        if (isEnded && response.producerId !== -1) this.#setProducer(response);
+        if (isEnded && isCommit) transactions.onCommitted(transaction);
+        if (isEnded) this.#transaction = transactions.begin();
+        done(isEnded);
+      },
+    );
   }
 
-  #cannot(what: string, code: Code): void {
-    const why = code === undefined ? 'no response' : errorByCode(code).name;
-    this.#host.note(`${this.name} cannot ${what}: ${why}`);
+  #traceFailure(description: string, code: ResponseCode): void {
+    const reason = code === undefined ? 'no response' : errorByCode(code).name;
+    this.#host.note(`${this.name} cannot ${description}: ${reason}`);
   }
 
   #setProducer({ producerId, producerEpoch }: { producerId: number; producerEpoch: number }): void {
@@ -268,7 +302,7 @@ export class TransactionalProducer {
   }
 }
 
-function isFine(done: Done): (code: number | undefined) => void {
+function reportSuccess(done: SuccessCallback): (code: number | undefined) => void {
   return (code) => done(code === errorCodes.NONE);
 }
 

@@ -4,64 +4,80 @@
  * transactional id, once by the members of a group.
  */
 import { zeroUuid } from '../../../src/protocol/schema.ts';
-import type { ClusterEye } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterEye.ts';
 import { TransactionChecker } from '../checkers/transactionChecker.ts';
 import type { Climate } from '../climates.ts';
 import type { Admin, NewTopic } from './admin.ts';
-import { after, below, type ClientHost } from './clientHost.ts';
-import { ConsumerGroup, type Protocol } from './consumerGroup.ts';
-import { processInto } from './memberProcessing.ts';
-import { Processing, type Workers } from './processing.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
+import { ConsumerGroup, type GroupProtocol } from './consumerGroup.ts';
+import { createExactlyOnceWork } from './memberProcessing.ts';
+import { ProcessingPipeline, type Workers } from './processing.ts';
 import { Takeovers } from './takeovers.ts';
 import { Transactor, type TransactorOptions } from './transactor.ts';
 
 const partitions = 2;
 /** Longest time until another producer takes an id over. */
-const takeoverMs = 5_000;
+const maxTakeoverIntervalMs = 5_000;
 
 /** What the members of a group speak: one protocol or the other, or the group goes over. */
-const consumers: readonly (readonly Protocol[])[] = [['classic'], ['consumer'], ['classic', 'consumer']];
+const consumerProtocolSets: readonly (readonly GroupProtocol[])[] = [
+  ['classic'],
+  ['consumer'],
+  ['classic', 'consumer'],
+];
 /** An application with `exactly_once_v2`. */
-const streams: readonly (readonly Protocol[])[] = [['streams']];
+const streamsProtocolSets: readonly (readonly GroupProtocol[])[] = [['streams']];
 
-interface Work {
+interface TransactorSlot {
   readonly options: TransactorOptions;
   current: Transactor | undefined;
   /** Those that were taken over and do not know it. */
-  readonly old: Transactor[];
+  readonly zombies: Transactor[];
 }
 
-export class Transactions {
+export class TransactionWorkload {
   readonly #host: ClientHost;
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   readonly #topics: readonly NewTopic[];
-  readonly #works: readonly Work[];
-  readonly #chain: readonly Processing[];
-  #names = 0;
+  readonly #slots: readonly TransactorSlot[];
+  readonly #pipelines: readonly ProcessingPipeline[];
+  #nextTransactorNumber = 0;
   #finishing = false;
 
   /** @param withStreams whether the group that processes is an application of Kafka Streams */
-  constructor(host: ClientHost, eye: ClusterEye, { nodes }: Climate, withStreams = false) {
+  constructor(host: ClientHost, inspector: ClusterInspector, { nodes }: Climate, withStreams = false) {
     this.#host = host;
-    this.#eye = eye;
+    this.#inspector = inspector;
     const replicas = Math.min(3, nodes);
     const minInsyncReplicas = Math.min(2, replicas);
-    const topicOf = (name: string): NewTopic => ({ name, partitions, replicas, minInsyncReplicas });
-    this.#topics = ['transfers', 'refunds'].map(topicOf);
-    const [receipts, repayments] = ['receipts', 'repayments'].map(topicOf) as [NewTopic, NewTopic];
-    const kinds = withStreams ? streams : consumers;
-    this.#chain = [
-      new Processing(host, eye, 'transfers', receipts, takeoversInto(host, 'transfers', receipts)),
-      new Processing(host, eye, 'refunds', repayments, groupInto(host, 'refunds', repayments, kinds)),
+    const createTopicSpec = (name: string): NewTopic => ({ name, partitions, replicas, minInsyncReplicas });
+    this.#topics = ['transfers', 'refunds'].map(createTopicSpec);
+    const [receipts, repayments] = ['receipts', 'repayments'].map(createTopicSpec) as [NewTopic, NewTopic];
+    const protocolSets = withStreams ? streamsProtocolSets : consumerProtocolSets;
+    this.#pipelines = [
+      new ProcessingPipeline(
+        host,
+        inspector,
+        'transfers',
+        receipts,
+        createTakeoverWorkers(host, 'transfers', receipts),
+      ),
+      new ProcessingPipeline(
+        host,
+        inspector,
+        'refunds',
+        repayments,
+        createGroupWorkers(host, 'refunds', repayments, protocolSets),
+      ),
     ];
-    this.#works = this.#topics.map(({ name }) => ({
+    this.#slots = this.#topics.map(({ name }) => ({
       options: {
         transactionalId: name,
         topic: name,
         partitions,
         group: `group of ${name}`,
         source: name,
-        checker: new TransactionChecker(eye, host.transactions, name, partitions),
+        checker: new TransactionChecker(inspector, host.transactions, name, partitions),
       },
       current: undefined,
       old: [],
@@ -69,92 +85,100 @@ export class Transactions {
   }
 
   start(admin: Admin): void {
-    this.#works.forEach((work, index) => {
+    this.#slots.forEach((slot, index) => {
       const topic = this.#topics[index];
-      if (topic !== undefined) admin.ensure(topic, () => this.#takeOver(work));
+      if (topic !== undefined) admin.ensureTopic(topic, () => this.#takeOver(slot));
     });
-    for (const processing of this.#chain) processing.start(admin);
+    for (const pipeline of this.#pipelines) pipeline.start(admin);
   }
 
   finish(): void {
     this.#finishing = true;
-    for (const processing of this.#chain) processing.finish();
-    for (const { current, old } of this.#works) for (const one of [...old, current]) one?.finish();
+    for (const pipeline of this.#pipelines) pipeline.finish();
+    for (const { current, zombies } of this.#slots)
+      for (const transactor of [...zombies, current]) transactor?.finish();
   }
 
   get isSettled(): boolean {
     return (
-      this.#works.every(({ current }) => current?.isIdle !== false) &&
+      this.#slots.every(({ current }) => current?.isIdle !== false) &&
       this.#topics.every(({ name }) => this.#isStable(name)) &&
-      this.#chain.every((processing) => processing.isSettled)
+      this.#pipelines.every((pipeline) => pipeline.isSettled)
     );
   }
 
-  endsWell(): void {
-    for (const { options } of this.#works) {
-      options.checker.endsWell(this.#committedOffset(options));
+  checkFinalState(): void {
+    for (const { options } of this.#slots) {
+      options.checker.checkFinalState(this.#committedOffset(options));
       this.#host.note(`${options.checker.committed} transactions of ${options.topic} were committed`);
     }
-    for (const processing of this.#chain) processing.endsWell();
+    for (const pipeline of this.#pipelines) pipeline.checkFinalState();
   }
 
   close(): void {
-    for (const processing of this.#chain) processing.close();
-    for (const { current, old } of this.#works) for (const one of [...old, current]) one?.crash();
+    for (const pipeline of this.#pipelines) pipeline.close();
+    for (const { current, zombies } of this.#slots)
+      for (const transactor of [...zombies, current]) transactor?.crash();
   }
 
   /** A new producer begins; the old one may go on for a while, or be gone. */
-  #takeOver(work: Work): void {
+  #takeOver(slot: TransactorSlot): void {
     if (this.#finishing) return;
-    const { current } = work;
-    if (current !== undefined && below(this.#host, 2) === 0) current.crash();
-    else if (current !== undefined) work.old.push(current);
-    for (const one of work.old) one.finish();
-    work.current = new Transactor(this.#host, `transactor${this.#names++}`, work.options);
-    work.current.start();
-    after(this.#host, 1 + below(this.#host, takeoverMs), () => this.#takeOver(work));
+    const { current } = slot;
+    if (current !== undefined && randomInt(this.#host, 2) === 0) current.crash();
+    else if (current !== undefined) slot.zombies.push(current);
+    for (const transactor of slot.zombies) transactor.finish();
+    slot.current = new Transactor(this.#host, `transactor${this.#nextTransactorNumber++}`, slot.options);
+    slot.current.start();
+    schedule(this.#host, 1 + randomInt(this.#host, maxTakeoverIntervalMs), () => this.#takeOver(slot));
   }
 
   /** No transaction is open any more. */
   #isStable(topic: string): boolean {
-    return Array.from({ length: partitions }, (_, index) => this.#eye.leading(topic, index)).every(
-      (partition) => partition?.lastStableOffset === partition?.log.logEndOffset,
-    );
+    return Array.from({ length: partitions }, (_, index) =>
+      this.#inspector.leaderReplica(topic, index),
+    ).every((partition) => partition?.lastStableOffset === partition?.log.logEndOffset);
   }
 
   #committedOffset({ group, topic }: TransactorOptions): number {
-    let found = -1;
-    for (const nodeId of this.#eye.cluster.nodeIds) {
-      const { shard } = this.#eye.cluster.broker(nodeId)?.groups.find(group) ?? {};
-      const asked = {
+    let offset = -1;
+    for (const nodeId of this.#inspector.cluster.nodeIds) {
+      const { shard } = this.#inspector.cluster.broker(nodeId)?.groups.find(group) ?? {};
+      const request = {
         groupId: group,
         memberId: null,
         memberEpoch: -1,
         topics: [{ name: topic, topicId: zeroUuid, partitionIndexes: [0] }],
       };
-      shard?.fetchOffsets(asked, { apiVersion: 8, requireStable: false }, ({ topics }) => {
-        found = topics[0]?.partitions[0]?.committedOffset ?? -1;
+      shard?.fetchOffsets(request, { apiVersion: 8, requireStable: false }, ({ topics }) => {
+        offset = topics[0]?.partitions[0]?.committedOffset ?? -1;
       });
     }
-    return found;
+    return offset;
   }
 }
 
-function takeoversInto(host: ClientHost, source: string, topic: NewTopic): Workers {
+function createTakeoverWorkers(host: ClientHost, source: string, topic: NewTopic): Workers {
   const { name, partitions } = topic;
   const reads = Array.from({ length: partitions }, (_, index) => index);
   const group = `group of ${name}`;
   return new Takeovers(host, { transactionalId: name, topic: name, partitions, group, source, reads });
 }
 
-/** @param kinds of groups, of which it becomes one */
-function groupInto(
+/** @param protocolSets of groups, of which it becomes one */
+function createGroupWorkers(
   host: ClientHost,
   source: string,
   topic: NewTopic,
-  kinds: readonly (readonly Protocol[])[],
+  protocolSets: readonly (readonly GroupProtocol[])[],
 ): Workers {
-  const protocols = kinds[below(host, kinds.length)] ?? [];
+  const protocols = protocolSets[randomInt(host, protocolSets.length)] ?? [];
   const group = `group of ${topic.name}`;
-  return new ConsumerGroup(host, { group, topic: source, partitions, protocols, work: processInto(topic) });
+  return new ConsumerGroup(host, {
+    group,
+    topic: source,
+    partitions,
+    protocols,
+    work: createExactlyOnceWork(topic),
+  });
 }

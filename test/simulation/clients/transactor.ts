@@ -4,7 +4,7 @@
  * id takes over.
  */
 import type { TransactionChecker } from '../checkers/transactionChecker.ts';
-import { after, below, type ClientHost } from './clientHost.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { TransactionalProducer, type TransactionalProducerOptions } from './transactionalProducer.ts';
 
 export interface TransactorOptions extends TransactionalProducerOptions {
@@ -12,13 +12,13 @@ export interface TransactorOptions extends TransactionalProducerOptions {
 }
 
 /** Longest time between two transactions. */
-const pauseMs = 400;
+const maxPauseMs = 400;
 
 export class Transactor {
   readonly #host: ClientHost;
   readonly #options: TransactorOptions;
   readonly #producer: TransactionalProducer;
-  #going = true;
+  #isRunning = true;
   #closed = false;
   #isIdle = true;
 
@@ -35,11 +35,11 @@ export class Transactor {
 
   start(): void {
     this.#isIdle = false;
-    this.#producer.initialise(() => this.#next());
+    this.#producer.initTransactions(() => this.#scheduleTransaction());
   }
 
   finish(): void {
-    this.#going = false;
+    this.#isRunning = false;
   }
 
   crash(): void {
@@ -47,33 +47,33 @@ export class Transactor {
     this.#producer.close();
   }
 
-  #next(): void {
+  #scheduleTransaction(): void {
     this.#isIdle = true;
-    after(this.#host, 1 + below(this.#host, pauseMs), () => {
-      if (!this.#going || this.#closed) return;
+    schedule(this.#host, 1 + randomInt(this.#host, maxPauseMs), () => {
+      if (!this.#isRunning || this.#closed) return;
       this.#isIdle = false;
       const { transaction: number } = this.#producer;
-      this.#options.checker.begins(number);
-      const isCommit = below(this.#host, 4) > 0;
+      this.#options.checker.onBegin(number);
+      const isCommit = randomInt(this.#host, 4) > 0;
       const indexes = Array.from({ length: this.#options.partitions }, (_, index) => index);
-      this.#producer.add(indexes, (isAdded) => {
+      this.#producer.addPartitions(indexes, (isAdded) => {
         if (!isAdded) return this.#abandon(number);
         this.#writeAll(number, indexes, (isWritten) => {
           if (!isWritten) return this.#end(number, false);
-          this.#producer.commitOffset(0, number, (isTaken) => this.#end(number, isCommit && isTaken));
+          this.#producer.commitOffset(0, number, (isAccepted) => this.#end(number, isCommit && isAccepted));
         });
       });
     });
   }
 
   #writeAll(number: number, indexes: readonly number[], done: (isWritten: boolean) => void): void {
-    let missing = indexes.length;
-    let isFine = true;
+    let pending = indexes.length;
+    let allWritten = true;
     for (const index of indexes) {
       this.#producer.write(index, [String(number)], (isWritten) => {
-        isFine &&= isWritten;
-        missing -= 1;
-        if (missing === 0) done(isFine);
+        allWritten &&= isWritten;
+        pending -= 1;
+        if (pending === 0) done(allWritten);
       });
     }
   }
@@ -82,7 +82,7 @@ export class Transactor {
     this.#producer.end(isCommit, (isEnded) => {
       if (!isEnded) return this.#abandon(number);
       this.#host.note(`${this.#producer.name} ${isCommit ? 'commits' : 'aborts'} ${number}`);
-      this.#next();
+      this.#scheduleTransaction();
     });
   }
 

@@ -14,14 +14,18 @@ import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
 import { SafetyViolation } from '../checkers/violation.ts';
 import type { ClientNetwork, ClientSocket } from './clientNetwork.ts';
 
-type Answer = (reader: Reader | undefined, correlationId: number) => void;
+type ResponseHandler = (reader: Reader | undefined, correlationId: number) => void;
 
-interface Link {
+interface NodeConnection {
   readonly socket: ClientSocket;
-  readonly waiting: { readonly correlationId: number; readonly answer: Answer; readonly timer: Timer }[];
+  readonly waiting: {
+    readonly correlationId: number;
+    readonly onResponse: ResponseHandler;
+    readonly timer: Timer;
+  }[];
 }
 
-const generations = ['old', 'mixed', 'new'] as const;
+const versionPolicies = ['old', 'mixed', 'new'] as const;
 const firstVersionWithIds: ReadonlyMap<number, number> = new Map([
   [produceApi.key, 13],
   [fetchApi.key, 13],
@@ -33,9 +37,9 @@ const firstVersionWithIds: ReadonlyMap<number, number> = new Map([
 export class WireClient {
   readonly name: string;
   readonly #network: ClientNetwork;
-  readonly #links = new Map<number, Link>();
+  readonly #connections = new Map<number, NodeConnection>();
   readonly #versions: Map<number, number>;
-  readonly #generation: 'old' | 'mixed' | 'new';
+  readonly #versionPolicy: 'old' | 'mixed' | 'new';
   #correlationId = 0;
   #closed = false;
 
@@ -44,13 +48,14 @@ export class WireClient {
     this.#network = network;
     this.name = name;
     this.#versions = new Map(versions);
-    this.#generation = generations[Math.floor(network.options.random() * generations.length)] ?? 'new';
+    this.#versionPolicy =
+      versionPolicies[Math.floor(network.options.random() * versionPolicies.length)] ?? 'new';
   }
 
   /** The one version of an API that this client speaks: a third of the clients the newest, others any. */
   version(api: Api): number {
-    const known = this.#versions.get(api.key);
-    if (known !== undefined) return known;
+    const chosen = this.#versions.get(api.key);
+    if (chosen !== undefined) return chosen;
     const version = this.#chooseVersion(api);
     this.#versions.set(api.key, version);
     return version;
@@ -61,7 +66,7 @@ export class WireClient {
    * reached, the connection broke, or no answer came within `timeoutMs`, upon which the connection is given
    * up.
    */
-  ask<A extends Api>(
+  request<A extends Api>(
     nodeId: number,
     api: A,
     body: Encodable<A['request']>,
@@ -69,21 +74,21 @@ export class WireClient {
     reply: (response: Decoded<A['response']> | undefined) => void,
   ): void {
     const { timers } = this.#network.options;
-    const link = this.#links.get(nodeId) ?? this.#connect(nodeId);
-    if (link === undefined) {
+    const connection = this.#connections.get(nodeId) ?? this.#connect(nodeId);
+    if (connection === undefined) {
       timers.schedule(timers.now + 1, () => this.#unlessClosed(() => reply(undefined)));
       return;
     }
     const version = this.version(api);
     const correlationId = this.#correlationId++;
-    const answer: Answer = (reader, found) => {
+    const onResponse: ResponseHandler = (reader, receivedId) => {
       if (reader === undefined) {
         reply(undefined);
         return;
       }
-      if (found !== correlationId) {
+      if (receivedId !== correlationId) {
         throw new SafetyViolation(
-          `${this.name} expected correlation ID ${correlationId} but received ${found}`,
+          `${this.name} expected correlation ID ${correlationId} but received ${receivedId}`,
         );
       }
       decodeResponseHeader(reader, api, version);
@@ -91,20 +96,20 @@ export class WireClient {
     };
     const since = timers.now;
     const timer = timers.schedule(since + timeoutMs, () => {
-      this.#network.onUnanswered(`${api.name} of ${this.name} to ${nodeId}`, since);
-      this.#giveUp(nodeId, link);
+      this.#network.onRequestTimeout(`${api.name} of ${this.name} to ${nodeId}`, since);
+      this.#disconnect(nodeId, connection);
     });
-    link.waiting.push({ correlationId, answer, timer });
+    connection.waiting.push({ correlationId, onResponse, timer });
     const header = { correlationId, clientId: this.name };
-    link.socket.send(encodeRequestFrame(api, version, header, body));
+    connection.socket.send(encodeRequestFrame(api, version, header, body));
   }
 
   /** The client is gone; nothing more is called back. */
   close(): void {
     this.#closed = true;
-    for (const [nodeId, link] of [...this.#links]) {
-      link.socket.close();
-      this.#drop(nodeId, link);
+    for (const [nodeId, connection] of [...this.#connections]) {
+      connection.socket.close();
+      this.#failPending(nodeId, connection);
     }
   }
 
@@ -113,43 +118,43 @@ export class WireClient {
    * for them.
    */
   #chooseVersion({ key, minVersion, maxVersion }: Api): number {
-    if (this.#generation === 'new') return maxVersion;
+    if (this.#versionPolicy === 'new') return maxVersion;
     const firstWithIds = firstVersionWithIds.get(key) ?? Number.POSITIVE_INFINITY;
-    const highest = this.#generation === 'old' ? Math.min(maxVersion, firstWithIds - 1) : maxVersion;
-    const lowest = this.#generation === 'mixed' && key === metadataApi.key ? firstWithIds : minVersion;
+    const highest = this.#versionPolicy === 'old' ? Math.min(maxVersion, firstWithIds - 1) : maxVersion;
+    const lowest = this.#versionPolicy === 'mixed' && key === metadataApi.key ? firstWithIds : minVersion;
     return lowest + Math.floor(this.#network.options.random() * (highest - lowest + 1));
   }
 
-  #connect(nodeId: number): Link | undefined {
+  #connect(nodeId: number): NodeConnection | undefined {
     const frames = new FrameReader(100 * 1024 * 1024);
-    const waiting: Link['waiting'] = [];
+    const waiting: NodeConnection['waiting'] = [];
     const socket = this.#network.open(nodeId, {
-      received: (bytes) => frames.feed(bytes, (frame) => this.#received(waiting, frame)),
-      closed: () => this.#drop(nodeId, link),
+      received: (bytes) => frames.feed(bytes, (frame) => this.#handleFrame(waiting, frame)),
+      closed: () => this.#failPending(nodeId, connection),
     });
     if (socket === undefined) return undefined;
-    const link: Link = { socket, waiting };
-    this.#links.set(nodeId, link);
-    return link;
+    const connection: NodeConnection = { socket, waiting };
+    this.#connections.set(nodeId, connection);
+    return connection;
   }
 
-  #received(waiting: Link['waiting'], frame: Buffer): void {
+  #handleFrame(waiting: NodeConnection['waiting'], frame: Buffer): void {
     const first = waiting.shift();
     if (first === undefined) throw new SafetyViolation(`${this.name} received a response without a request`);
     first.timer.cancel();
-    first.answer(new Reader(frame), frame.readInt32BE(0));
+    first.onResponse(new Reader(frame), frame.readInt32BE(0));
   }
 
-  #giveUp(nodeId: number, link: Link): void {
-    link.socket.close();
-    this.#drop(nodeId, link);
+  #disconnect(nodeId: number, connection: NodeConnection): void {
+    connection.socket.close();
+    this.#failPending(nodeId, connection);
   }
 
-  #drop(nodeId: number, link: Link): void {
-    if (this.#links.get(nodeId) === link) this.#links.delete(nodeId);
-    for (const { answer, timer } of link.waiting.splice(0)) {
+  #failPending(nodeId: number, connection: NodeConnection): void {
+    if (this.#connections.get(nodeId) === connection) this.#connections.delete(nodeId);
+    for (const { onResponse, timer } of connection.waiting.splice(0)) {
       timer.cancel();
-      this.#unlessClosed(() => answer(undefined, -1));
+      this.#unlessClosed(() => onResponse(undefined, -1));
     }
   }
 

@@ -3,40 +3,40 @@
  * producers that now and then die, a careless one, a consumer outside of groups, a group whose members come
  * and go, and people who make and delete other topics, delete records, and move partitions.
  */
-import type { ClusterEye } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterEye.ts';
 import { check } from '../checkers/violation.ts';
 import type { Climate } from '../climates.ts';
 import { Admin, type NewTopic } from './admin.ts';
-import { after, below, type ClientHost } from './clientHost.ts';
+import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { Consumer } from './consumer.ts';
 import { ConsumerGroup } from './consumerGroup.ts';
 import { countedContent } from './countedContent.ts';
-import { GroupMember } from './groupMember.ts';
+import { ClassicMember } from './groupMember.ts';
 import { keyedContent } from './keyedContent.ts';
-import { Mover } from './mover.ts';
-import { Noise } from './noise.ts';
+import { Reassigner } from './mover.ts';
+import { NoiseProducer } from './noise.ts';
 import { Producer } from './producer.ts';
 import { RecordsDeleter } from './recordsDeleter.ts';
 import { Replayer } from './replayer.ts';
 import { ShareGroup } from './shareGroup.ts';
-import { Transactions } from './transactions.ts';
+import { TransactionWorkload } from './transactions.ts';
 
 const groupName = 'billing';
-const mostMembers = 4;
+const maxMembers = 4;
 /** Longest time between two comings or goings of clients. */
-const churnMs = 4_000;
+const maxChurnIntervalMs = 4_000;
 
 /** What a cluster of few nodes cannot have is as much of it as there are nodes. */
-function topicsOf({ nodes, replicas: wanted, minInsyncReplicas, powerCuts }: Climate) {
-  const replicas = Math.min(wanted, nodes);
+function createTopicSpecs({ nodes, replicas: requestedReplicas, minInsyncReplicas, powerCuts }: Climate) {
+  const replicas = Math.min(requestedReplicas, nodes);
   const orders: NewTopic = {
     name: 'orders',
     partitions: 3,
     replicas,
     minInsyncReplicas: Math.min(replicas, minInsyncReplicas),
   };
-  const least = powerCuts ? 2 : 1;
-  const payments: NewTopic = { name: 'payments', partitions: 2, replicas, minInsyncReplicas: least };
+  const paymentsMinIsr = powerCuts ? 2 : 1;
+  const payments: NewTopic = { name: 'payments', partitions: 2, replicas, minInsyncReplicas: paymentsMinIsr };
   const accounts: NewTopic = {
     name: 'accounts',
     partitions: 2,
@@ -63,17 +63,17 @@ export interface WorkloadExtras {
 }
 
 /** Where nobody says: a read-process-write chain, and beside it a group of one kind or another. */
-export function extrasOf(seed: number): WorkloadExtras {
+export function defaultExtras(seed: number): WorkloadExtras {
   const kind = seed % 3;
   return { transactions: true, consumerGroup: kind === 0, shareGroup: kind === 1, streamsGroup: kind === 2 };
 }
 
 export class Workload {
   readonly #host: ClientHost;
-  readonly #eye: ClusterEye;
+  readonly #inspector: ClusterInspector;
   readonly #admin: Admin;
-  readonly #mover: Mover;
-  readonly #noises: readonly Noise[];
+  readonly #reassigner: Reassigner;
+  readonly #noiseProducers: readonly NoiseProducer[];
   readonly #deleter: RecordsDeleter;
   readonly #replayers: readonly Replayer[];
   readonly #consumers: readonly { readonly topic: string; readonly consumer: Consumer }[];
@@ -82,44 +82,45 @@ export class Workload {
   readonly #accounts: NewTopic;
   readonly #batchRecords: number;
   /** How much more time others take beside transactions, which are what such a history is about. */
-  readonly #calm: number;
+  readonly #intervalFactor: number;
   #producers: { readonly producer: Producer; readonly topic: NewTopic }[] = [];
-  #members: GroupMember[] = [];
-  readonly #transactions: Transactions | undefined;
+  #members: ClassicMember[] = [];
+  readonly #transactions: TransactionWorkload | undefined;
   /** Beside the classic one. */
   readonly #groups: readonly ConsumerGroup[];
   readonly #shareGroup: ShareGroup | undefined;
-  #topicsMade = 0;
-  #clients = 0;
+  #createdTopics = 0;
+  #nextClientNumber = 0;
   #finishing = false;
 
-  constructor(host: ClientHost, eye: ClusterEye, climate: Climate, extras: WorkloadExtras) {
+  constructor(host: ClientHost, inspector: ClusterInspector, profile: Climate, extras: WorkloadExtras) {
     this.#transactions = extras.transactions
-      ? new Transactions(host, eye, climate, extras.streamsGroup)
+      ? new TransactionWorkload(host, inspector, profile, extras.streamsGroup)
       : undefined;
     this.#host = host;
-    this.#eye = eye;
-    this.#batchRecords = climate.batchRecords;
-    this.#calm = extras.transactions ? 8 : 1;
-    const { orders, payments, accounts } = topicsOf(climate);
+    this.#inspector = inspector;
+    this.#batchRecords = profile.batchRecords;
+    this.#intervalFactor = extras.transactions ? 8 : 1;
+    const { orders, payments, accounts } = createTopicSpecs(profile);
     this.#orders = orders;
     this.#payments = payments;
     this.#accounts = accounts;
     const { name: topic, partitions } = orders;
     const groups = [
-      { isWanted: extras.consumerGroup, group: 'shipping', protocols: ['classic', 'consumer'] },
-      { isWanted: extras.streamsGroup, group: 'counting', protocols: ['streams'] },
+      { isEnabled: extras.consumerGroup, group: 'shipping', protocols: ['classic', 'consumer'] },
+      { isEnabled: extras.streamsGroup, group: 'counting', protocols: ['streams'] },
     ] as const;
     this.#groups = groups
-      .filter(({ isWanted }) => isWanted)
+      .filter(({ isEnabled }) => isEnabled)
       .map(({ group, protocols }) => new ConsumerGroup(host, { group, topic, partitions, protocols }));
     this.#shareGroup = extras.shareGroup
       ? new ShareGroup(host, { group: 'packing', topic: orders.name })
       : undefined;
-    this.#admin = new Admin(host, Math.min(2, climate.nodes));
-    this.#mover = new Mover(host, this.#topics);
-    this.#noises = [orders, payments].map(
-      ({ name, partitions }) => new Noise(host, { topic: name, partitions, intervalMs: 120 * this.#calm }),
+    this.#admin = new Admin(host, Math.min(2, profile.nodes));
+    this.#reassigner = new Reassigner(host, this.#topics);
+    this.#noiseProducers = [orders, payments].map(
+      ({ name, partitions }) =>
+        new NoiseProducer(host, { topic: name, partitions, intervalMs: 120 * this.#intervalFactor }),
     );
     this.#deleter = new RecordsDeleter(host, {
       topic: payments.name,
@@ -143,9 +144,9 @@ export class Workload {
   start(): void {
     this.#transactions?.start(this.#admin);
     for (const topic of this.#topics) {
-      this.#admin.ensure(topic, () => {
-        this.#topicsMade += 1;
-        if (this.#topicsMade < this.#topics.length) return;
+      this.#admin.ensureTopic(topic, () => {
+        this.#createdTopics += 1;
+        if (this.#createdTopics < this.#topics.length) return;
         if (this.#shareGroup === undefined) this.#startClients();
         else this.#shareGroup.prepare(() => this.#startClients());
       });
@@ -163,8 +164,8 @@ export class Workload {
     for (const group of this.#groups) group.finish();
     this.#shareGroup?.finish();
     this.#admin.finish();
-    this.#mover.finish();
-    for (const noise of this.#noises) noise.finish();
+    this.#reassigner.finish();
+    for (const noise of this.#noiseProducers) noise.finish();
     this.#deleter.finish();
     for (const { producer } of this.#producers) producer.finish();
   }
@@ -176,19 +177,19 @@ export class Workload {
 
   /** Everybody has read to the end, and the group has committed it. */
   get isConsumed(): boolean {
-    const read = this.#consumers.every(({ topic, consumer }) =>
-      consumer.positions.every((position, partition) => position === this.#end(topic, partition)),
+    const isFullyRead = this.#consumers.every(({ topic, consumer }) =>
+      consumer.positions.every((position, partition) => position === this.#highWatermark(topic, partition)),
     );
     const { name: topic } = this.#orders;
-    const endOf = (partition: number): number => this.#end(topic, partition);
-    if (!this.#groups.every((group) => group.isConsumed(endOf))) return false;
+    const getEndOffset = (partition: number): number => this.#highWatermark(topic, partition);
+    if (!this.#groups.every((group) => group.isConsumed(getEndOffset))) return false;
     if (this.#shareGroup?.isConsumed === false) return false;
     const owned = this.#members.flatMap(({ partitions }) => partitions).sort();
     return (
-      read &&
+      isFullyRead &&
       owned.join() === Array.from({ length: this.#orders.partitions }, (_, partition) => partition).join() &&
       owned.every((partition) => {
-        const end = this.#end(this.#orders.name, partition);
+        const end = this.#highWatermark(this.#orders.name, partition);
         return (
           end <= 0 ||
           this.#host.offsets.committedSoFar(groupName, `${this.#orders.name}-${partition}`) === end
@@ -206,21 +207,21 @@ export class Workload {
     for (const member of this.#members) member.crash();
     for (const { consumer } of this.#consumers) consumer.close();
     for (const replayer of this.#replayers) replayer.close();
-    for (const noise of this.#noises) noise.close();
+    for (const noise of this.#noiseProducers) noise.close();
     this.#deleter.close();
-    this.#mover.close();
+    this.#reassigner.close();
     this.#admin.close();
   }
 
   /** What was read was also processed, and what was made is there. */
-  endsWell(): void {
-    this.#transactions?.endsWell();
-    for (const group of this.#groups) group.endsWell();
-    this.#shareGroup?.endsWell();
-    for (const value of this.#host.records.valuesOf(this.#orders.name)) {
+  checkFinalState(): void {
+    this.#transactions?.checkFinalState();
+    for (const group of this.#groups) group.checkFinalState();
+    this.#shareGroup?.checkFinalState();
+    for (const value of this.#host.records.observedValues(this.#orders.name)) {
       check(this.#host.offsets.hasProcessed(groupName, value), `${groupName} never processed ${value}`);
     }
-    this.#admin.endsWell(this.#eye);
+    this.#admin.checkFinalState(this.#inspector);
   }
 
   #startClients(): void {
@@ -229,28 +230,28 @@ export class Workload {
     for (let count = 0; count < 2; count += 1) this.#addMember();
     for (const { consumer } of this.#consumers) consumer.start();
     for (const replayer of this.#replayers) replayer.start();
-    for (const noise of this.#noises) noise.start();
+    for (const noise of this.#noiseProducers) noise.start();
     for (const group of this.#groups) group.start();
     this.#shareGroup?.start();
     this.#deleter.start();
-    this.#admin.stir(3_000);
-    this.#mover.stir(1_500);
+    this.#admin.startRandomChanges(3_000);
+    this.#reassigner.startRandomChanges(1_500);
     this.#churn();
   }
 
   #churn(): void {
-    after(this.#host, 1 + below(this.#host, churnMs), () => {
+    schedule(this.#host, 1 + randomInt(this.#host, maxChurnIntervalMs), () => {
       if (this.#finishing) return;
-      const kind = below(this.#host, 4);
+      const kind = randomInt(this.#host, 4);
       if (kind === 0) this.#replaceProducer();
-      else if (kind === 1 && this.#members.length < mostMembers) this.#addMember();
+      else if (kind === 1 && this.#members.length < maxMembers) this.#addMember();
       else if (this.#members.length > 1) this.#removeMember(kind === 2);
       this.#churn();
     });
   }
 
   #addProducer(topic: NewTopic): void {
-    const name = `producer${this.#clients++}`;
+    const name = `producer${this.#nextClientNumber++}`;
     const { partitions } = topic;
     const content =
       topic === this.#accounts
@@ -261,8 +262,8 @@ export class Workload {
       content,
       topic: topic.name,
       partitions,
-      intervalMs: 40 * this.#calm,
-      mostRecords: this.#batchRecords,
+      intervalMs: 40 * this.#intervalFactor,
+      maxBatchRecords: this.#batchRecords,
     });
     this.#producers.push({ producer, topic });
     producer.start();
@@ -277,10 +278,10 @@ export class Workload {
   }
 
   #addMember(): void {
-    const name = `member${this.#clients++}`;
+    const name = `member${this.#nextClientNumber++}`;
     this.#host.note(`${name} starts`);
     const { name: topic, partitions } = this.#orders;
-    const member = new GroupMember(this.#host, {
+    const member = new ClassicMember(this.#host, {
       group: groupName,
       name,
       topic,
@@ -291,10 +292,10 @@ export class Workload {
     member.start();
   }
 
-  #removeMember(gently: boolean): void {
-    const [member] = this.#members.splice(below(this.#host, this.#members.length), 1);
-    this.#host.note(`a member ${gently ? 'leaves' : 'dies'}`);
-    if (gently) member?.leave();
+  #removeMember(isGraceful: boolean): void {
+    const [member] = this.#members.splice(randomInt(this.#host, this.#members.length), 1);
+    this.#host.note(`a member ${isGraceful ? 'leaves' : 'dies'}`);
+    if (isGraceful) member?.leave();
     else member?.crash();
   }
 
@@ -302,7 +303,7 @@ export class Workload {
     return [this.#orders, this.#payments, this.#accounts];
   }
 
-  #end(topic: string, partition: number): number {
-    return this.#eye.leading(topic, partition)?.highWatermark ?? -1;
+  #highWatermark(topic: string, partition: number): number {
+    return this.#inspector.leaderReplica(topic, partition)?.highWatermark ?? -1;
   }
 }

@@ -7,11 +7,11 @@ import type {
   PartitionRegistration,
 } from '../../../src/broker/controller/metadataImage.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
-import type { ClusterEye } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterEye.ts';
 import type { ReplicaObserver, ReplicaState } from '../checkers/replicaWatch.ts';
 
 export class Narrator implements ReplicaObserver {
-  readonly #eye: ClusterEye;
+  readonly #eye: ClusterInspector;
   readonly #now: () => number;
   readonly #controllers = new Map<number, number>();
   readonly #brokers = new Map<number, BrokerRegistration>();
@@ -20,7 +20,7 @@ export class Narrator implements ReplicaObserver {
   #since = 0;
   #imageOffset = -1;
 
-  constructor(eye: ClusterEye, now: () => number) {
+  constructor(eye: ClusterInspector, now: () => number) {
     this.#eye = eye;
     this.#now = now;
   }

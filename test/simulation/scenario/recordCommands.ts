@@ -6,7 +6,7 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { batchPositions, batchView, readLeaderEpoch } from '../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { recordsIn, textOf } from '../checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { type Command, parseDuration, parsePartition } from './transcript.ts';
 
@@ -85,9 +85,9 @@ function fetch(scenario: Scenario, { words, options }: Command): readonly string
   const answer = cluster.ask(node, fetchApi, body)?.responses[0]?.partitions[0];
   if (answer === undefined) return ['no answer'];
   if (answer.errorCode !== errorCodes.NONE) return [`${node} answers: ${errorByCode(answer.errorCode).name}`];
-  const found = [...recordsIn(answer.records === null ? [] : [answer.records])]
+  const found = [...dataRecords(answer.records === null ? [] : [answer.records])]
     .filter(({ offset }) => offset >= from)
-    .map(({ offset, value }) => `${offset}:${textOf(value)}`);
+    .map(({ offset, value }) => `${offset}:${decodeText(value)}`);
   const shown = found.length === 0 ? 'nothing' : found.join(' ');
   return [`${node} gives ${shown}, high watermark ${answer.highWatermark}`];
 }
@@ -120,7 +120,7 @@ function describeLog(cluster: Scenario['cluster'], nodeId: number, topic: string
     if (batchEpoch !== epoch) parts.push(`[epoch ${batchEpoch}]`);
     epoch = batchEpoch;
     for (const { offset, value } of decodeRecords(batchView(bytes, position))) {
-      parts.push(`${offset}:${textOf(value)}`);
+      parts.push(`${offset}:${decodeText(value)}`);
     }
   }
   return parts.join(' ');

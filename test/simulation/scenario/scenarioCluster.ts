@@ -7,10 +7,10 @@ import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
-import { ClusterEye } from '../checkers/clusterEye.ts';
+import { ClusterInspector } from '../checkers/clusterEye.ts';
 import { LeadershipChecker } from '../checkers/leadershipChecker.ts';
 import { ReplicaChecker } from '../checkers/replicaChecker.ts';
-import { ReplicaWatch } from '../checkers/replicaWatch.ts';
+import { ReplicaWatcher } from '../checkers/replicaWatch.ts';
 import { ClientNetwork } from '../clients/clientNetwork.ts';
 import { WireClient } from '../clients/wireClient.ts';
 import { overWire } from '../overWire.ts';
@@ -40,14 +40,14 @@ export interface ScenarioClusterOptions {
 
 export class ScenarioCluster {
   readonly cluster: Cluster;
-  readonly eye: ClusterEye;
+  readonly eye: ClusterInspector;
   readonly network: SimulatedNetwork;
   readonly clients: ClientNetwork;
   readonly #timers = new Timers(epoch);
   readonly #disks: SimulatedDisks | undefined;
   readonly #narrator: Narrator;
   readonly #leadership: LeadershipChecker;
-  readonly #watch: ReplicaWatch;
+  readonly #watch: ReplicaWatcher;
   readonly #client: WireClient;
 
   constructor({ nodes, configs, seed, unclean, syncIntervalMs }: ScenarioClusterOptions) {
@@ -66,13 +66,13 @@ export class ScenarioCluster {
     });
     this.clients = new ClientNetwork({ cluster: this.cluster, timers: this.#timers, random: noChance });
     this.#client = new WireClient(this.clients, 'scenario');
-    this.eye = new ClusterEye(this.cluster);
+    this.eye = new ClusterInspector(this.cluster);
     this.#narrator = new Narrator(this.eye, () => this.now);
     this.#leadership = new LeadershipChecker(this.eye, noEvents);
     const checkers = unclean ? [] : [this.#leadership, new ReplicaChecker(this.eye)];
-    this.#watch = new ReplicaWatch(this.eye, [...checkers, this.#narrator]);
+    this.#watch = new ReplicaWatcher(this.eye, [...checkers, this.#narrator]);
     this.cluster.onNodeStopped = (nodeId) => {
-      this.clients.nodeGone(nodeId);
+      this.clients.disconnectNode(nodeId);
       this.#narrator.note(`${nodeId} has stopped`);
     };
     for (const nodeId of this.cluster.nodeIds) this.cluster.startNode(nodeId);
@@ -135,7 +135,9 @@ export class ScenarioCluster {
     body: Encodable<A['request']>,
     tell: (response: Decoded<A['response']> | undefined) => string,
   ): void {
-    this.#client.ask(nodeId, api, body, patienceMs / 2, (response) => this.#narrator.note(tell(response)));
+    this.#client.request(nodeId, api, body, patienceMs / 2, (response) =>
+      this.#narrator.note(tell(response)),
+    );
   }
 
   /** Asks several at once, each on a connection of its own, and waits for all of them. */
@@ -153,7 +155,7 @@ export class ScenarioCluster {
     questions.forEach(({ nodeId, body, name }, index) => {
       const client = name === undefined ? this.#client : new WireClient(this.clients, name);
       if (name !== undefined) own.push(client);
-      client.ask(nodeId, api, body, timeoutMs, (response) => answers.set(index, response));
+      client.request(nodeId, api, body, timeoutMs, (response) => answers.set(index, response));
     });
     this.waitFor('every answer', () => answers.size === questions.length);
     for (const client of own) client.close();
@@ -162,20 +164,20 @@ export class ScenarioCluster {
 
   kill(nodeId: number): void {
     this.cluster.killNode(nodeId);
-    this.clients.nodeGone(nodeId);
+    this.clients.disconnectNode(nodeId);
   }
 
   /** Every node stops at once, and leaves its disk in order. */
   quit(): void {
     this.cluster.close();
-    for (const nodeId of this.cluster.nodeIds) this.clients.nodeGone(nodeId);
+    for (const nodeId of this.cluster.nodeIds) this.clients.disconnectNode(nodeId);
   }
 
   /** Nothing of what the node has not synced is left. @throws in a cluster whose disks lose nothing */
   cutPower(nodeId: number): void {
     if (this.#disks === undefined) throw new Error('say how often disks sync: cluster 3 syncs=20s');
     this.kill(nodeId);
-    this.eye.powerCuts.cut(nodeId);
+    this.eye.powerCuts.onPowerCut(nodeId);
     this.#disks.cutPower(nodeId);
   }
 
@@ -195,7 +197,7 @@ export class ScenarioCluster {
       now: () => this.#timers.now,
       random: () => 0,
       syncIntervalMs,
-      reopened: (nodeId, before, after) => this.eye.powerCuts.reopened(nodeId, before, after),
+      reopened: (nodeId, before, after) => this.eye.powerCuts.onReopened(nodeId, before, after),
     });
   }
 
@@ -209,8 +211,8 @@ export class ScenarioCluster {
       const now = Math.max(this.#timers.now, Math.ceil(next));
       this.cluster.advanceTo(now);
       this.#timers.advanceTo(now);
-      this.#leadership.look();
-      this.#watch.look();
+      this.#leadership.poll();
+      this.#watch.poll();
       this.#narrator.look();
       if (now >= end) return;
     }

@@ -9,7 +9,7 @@ import { Partition } from '../../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import type { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import type { Decoded, Encodable } from '../../../../src/protocol/schema.ts';
-import { recordsIn, textOf } from '../../../simulation/checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../../../simulation/checkers/clusterEye.ts';
 import { createBatch } from '../testCluster.ts';
 
 type Response = Encodable<typeof fetchApi.response>;
@@ -112,7 +112,7 @@ export class TestFollower {
 
   get values(): readonly string[] {
     const { records } = this.log.read(this.log.logStartOffset, 2 ** 20, this.log.logEndOffset, true);
-    return [...recordsIn(records)].map(({ value }) => textOf(value));
+    return [...dataRecords(records)].map(({ value }) => decodeText(value));
   }
 }
 
