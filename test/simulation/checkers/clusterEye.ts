@@ -1,6 +1,6 @@
 /**
- * What checkers see of a cluster: what lies on the nodes' disks, and the newest metadata that any node has
- * replayed. It looks at state from outside and asks the cluster to decide nothing.
+ * Gives the checkers a read-only view of a cluster: the logs on each node's disk, and the latest metadata
+ * that any node has replayed. It does not rely on any decision of the cluster.
  */
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import {
@@ -38,7 +38,7 @@ export class ClusterInspector {
     this.powerCuts = new PowerCutTracker(cluster, () => this.image);
   }
 
-  /** The image with the highest offset seen so far, also when the node that had it is down. */
+  /** The image with the highest offset seen so far, even if the node that replayed it is down. */
   get image(): MetadataImage | undefined {
     for (const nodeId of this.cluster.nodeIds) {
       const image = this.cluster.broker(nodeId)?.image;
@@ -52,8 +52,8 @@ export class ClusterInspector {
   }
 
   /**
-   * The in-sync replicas that may lead next: one whose power was cut must register first, and is not in sync
-   * then.
+   * Returns the in-sync replicas that can become leader. A node that lost power is excluded: it must register
+   * again, which removes it from the ISR.
    */
   electableIsr(registration: PartitionRegistration | undefined): readonly number[] {
     const { unregistered } = this.powerCuts;
@@ -61,7 +61,7 @@ export class ClusterInspector {
     return unregistered === undefined ? isr : isr.filter((nodeId) => nodeId !== unregistered);
   }
 
-  /** The leader's replica, while that runs. */
+  /** Returns the leader's replica, or undefined if the leader is down. */
   leaderReplica(topic: string, partition: number): Partition | undefined {
     const topicImage = this.image?.topicsByName.get(topic);
     const leader = topicImage?.partitions[partition]?.leader ?? -1;
@@ -69,20 +69,21 @@ export class ClusterInspector {
   }
 
   /**
-   * Of its logs only the last record of each key is promised, and no two replicas need have the same bytes.
+   * Returns true for a compacted topic. Only the last record of each key is guaranteed there, and the bytes
+   * of replicas may differ.
    */
   isCompacted(topic: string): boolean {
     const policy = this.image?.getConfigs(topicResource, topic).get('cleanup.policy');
     return policy?.includes('compact') === true;
   }
 
-  /** A node's log of a partition, running or not. */
+  /** Returns a node's log of a partition, even if the node is down. */
   log(nodeId: number, topic: string, partition: number): Log | undefined {
     const id = this.image?.topicsByName.get(topic)?.id;
     return id === undefined ? undefined : this.cluster.disk(nodeId).log(id, partition);
   }
 
-  /** Base sequences of a producer's batches on a node's disk. */
+  /** Returns the base sequences of a producer's batches on a node's disk. */
   baseSequences({ nodeId, topic, partition }: ReplicaId, producerId: number): readonly number[] {
     const sequences: number[] = [];
     for (const segment of this.log(nodeId, topic, partition)?.segments ?? []) {
@@ -95,7 +96,7 @@ export class ClusterInspector {
     return sequences;
   }
 
-  /** Of records on a node's disk, the values as text; undefined where there is none at that offset. */
+  /** Returns record values from a node's disk as text, with undefined for each offset that has no record. */
   valuesAt(
     nodeId: number,
     topic: string,
@@ -119,7 +120,7 @@ export class ClusterInspector {
     return values;
   }
 
-  /** Everything in a log before `end`, as bytes; from the batch on that holds `start`. */
+  /** Returns the bytes of a log from the batch that contains `start` up to `end`, exclusive. */
   bytesBefore(log: Log, end: number, start = log.logStartOffset): Buffer {
     const parts: Buffer[] = [];
     for (let offset = start; offset < end; ) {
@@ -132,7 +133,7 @@ export class ClusterInspector {
   }
 }
 
-/** The data records of whole batches, in order. */
+/** Yields the records of complete batches in order, and skips control batches. */
 export function* dataRecords(buffers: readonly Buffer[]): Generator<DecodedRecord> {
   for (const buffer of buffers) {
     for (const position of batchPositions(buffer)) {
@@ -142,8 +143,9 @@ export function* dataRecords(buffers: readonly Buffer[]): Generator<DecodedRecor
 }
 
 /**
- * What a consumer of committed messages reads, in the order of the log, once no transaction is open: all but
- * what was aborted. Compaction may have removed the marker of a commit.
+ * Returns all records except aborted ones, in log order. A `read_committed` consumer sees these once no
+ * transaction is open. Records without a marker count as committed, because compaction may have removed the
+ * commit marker.
  */
 export function committedRecords(bytes: Buffer): readonly DecodedRecord[] {
   const open = new Map<number, DecodedRecord[]>();

@@ -1,7 +1,7 @@
 /**
- * Compacted topics: whoever reads one from its start finds, for each key, what was acknowledged last or
- * something newer. At the end all replicas say the same of every key, and what they still have stands at the
- * same offsets.
+ * Checks compacted topics. A client that reads one from the start must find the last acknowledged value of
+ * each key, or a newer one. At the end, all replicas must have the same value for each key, and the same
+ * record at each offset that they share.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -10,7 +10,7 @@ import { type ClusterInspector, committedRecords, decodeText } from './clusterEy
 import type { ReplicaObserver } from './replicaWatch.ts';
 import { check } from './violation.ts';
 
-/** The last number of each key; undefined when a tombstone was last. */
+/** The last value (a counter) of each key, or undefined if the last record is a tombstone. */
 export type KeyState = ReadonlyMap<string, number | undefined>;
 
 interface AcknowledgedRecord {
@@ -22,18 +22,18 @@ interface AcknowledgedRecord {
 export interface ReplayExpectation {
   readonly numbers: ReadonlyMap<string, number>;
   /**
-   * After the last of them, and after all that compaction may have gone by: a new leader may not tell as much
-   * yet.
+   * The offset that a replay must reach to be checked. It is past the acknowledged records and all records
+   * that compaction may have used. A new leader's high watermark can still be lower.
    */
   readonly endOffset: number;
 }
 
 export class CompactionChecker implements ReplicaObserver {
   readonly #inspector: ClusterInspector;
-  /** Numbers of the tombstones of each key. */
+  /** The counter values of each key's tombstones. */
   readonly #tombstones = new Map<string, number[]>();
   readonly #acknowledged = new Map<string, AcknowledgedRecord>();
-  /** By partition, the highest high watermark that any replica had. */
+  /** The highest high watermark of any replica so far, by partition. */
   readonly #committed = new Map<number, number>();
   #replays = 0;
 
@@ -46,12 +46,12 @@ export class CompactionChecker implements ReplicaObserver {
     this.#committed.set(index, Math.max(this.#committed.get(index) ?? 0, highWatermark));
   }
 
-  /** How many readers came from the start of a log to its end. */
+  /** The number of replays that read a log from start to end. */
   get replays(): number {
     return this.#replays;
   }
 
-  /** Offsets of compacted topics that hold no record any more, in all leaders' logs. */
+  /** The number of offsets without a record in the leaders' logs of compacted topics. */
   get removedRecords(): number {
     let removed = 0;
     for (const { topic, partition, leader } of this.#partitions()) {
@@ -76,8 +76,8 @@ export class CompactionChecker implements ReplicaObserver {
   }
 
   /**
-   * What a replay that begins now must find at least: the last acknowledged record of each of a partition's
-   * keys.
+   * Returns the minimum that a replay starting now must find: the last acknowledged record of each key in the
+   * partition.
    */
   acknowledgedSoFar(partition: number): ReplayExpectation {
     const entries = [...this.#acknowledged].filter(
@@ -93,9 +93,10 @@ export class CompactionChecker implements ReplicaObserver {
   }
 
   /**
-   * Somebody has read a partition from its start.
-   * @param upTo where he stopped: a new leader may not tell yet what the one before has acknowledged
-   * @param expected `acknowledgedSoFar` when he began
+   * Checks the state that a client built by reading a partition from the start.
+   * @param upTo The offset at which it stopped. A new leader may not yet expose all that its predecessor
+   * acknowledged.
+   * @param expected The result of `acknowledgedSoFar` when the replay started.
    */
   onReplayed(reader: string, state: KeyState, upTo: number, expected: ReplayExpectation): void {
     if (upTo < expected.endOffset) return;
@@ -111,7 +112,7 @@ export class CompactionChecker implements ReplicaObserver {
     }
   }
 
-  /** Once all is quiet. */
+  /** Compares the replicas after the cluster has recovered. */
   checkFinalState(): void {
     for (const { topic, partition, replicas } of this.#partitions()) {
       const logs = replicas.map((nodeId) => this.#inspector.log(nodeId, topic, partition));
@@ -138,7 +139,7 @@ export class CompactionChecker implements ReplicaObserver {
   }
 }
 
-/** Takes in records in the order of the log. */
+/** Builds the key state from records in log order. */
 export function toKeyState(records: readonly DecodedRecord[]): KeyState {
   return new Map(
     records.map(({ key, value }) => [
@@ -163,7 +164,7 @@ function checkSameState(reader: string, a: readonly DecodedRecord[], b: readonly
   }
 }
 
-/** A tombstone says as much as its absence. */
+/** Returns the last value of each key. A tombstone is equivalent to an absent key. */
 function lastValues(records: readonly DecodedRecord[]): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { key, value } of records) {

@@ -1,6 +1,6 @@
 /**
- * Leadership, seen from outside after every step: one leader per partition and leader epoch, one controller
- * per epoch, epochs that only grow, and in-sync replicas that hold everything that any leader has called
+ * Checks leadership after every step. Each leader epoch of a partition has one leader, each quorum epoch has
+ * one controller, and epochs never decrease. Every in-sync replica holds all records that any leader has
  * committed.
  */
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -9,10 +9,10 @@ import type { ReplicaObserver, ReplicaState } from './replicaWatch.ts';
 import { check } from './violation.ts';
 
 export interface LeadershipEvents {
-  /** For the trace. */
+  /** Reports an election for the trace. */
   elected(topic: string, partition: number, nodeId: number, leaderEpoch: number): void;
   controller(nodeId: number, epoch: number): void;
-  /** For faults at the worst moment. */
+  /** Reports a commit, so that a fault can be injected at the worst moment. */
   committed(nodeId: number): void;
   truncated(leaderId: number): void;
 }
@@ -20,10 +20,10 @@ export interface LeadershipEvents {
 export class LeadershipChecker implements ReplicaObserver {
   readonly #inspector: ClusterInspector;
   readonly #events: LeadershipEvents;
-  /** By `topicId:partition:leaderEpoch`. */
+  /** The leader of each `topicId:partition:leaderEpoch`. */
   readonly #leaders = new Map<string, number>();
   readonly #controllers = new Map<number, number>();
-  /** The highest high watermark that any leader has had, by partition. */
+  /** The highest high watermark of any leader so far, by partition. */
   readonly #committed = new Map<string, number>();
   readonly #quorumEpochs = new Map<number, number>();
   /** Nodes that are about to start from damaged files. */
@@ -47,14 +47,14 @@ export class LeadershipChecker implements ReplicaObserver {
   }
 
   /**
-   * A node's files have been damaged while no node ran. It may forget an epoch that nobody else has heard of,
-   * and so none in which somebody was elected.
+   * Records that a node's files were damaged while all nodes were down. The node may then forget an epoch
+   * that no other node has seen, but never one in which a controller was elected.
    */
   markDamaged(nodeId: number): void {
     this.#damaged.add(nodeId);
   }
 
-  /** Epochs of the quorum, and who is controller in them. */
+  /** Checks each node's quorum epoch, and that each epoch has one controller. */
   poll(): void {
     for (const nodeId of this.#inspector.cluster.nodeIds) {
       const broker = this.#inspector.cluster.broker(nodeId);
@@ -105,8 +105,8 @@ export class LeadershipChecker implements ReplicaObserver {
   }
 
   /**
-   * What a leader has called committed lies on every replica that the newest metadata calls in sync:
-   * whichever of them leads next, and however soon, has it.
+   * Checks that every replica in the latest ISR has all committed records, because any of them can become
+   * leader at any moment.
    */
   #checkIsrHasCommitted({ key, role, highWatermark, topic, index }: Partition): void {
     const before = this.#committed.get(key) ?? 0;

@@ -1,6 +1,7 @@
 /**
- * Metadata: whoever has replayed the log up to the same offset knows the same, partitions' epochs only grow,
- * and who leads, is in sync or may lead is so in keeping with each other (KIP-966).
+ * Checks the metadata. Nodes that have replayed the log to the same offset have the same image, partition
+ * epochs never decrease, and each partition's leader, ISR and eligible leader replicas are consistent
+ * (KIP-966).
  */
 import type {
   MetadataImage,
@@ -27,7 +28,8 @@ export class MetadataChecker {
       if (broker === undefined) continue;
       this.#compare(`node ${nodeId}`, broker.image);
       const { controller } = broker;
-      // Ahead of the others while records are under way: comparable once everything it holds is committed.
+      // The controller's image includes uncommitted records, so compare it only when all of them are
+      // committed.
       if (controller === undefined || controller.state.image.offset !== broker.image.offset) continue;
       this.#compare(`controller ${nodeId}`, controller.state.image);
     }
@@ -99,7 +101,7 @@ function serializeImage(image: MetadataImage): string {
   });
 }
 
-/** The order in which they were set says nothing. */
+/** Sorts the configs, because the order in which they were set does not matter. */
 function serializeConfigs({ resourceType, resourceName, values }: ResourceConfigs): string {
   return JSON.stringify([resourceType, resourceName, [...values].sort()]);
 }

@@ -1,6 +1,6 @@
 /**
- * How far groups have come: committed offsets never go back, neither in the log nor in what the present
- * coordinator tells, and what is before them was processed.
+ * Checks the progress of groups. Committed offsets never decrease, either in the log or in the responses of
+ * the current coordinator, and all records before them were processed.
  */
 import { decodeClassicGroupRecord } from '../../../src/broker/group/records.ts';
 import { type ClusterInspector, committedRecords } from './clusterEye.ts';
@@ -8,7 +8,7 @@ import { check } from './violation.ts';
 
 export class OffsetsChecker {
   readonly #inspector: ClusterInspector;
-  /** The largest offset whose commit was acknowledged, by `group topic-partition`. */
+  /** The highest offset whose commit was acknowledged, by `group topic-partition`. */
   readonly #committed = new Map<string, number>();
   /** Values that members have processed, by group. */
   readonly #processed = new Map<string, Set<string>>();
@@ -22,19 +22,19 @@ export class OffsetsChecker {
     this.#committed.set(key, Math.max(offset, this.#committed.get(key) ?? -1));
   }
 
-  /** What was acknowledged when a request is sent is what its answer may not fall short of. */
+  /** Returns the highest acknowledged offset. An OffsetFetch request sent now must not return less. */
   committedSoFar(group: string, partition: string): number {
     return this.#committed.get(`${group} ${partition}`) ?? -1;
   }
 
   /**
-   * A coordinator told a committed offset.
-   * @param minOffset `committedSoFar` when it was asked
+   * Checks a committed offset that a coordinator returned.
+   * @param minOffset The result of `committedSoFar` when the request was sent.
    */
   onFetched(group: string, partition: string, offset: number, minOffset: number): void {
     const key = `${group} ${partition}`;
     check(offset >= minOffset, `${key}: ${offset} is committed, after ${minOffset}`);
-    // What was told must not go back either, acknowledged or not.
+    // An offset that was returned must not decrease either, even if its commit was never acknowledged.
     if (offset >= 0) this.onCommitted(group, partition, offset);
   }
 
@@ -48,7 +48,7 @@ export class OffsetsChecker {
     return this.#processed.get(group)?.has(value) === true;
   }
 
-  /** Once all is quiet: every commit in the log of __consumer_offsets, in its order. */
+  /** Checks the order of all commits in __consumer_offsets after the cluster has recovered. */
   checkFinalState(): void {
     const topic = this.#inspector.image?.topicsByName.get('__consumer_offsets');
     const last = new Map<string, number>();

@@ -1,22 +1,22 @@
 /**
- * A partition has one owner at a time in a group, whichever protocol its members speak: in one generation, as
- * far as members are told, and at one moment, as far as the coordinator knows them. Who has lost a partition
- * commits nothing for it.
+ * Checks that a partition has one owner at a time in a group, for every group protocol. Members never receive
+ * the same partition in one generation, and the coordinator never accepts two owners at once. A member that
+ * has lost a partition commits nothing for it.
  */
 import { check } from './violation.ts';
 
 interface PartitionOwner {
   readonly since: number;
-  /** Another member that the coordinator knew as a reader of the partition meanwhile. */
+  /** Another member that the coordinator has accepted as an owner of the partition in the meantime. */
   rival: { readonly member: string; readonly since: number } | undefined;
 }
 
 export class OwnerChecker {
-  /** By `group generation partition`. */
+  /** The owner of each `group generation partition`. */
   readonly #owners = new Map<string, string>();
   readonly #generations = new Map<string, number>();
   readonly #migratingGroups = new Set<string>();
-  /** By `group topic-partition` and member. */
+  /** The members that read each `group topic-partition`. */
   readonly #readers = new Map<string, Map<string, PartitionOwner>>();
 
   get generations(): number {
@@ -24,16 +24,16 @@ export class OwnerChecker {
   }
 
   /**
-   * The group changes its protocol when it is empty, and counts from the start then, in Kafka too: its
-   * generations tell nothing.
+   * Disables the generation checks for a group that switches protocols. As in Kafka, its generation starts
+   * over if it switches while empty.
    */
   markMigrating(group: string): void {
     this.#migratingGroups.add(group);
   }
 
   /**
-   * A member was given its partitions. Only such generations count: one that was announced and not yet stored
-   * is announced again by the next coordinator, in Kafka too.
+   * Checks an assignment that a member received. Only generations with an assignment count: as in Kafka, the
+   * next coordinator reuses a generation that was announced but not yet stored.
    */
   onAssigned(group: string, memberId: string, generation: number, partitions: readonly string[]): void {
     if (this.#migratingGroups.has(group)) return;
@@ -48,7 +48,7 @@ export class OwnerChecker {
     }
   }
 
-  /** A member begins to read a partition. */
+  /** Records that a member starts to read a partition. */
   onReadStarted(group: string, member: string, partition: string, now: number): void {
     const key = `${group} ${partition}`;
     const readers = this.#readers.get(key) ?? new Map<string, PartitionOwner>();
@@ -60,9 +60,9 @@ export class OwnerChecker {
   }
 
   /**
-   * The present coordinator has taken a heartbeat from a member that still read these partitions. Who was
-   * taken out of the group may go on for a while, and is not answered like this: so no two may be that read
-   * the same.
+   * Checks a heartbeat that the current coordinator accepted from a member that reads these partitions. A
+   * removed member may keep reading for a while, but its heartbeats fail. So two members with accepted
+   * heartbeats must not read the same partition.
    */
   onHeartbeatAccepted(
     group: string,
@@ -74,7 +74,7 @@ export class OwnerChecker {
       for (const [other, reader] of this.#readers.get(`${group} ${partition}`) ?? []) {
         if (other !== member && reader.since < sentAtMs) reader.rival ??= { member, since: now };
         const { rival } = reader;
-        // An answer that waited for the log tells how things were when it was asked for.
+        // A response that waited for replication reflects the state at the time of the request.
         check(
           other !== member || rival === undefined || rival.since >= sentAtMs,
           `${partition} of ${group} is read by ${member} and ${rival?.member}`,
@@ -83,7 +83,7 @@ export class OwnerChecker {
     }
   }
 
-  /** An offset that a member sent then was taken. */
+  /** Checks an accepted offset commit that was sent at `sentAtMs`. */
   onCommitAccepted(group: string, member: string, partition: string, sentAtMs: number): void {
     const rival = this.#readers.get(`${group} ${partition}`)?.get(member)?.rival;
     check(

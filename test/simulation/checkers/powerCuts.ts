@@ -1,8 +1,7 @@
 /**
- * What checkers must know of power cuts. A node that lost what it had not synced stands in the metadata as it
- * was until it registers again: up to then nothing is promised of it, and from then on all that is promised
- * of any other. And records that a replica has lost were there when they were acknowledged, which clients may
- * hear only later.
+ * Tracks power cuts for the checkers. A node that lost unsynced data keeps its old state in the metadata
+ * until it registers again, and the guarantees apply to it only from then on. A client can also receive an
+ * acknowledgement after a replica has lost the records, so the lost ranges are recorded.
  */
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../../src/broker/controller/metadataImage.ts';
@@ -23,14 +22,14 @@ export class PowerCutTracker {
   #atRiskNode: number | undefined;
   #count = 0;
   /**
-   * Nodes whose files were damaged while they were down: what they alone had, which nobody was promised, may
-   * be gone.
+   * Nodes whose files were damaged while they were down. They may have lost uncommitted records that only
+   * they had.
    */
   readonly #damaged = new Set<number>();
-  /** By node, topic id and partition. */
+  /** The lost offset ranges, by node, topic ID and partition. */
   readonly #lostRanges = new Map<string, LostRange[]>();
 
-  /** @param image the newest that any node has replayed */
+  /** @param image Returns the latest image that any node has replayed. */
   constructor(cluster: Cluster, image: () => MetadataImage | undefined) {
     this.#cluster = cluster;
     this.#image = image;
@@ -40,7 +39,7 @@ export class PowerCutTracker {
     return this.#count;
   }
 
-  /** The node whose power was cut and that has not registered since. */
+  /** The node that lost power and has not registered since. */
   get unregistered(): number | undefined {
     if (this.#unregisteredNode !== undefined && this.#isRegistered(this.#unregisteredNode))
       this.#unregisteredNode = undefined;
@@ -48,8 +47,9 @@ export class PowerCutTracker {
   }
 
   /**
-   * The node that lost something and would lead if others crashed now: until it has registered, and after
-   * that where it led last and nobody leads yet (`lastKnownElr`). Kafka, too, loses records then.
+   * The node that lost data and would become leader if other nodes crashed now. Kafka also loses records in
+   * that case. The risk lasts until the node has registered and is no longer the last known leader
+   * (`lastKnownElr`) of a leaderless partition.
    */
   get atRiskNode(): number | undefined {
     const nodeId = this.#atRiskNode;
@@ -59,16 +59,16 @@ export class PowerCutTracker {
   }
 
   /**
-   * Whether replication covers what a node might lose: nobody else is at stake, and wherever the node is in
-   * sync there are others that are, all of them up and believed. A crash before made those that are not
-   * themselves incredible.
+   * Returns true if replication covers all that the node could lose. No other node may be at risk, and each
+   * of the node's partitions needs other in-sync replicas, all running and registered. A replica that crashed
+   * and has not registered again cannot be trusted.
    */
   canLosePower(nodeId: number): boolean {
     if (this.atRiskNode !== undefined || !this.#isRegistered(nodeId)) return false;
     for (const { partitions } of this.#image()?.topicsById.values() ?? []) {
       for (const { isr, replicas, addingReplicas, removingReplicas } of partitions) {
         if (!replicas.includes(nodeId)) continue;
-        // A move that ends, or is called off, takes some away.
+        // A reassignment removes replicas when it completes or is cancelled.
         const moving = [...addingReplicas, ...removingReplicas];
         const others = isr.filter((replica) => replica !== nodeId && !moving.includes(replica));
         if (others.length === 0 || !others.every((replica) => this.#isRegistered(replica))) return false;
@@ -77,7 +77,6 @@ export class PowerCutTracker {
     return true;
   }
 
-  /** The power of a node is cut. */
   onPowerCut(nodeId: number): void {
     this.#unregisteredNode = nodeId;
     this.#atRiskNode = nodeId;
@@ -85,21 +84,21 @@ export class PowerCutTracker {
   }
 
   /**
-   * The files of a node have been damaged. What is committed must be there all the same: that is looked after
-   * elsewhere.
+   * Records that a node's files were damaged. Committed records must still survive, which other checkers
+   * verify.
    */
   markDamaged(nodeId: number): void {
     this.#damaged.add(nodeId);
   }
 
-  /** Whether a node has not started since its files were damaged. */
+  /** Returns true if the node has not started since its files were damaged. */
   isDamaged(nodeId: number): boolean {
     return this.#damaged.has(nodeId);
   }
 
   /**
-   * A node starts with what its disk has; a crash of its process alone loses nothing.
-   * @param before what that had
+   * Records what a restarting node has lost. A process crash alone must lose nothing.
+   * @param before The disk's contents before the restart.
    */
   onReopened(nodeId: number, before: Disk, after: Disk): void {
     for (const topic of this.#image()?.topicsById.values() ?? []) {
@@ -118,19 +117,19 @@ export class PowerCutTracker {
     this.#damaged.delete(nodeId);
   }
 
-  /** Whether a node once had something at this offset, and lost it. */
+  /** Returns true if the node once had a record at this offset and lost it. */
   hasLost(nodeId: number, topicId: string, partition: number, offset: number): boolean {
     const ranges = this.#lostRanges.get(replicaKey(nodeId, topicId, partition));
     return ranges?.some(({ from, to }) => offset >= from && offset < to) === true;
   }
 
-  /** Whether a partition without a leader had this one last. */
+  /** Returns true if the node was the last leader of a partition that is now leaderless. */
   #isLastKnownLeader(nodeId: number): boolean {
     const topics = [...(this.#image()?.topicsById.values() ?? [])];
     return topics.some(({ partitions }) => partitions.some(({ lastKnownElr: [last] }) => last === nodeId));
   }
 
-  /** Whether the newest metadata knows the node's present life. */
+  /** Returns true if the latest metadata has the node's current broker epoch. */
   #isRegistered(nodeId: number): boolean {
     const epoch = this.#cluster.broker(nodeId)?.brokerEpoch;
     return epoch !== undefined && epoch === this.#image()?.brokers.get(nodeId)?.epoch;
@@ -138,8 +137,8 @@ export class PowerCutTracker {
 }
 
 /**
- * Not where the log ends, as in Kafka, when it was cut within a batch: the whole batch went, and only what is
- * on disk comes back.
+ * Returns the offset after the last stored record. As in Kafka, this is below the log end offset after a
+ * truncation inside a batch, because the whole batch is removed.
  */
 function endOfRecords(log: Log | undefined, from: number): number {
   if (log === undefined || log.logEndOffset <= from) return from;

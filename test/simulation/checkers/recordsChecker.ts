@@ -1,7 +1,7 @@
 /**
- * Records: what was acknowledged with acks=all or read by a consumer is there for good, at its offset, on
- * every in-sync replica; nothing of an idempotent producer is there twice or out of order; replicas are
- * byte-identical. Compacted topics have a checker of their own.
+ * Checks records. A record that was acknowledged with acks=all or read by a consumer stays at its offset on
+ * every in-sync replica. Records of an idempotent producer are never duplicated or reordered, and replicas
+ * are byte-identical. `CompactionChecker` covers compacted topics.
  */
 import { batchPositions, readBaseOffset, readLastOffset } from '../../../src/protocol/recordBatch.ts';
 import type { ClusterInspector } from './clusterEye.ts';
@@ -9,13 +9,13 @@ import { dataRecords, decodeText } from './clusterEye.ts';
 import type { DeletionTracker } from './removals.ts';
 import { check } from './violation.ts';
 
-/** Where a value of an idempotent producer belongs in that producer's order. */
+/** The position of a value in an idempotent producer's sequence. */
 export interface ProducedValue {
   readonly producer: string;
   readonly number: number;
 }
 
-/** The text of a record that its producer counts. */
+/** Formats a record value that identifies its producer and position. */
 export function formatProducedValue({ producer, number }: ProducedValue): string {
   return `${producer}#${number}`;
 }
@@ -29,7 +29,7 @@ export class RecordsChecker {
   readonly removals: DeletionTracker;
   readonly #inspector: ClusterInspector;
   readonly #minInsyncReplicas: (topic: string) => number;
-  /** What anybody has been shown at an offset, by `topic-partition`. */
+  /** The value that clients have observed at each offset, by `topic-partition`. */
   readonly #committed = new Map<string, Map<number, string>>();
   readonly #topics = new Map<string, { readonly topic: string; readonly partition: number }>();
   #acknowledged = 0;
@@ -48,7 +48,7 @@ export class RecordsChecker {
     return this.#acknowledged;
   }
 
-  /** A leader said of these records, with acks=all, that they are written. */
+  /** Checks records that a leader acknowledged with acks=all. */
   onAcknowledged(topic: string, partition: number, baseOffset: number, values: readonly string[]): void {
     this.#acknowledged += values.length;
     values.forEach((value, index) => {
@@ -70,28 +70,28 @@ export class RecordsChecker {
     this.#checkIsrHasValues(topic, partition, baseOffset, values);
   }
 
-  /** A consumer was given records that follow each other. */
+  /** Checks consecutive records that a consumer received. */
   onRead(topic: string, partition: number, baseOffset: number, values: readonly string[]): void {
-    // What somebody was shown before was looked for then, and will be at the end.
+    // Values observed earlier were checked then, and are checked again at the end.
     const isNew = values.map((value, index) =>
       this.#observe(topic, partition, baseOffset + index, value, 'read'),
     );
     if (isNew.includes(true)) this.#checkIsrHasValues(topic, partition, baseOffset, values);
   }
 
-  /** A reader found that the log begins at `to`, beyond what it was to read. */
+  /** Checks that a reader was allowed to skip from `from` to the log start offset `to`. */
   onSkipped(topic: string, partition: number, from: number, to: number): void {
     const name = `${topic}-${partition}`;
     const isAllowed = this.removals.mayBeSkipped(topic, partition, to - 1);
     check(isAllowed, `${name} begins at ${to}, but the record at ${from} was never deleted`);
   }
 
-  /** The offset after the last one that anybody was shown. */
+  /** Returns the offset after the last one that any client has observed. */
   observedEndOffset(topic: string, partition: number): number {
     return Math.max(-1, ...(this.#committed.get(`${topic}-${partition}`)?.keys() ?? [])) + 1;
   }
 
-  /** Everything of a topic that anybody was shown, and that nobody removed. */
+  /** Yields all values of a topic that clients have observed, except those that may have been deleted. */
   *observedValues(topic: string): Generator<string> {
     for (const [key, observed] of this.#committed) {
       const topicPartition = this.#topics.get(key);
@@ -102,7 +102,7 @@ export class RecordsChecker {
     }
   }
 
-  /** Once the cluster is healthy and quiet: the logs themselves, record by record. */
+  /** Checks the logs record by record after the cluster has recovered. */
   checkFinalState(): void {
     const image = this.#inspector.image;
     for (const topic of image?.topicsByName.values() ?? []) {
@@ -119,7 +119,7 @@ export class RecordsChecker {
     }
   }
 
-  /** @returns whether nobody had been shown it before */
+  /** Records an observed value, and returns true if no client had observed it before. */
   #observe(topic: string, partition: number, offset: number, value: string, action: string): boolean {
     const key = `${topic}-${partition}`;
     const observed = this.#committed.get(key) ?? new Map<number, string>();
@@ -163,7 +163,7 @@ export class RecordsChecker {
     }
   }
 
-  /** The first of these values that is not where it belongs on a node's disk, and that nobody removed. */
+  /** Returns the first value that is neither at its offset on the node's disk nor allowed to be deleted. */
   #findMissing(
     nodeId: number,
     topic: string,
@@ -180,7 +180,7 @@ export class RecordsChecker {
     return undefined;
   }
 
-  /** Whether a power cut has taken them from a node since. */
+  /** Returns true if the node had these records and lost them in a power cut. */
   #lostInPowerCut(
     nodeId: number,
     topic: string,
@@ -194,15 +194,18 @@ export class RecordsChecker {
   }
 
   /**
-   * Whether a reassignment has taken a replica away: it may have been one of those that had what clients hear
-   * of only now.
+   * Returns true if a reassignment has removed the node's replica. It may have held the records when the
+   * leader acknowledged them.
    */
   #wasReassignedAway(nodeId: number, topic: string, partition: number): boolean {
     const replicas = this.#inspector.registration(topic, partition)?.replicas ?? [];
     return !replicas.includes(nodeId) && this.#inspector.log(nodeId, topic, partition) === undefined;
   }
 
-  /** From where all of them begin: a replica that led before may have been the first to hear of a removal. */
+  /**
+   * Compares the replicas from their highest log start offset, because a former leader may have applied a
+   * deletion before the others.
+   */
   #checkReplicasIdentical(topic: string, partition: number, replicas: readonly number[]): void {
     const logs = replicas.map((nodeId) => this.#inspector.log(nodeId, topic, partition));
     const start = Math.max(...logs.map((log) => log?.logStartOffset ?? 0));
@@ -227,7 +230,7 @@ export class RecordsChecker {
       next = readLastOffset(bytes, position) + 1;
     }
     for (const record of dataRecords([bytes])) {
-      // The start may lie inside a batch.
+      // The log start offset can be inside a batch.
       if (record.offset < log.logStartOffset) continue;
       const produced = parseValue(decodeText(record.value));
       if (produced === undefined) continue;

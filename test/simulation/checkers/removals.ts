@@ -1,6 +1,6 @@
 /**
- * What may be missing at the start of a log, and why: somebody asked for it to be deleted, or, in a cluster
- * with a cap on memory, the cap removed it. Nothing else may be gone.
+ * Tracks which records may be missing at the start of a log. A record may be missing only if a client
+ * requested its deletion or the cluster's memory limit removed it.
  */
 import type { ClusterInspector } from './clusterEye.ts';
 import { check } from './violation.ts';
@@ -8,9 +8,9 @@ import { check } from './violation.ts';
 interface PartitionDeletion {
   readonly topic: string;
   readonly partition: number;
-  /** Everything before it may be gone: somebody has asked for it. */
+  /** Records before this offset may be missing, because their deletion was requested. */
   requested: number;
-  /** Everything before it must be gone: it was acknowledged. */
+  /** Records before this offset must be missing, because their deletion was acknowledged. */
   acknowledged: number;
 }
 
@@ -19,7 +19,7 @@ export class DeletionTracker {
   readonly #hasMemoryLimit: boolean;
   readonly #deletions = new Map<string, PartitionDeletion>();
 
-  /** @param hasMemoryLimit the cluster removes records by itself, and says so by its log starts */
+  /** @param hasMemoryLimit Whether the cluster drops records by itself, by advancing log start offsets. */
   constructor(inspector: ClusterInspector, hasMemoryLimit: boolean) {
     this.#inspector = inspector;
     this.#hasMemoryLimit = hasMemoryLimit;
@@ -29,24 +29,24 @@ export class DeletionTracker {
     return [...this.#deletions.values()].filter(({ acknowledged }) => acknowledged > 0).length;
   }
 
-  /** A request to delete everything before an offset is sent. */
+  /** Records that a DeleteRecords request was sent. */
   onDeleteRequested(topic: string, partition: number, offset: number): void {
     const deletion = this.#getOrCreate(topic, partition);
     deletion.requested = Math.max(deletion.requested, offset);
   }
 
-  /** It was answered: no replica begins before this offset any more. */
+  /** Checks a successful DeleteRecords response. No replica may start before `offset` from now on. */
   onDeleteAcknowledged(topic: string, partition: number, offset: number, lowWatermark: number): void {
     const name = `${topic}-${partition}`;
     check(lowWatermark >= offset, `${name} is deleted before ${offset}, and begins at ${lowWatermark}`);
-    // As in Kafka it waits for who is alive: one that is eligible and away may lead again, and knows nothing
-    // of it.
+    // As in Kafka, the leader waits only for live replicas. An eligible replica that is down can become
+    // leader without the deletion.
     if ((this.#inspector.registration(topic, partition)?.elr ?? []).length > 0) return;
     const deletion = this.#getOrCreate(topic, partition);
     deletion.acknowledged = Math.max(deletion.acknowledged, offset);
   }
 
-  /** Whether a replica need not have this offset any more. */
+  /** Returns true if this replica is allowed to lack the offset. */
   mayBeDeleted(nodeId: number, topic: string, partition: number, offset: number): boolean {
     if (offset < (this.#deletions.get(`${topic}-${partition}`)?.requested ?? 0)) return true;
     return (
@@ -54,17 +54,17 @@ export class DeletionTracker {
     );
   }
 
-  /** Whether some replica need not have it any more, so that a reader may have passed over it. */
+  /** Returns true if any replica is allowed to lack the offset, so that a reader may have skipped it. */
   mayBeSkipped(topic: string, partition: number, offset: number): boolean {
     return this.#inspector.cluster.nodeIds.some((nodeId) =>
       this.mayBeDeleted(nodeId, topic, partition, offset),
     );
   }
 
-  /** Once all is quiet: what was acknowledged as deleted has not come back. */
+  /** Checks after recovery that no deleted records have reappeared. */
   checkFinalState(): void {
-    // Where a log begins is written down now and then, in Kafka as here: a power cut may take that, and
-    // records come back.
+    // As in Kafka, log start offsets are checkpointed only periodically, so deleted records can reappear
+    // after a power cut.
     if (this.#inspector.powerCuts.count > 0) return;
     for (const { topic, partition, acknowledged } of this.#deletions.values()) {
       for (const nodeId of this.#inspector.registration(topic, partition)?.replicas ?? []) {

@@ -1,7 +1,7 @@
 /**
- * Each replica by itself and against the others, after every step: its offsets are in order, its high
- * watermark never goes back in an epoch, and below it every replica has the bytes that the first one had
- * there. What compaction rewrites is left to its own checker.
+ * Checks each replica after every step. Its offsets are in order, its high watermark never decreases within
+ * an epoch, and all replicas have the same bytes below it. `CompactionChecker` covers the contents of
+ * compacted logs.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -18,9 +18,15 @@ import { check } from './violation.ts';
 
 export class ReplicaChecker implements ReplicaObserver {
   readonly #inspector: ClusterInspector;
-  /** Committed batches by base offset, of each partition: copies, so that a change in place is found out. */
+  /**
+   * Each partition's committed batches by base offset. They are copies, so that in-place changes are
+   * detected.
+   */
   readonly #committed = new Map<string, Map<number, Buffer>>();
-  /** Up to where a log was compared. By log: a node that restarts has the log that it had. */
+  /**
+   * The offset up to which each log was compared. The key is the log, because a restarted node keeps its log
+   * object.
+   */
   readonly #comparedTo = new WeakMap<Log, number>();
 
   constructor(inspector: ClusterInspector) {
@@ -47,8 +53,9 @@ export class ReplicaChecker implements ReplicaObserver {
   }
 
   /**
-   * Where compaction has removed all that an epoch held, a leader does not know that epoch any more. A
-   * follower that knows it is told to cut off what it has of it, and fetches again what is left, as in Kafka.
+   * Detects a legitimate decrease of the high watermark. A leader forgets an epoch when compaction removes
+   * all its records. As in Kafka, a follower that still has the epoch then truncates it and fetches the rest
+   * again.
    */
   #isRefetchAfterCompaction({ topic, role, log, highWatermark }: Partition, before: ReplicaState): boolean {
     const isTruncated = log.logEndOffset === highWatermark && highWatermark < before.logEndOffset;

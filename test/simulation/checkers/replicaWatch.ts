@@ -1,12 +1,12 @@
 /**
- * Which replicas have changed since the last look, so that checkers may look after every step of a history
- * and still cost little: most steps change one replica or none.
+ * Reports which replicas have changed since the last poll. Most steps change at most one replica, so this
+ * keeps it cheap to run the checkers after every step.
  */
 import type { Broker } from '../../../src/broker/broker.ts';
 import type { Partition, ReplicaRole } from '../../../src/broker/replica/partition.ts';
 import type { ClusterInspector } from './clusterEye.ts';
 
-/** How a replica stood at the last look. */
+/** The state of a replica at the last poll. */
 export interface ReplicaState {
   readonly role: ReplicaRole;
   readonly leaderEpoch: number;
@@ -17,7 +17,7 @@ export interface ReplicaState {
 }
 
 export interface ReplicaObserver {
-  /** @param before undefined for a replica that the node has just opened */
+  /** @param before Undefined for a replica that the node has just opened. */
   replicaChanged(nodeId: number, partition: Partition, before: ReplicaState | undefined): void;
 }
 
@@ -28,7 +28,7 @@ interface WatchedReplica {
 
 interface WatchedNode {
   readonly broker: Broker;
-  /** Partitions come and go by the metadata log alone. */
+  /** The metadata offset at which `replicas` was built. Only metadata records add or remove replicas. */
   imageOffset: number;
   replicas: readonly WatchedReplica[];
 }

@@ -1,6 +1,6 @@
 /**
- * Exactly once: a reader of committed messages sees one result of each committed message of another topic, in
- * their order.
+ * Checks exactly-once processing. A `read_committed` consumer must see one result for each committed message
+ * of the source topic, in order.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
 import { type ClusterInspector, committedRecords } from './clusterEye.ts';
@@ -10,9 +10,9 @@ export class ResultChecker {
   readonly #inspector: ClusterInspector;
   readonly #source: string;
   readonly #topic: string;
-  /** By partition, the offsets of the messages whose results were read. */
+  /** The source offsets whose results were read, by partition. */
   readonly #seen: readonly number[][];
-  /** By partition, what is committed in a log as long as it ends there. */
+  /** The committed source offsets by partition, cached until the log or its end offset changes. */
   readonly #committedCache = new Map<
     number,
     { readonly log: Log; readonly end: number; readonly offsets: readonly number[] }
@@ -38,7 +38,7 @@ export class ResultChecker {
     this.#seen[partition]?.push(offset);
   }
 
-  /** The last message has its result. */
+  /** True once the last source message of each partition has a result. */
   get isSettled(): boolean {
     return this.#seen.every(
       (seen, partition) => (this.#expectedOffsets(partition).at(-1) ?? -1) <= (seen.at(-1) ?? -1),

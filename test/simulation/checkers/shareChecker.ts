@@ -1,11 +1,11 @@
 /**
- * Share groups: of two members whose word about a record was heard, one had it after the other, and nobody
- * had it after it was accepted. At the end every record that was acknowledged to its producer has been
- * processed.
+ * Checks share groups. Two members whose acknowledgements succeeded never held a record at the same time, and
+ * no member acquires a record after it was accepted. At the end, every record acknowledged to its producer
+ * has been processed.
  */
 import { check } from './violation.ts';
 
-/** What a member did with a record: it had it from the one time to the other, and its word was heard. */
+/** The period during which a member held a record that it then acknowledged successfully. */
 export interface RecordAcquisition {
   readonly member: string;
   readonly from: number;
@@ -14,16 +14,18 @@ export interface RecordAcquisition {
 }
 
 export class ShareChecker {
-  /** By partition and offset. */
+  /** The acquisitions of each record, by partition and offset. */
   readonly #acquisitions = new Map<string, RecordAcquisition[]>();
   readonly #processed = new Set<string>();
 
-  /** A member has done its work, and will say so; whether it is heard or not, the record was not lost. */
+  /**
+   * Records that a member processed a value. The record is then not lost, even if the acknowledgement fails.
+   */
   onProcessed(value: string): void {
     this.#processed.add(value);
   }
 
-  /** The leader has answered that the member's word holds. */
+  /** Checks an acknowledgement that the leader confirmed. */
   onAcknowledged(partition: string, offset: number, acquisition: RecordAcquisition): void {
     const record = `${partition}/${offset}`;
     const others = this.#acquisitions.get(record) ?? [];
@@ -35,7 +37,7 @@ export class ShareChecker {
     this.#acquisitions.set(record, [...others, acquisition]);
   }
 
-  /** The first of the records that nobody has processed. */
+  /** Returns the first value that no member has processed. */
   findUnprocessed(values: Iterable<string>): string | undefined {
     for (const value of values) if (!this.#processed.has(value)) return value;
     return undefined;

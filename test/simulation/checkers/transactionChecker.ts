@@ -1,7 +1,7 @@
 /**
- * A transaction is whole or absent: what was committed is in every partition, once, and all else in none. One
- * whose end nobody was told may be either, and is the same everywhere. The offset that was committed last is
- * the last transaction's.
+ * Checks that transactions are atomic. A committed transaction appears once in every partition, and any other
+ * in none. If the outcome is unknown to the client, all partitions must agree. The group's committed offset
+ * must be that of the last committed transaction.
  */
 import { type ClusterInspector, committedRecords } from './clusterEye.ts';
 import { readTransactionNumber, type TransactionLedger } from './transactionLedger.ts';
@@ -27,8 +27,8 @@ export class TransactionChecker {
   }
 
   /**
-   * The transaction writes a record to every partition of the topic, and its own number as the group's
-   * offset.
+   * Registers a transaction. It writes a record to every partition of the topic, and commits its own number
+   * as the group's offset.
    */
   onBegin(transaction: number): void {
     this.#transactions.push(transaction);

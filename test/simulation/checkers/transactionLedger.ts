@@ -1,23 +1,28 @@
 /**
- * What became of every transaction, as far as clients know. Whoever reads committed messages or committed
- * offsets is shown nothing of one that nobody has asked to commit: it is open, or aborted.
+ * Tracks the status of every transaction as the clients know it. The messages and offsets of an open or
+ * aborted transaction must never be visible as committed.
  */
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
 import { decodeText } from './clusterEye.ts';
 import { check } from './violation.ts';
 
-/** `committing`: it was asked to commit, and may or may not have. */
+/** `committing` means that a commit was requested and its outcome is unknown. */
 export type TransactionStatus = 'open' | 'committing' | 'committed' | 'aborted';
 
 export class TransactionLedger {
   readonly #statuses: TransactionStatus[] = [];
 
-  /** @returns the number that its records have as their key, and its offsets as their metadata */
+  /**
+   * Starts a transaction and returns its number, which is the key of its records and the metadata of its
+   * offsets.
+   */
   begin(): number {
     return this.#statuses.push('open') - 1;
   }
 
-  /** Somebody is about to ask for its end. Once that was a commit, it may come true. */
+  /**
+   * Records that an EndTxn request is about to be sent. A requested commit can take effect at any later time.
+   */
   onEndRequested(transaction: number, isCommit: boolean): void {
     if (this.getStatus(transaction) === 'open')
       this.#statuses[transaction] = isCommit ? 'committing' : 'aborted';
@@ -31,7 +36,7 @@ export class TransactionLedger {
     return this.#statuses[transaction];
   }
 
-  /** A reader of what is committed was shown something of it. */
+  /** Checks that a `read_committed` client was allowed to see data of this transaction. */
   checkVisible(transaction: number, description: string): void {
     const status = this.getStatus(transaction);
     check(
@@ -41,7 +46,7 @@ export class TransactionLedger {
   }
 }
 
-/** The transaction that a record was written in. */
+/** Returns the number of the transaction that wrote a record. */
 export function readTransactionNumber({ key }: DecodedRecord): number {
   return Number(decodeText(key));
 }

@@ -1,4 +1,7 @@
-/** Makes, alters and deletes topics while things go wrong: what the controller said is done stays done. */
+/**
+ * An admin client that creates, alters and deletes topics during faults. Every change that the controller
+ * acknowledged must persist.
+ */
 import { topicResource } from '../../../src/broker/controller/metadataImage.ts';
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
@@ -25,25 +28,27 @@ export class Admin {
   readonly #host: ClientHost;
   readonly #client: WireClient;
   readonly #replicas: number;
-  /** What was acknowledged: whether a topic of this name exists. One that is in doubt is not here. */
+  /**
+   * Whether each topic exists, according to acknowledged requests. Topics in an unknown state are omitted.
+   */
   readonly #topics = new Map<string, boolean>();
-  /** The segment.ms that was acknowledged, of topics that exist. */
+  /** The acknowledged `segment.ms` of each existing topic. */
   readonly #segmentMsByTopic = new Map<string, string>();
-  /** Topics of which a change was not acknowledged: it may come true at any later time. */
+  /** Topics with an unacknowledged config change, which can take effect at any later time. */
   readonly #inDoubt = new Set<string>();
-  /** Those that stay. */
+  /** Topics that are never deleted. */
   readonly #permanentTopics = new Set<string>();
   #isRunning = true;
   #count = 0;
 
-  /** @param replicas of the topics that come and go */
+  /** @param replicas The replication factor of the temporary topics. */
   constructor(host: ClientHost, replicas: number) {
     this.#host = host;
     this.#replicas = replicas;
     this.#client = new WireClient(host.network, 'admin');
   }
 
-  /** Creates a topic, trying until it exists. */
+  /** Creates a topic, and retries until it exists. */
   ensureTopic(topic: NewTopic, done: () => void): void {
     this.#create(topic, (error) => {
       if (error === errorCodes.NONE || error === errorCodes.TOPIC_ALREADY_EXISTS) {
@@ -54,7 +59,7 @@ export class Admin {
     });
   }
 
-  /** Topics come and go, every `intervalMs` at most. */
+  /** Creates, alters or deletes a topic at random intervals of up to `intervalMs`. */
   startRandomChanges(intervalMs: number): void {
     schedule(this.#host, 1 + randomInt(this.#host, intervalMs), () => {
       if (!this.#isRunning) return;
@@ -82,7 +87,7 @@ export class Admin {
     this.#client.close();
   }
 
-  /** What was acknowledged is so. */
+  /** Checks that all acknowledged changes are in the metadata. */
   checkFinalState(inspector: ClusterInspector): void {
     for (const [name, exists] of this.#topics) {
       const actual = inspector.image?.topicsByName.has(name) === true;
@@ -97,7 +102,7 @@ export class Admin {
     }
   }
 
-  /** Segments close sooner or later than before, on which nothing that a client sees may depend. */
+  /** Changes `segment.ms`. Segments then roll at other times, which must not affect clients. */
   #alter(name: string): void {
     if (this.#inDoubt.has(name)) return;
     this.#inDoubt.add(name);
@@ -127,7 +132,7 @@ export class Admin {
   }
 
   #delete(name: string): void {
-    // In doubt until it is acknowledged.
+    // The topic's state is unknown until the deletion is acknowledged.
     this.#topics.delete(name);
     this.#segmentMsByTopic.delete(name);
     const usesTopicList = this.#client.version(deleteTopicsApi) >= 6;

@@ -1,7 +1,7 @@
 /**
- * A member of a group whose partitions the coordinator assigns, a consumer (KIP-848) or a thread of Kafka
- * Streams (KIP-1071): beats, and with each answer is told what it has. It reads a partition until it hears
- * that it is no longer its own, and says so with the next heartbeat.
+ * A group member whose partitions the coordinator assigns: a consumer (KIP-848) or a Kafka Streams thread
+ * (KIP-1071). Heartbeat responses carry its assignment. It reads a partition until a response revokes it, and
+ * confirms the revocation in the next heartbeat.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -30,16 +30,13 @@ export interface ServerAssignedMemberOptions {
   readonly group: string;
   readonly name: string;
   readonly topic: string;
-  /** Of the group: another process may have had it before. */
+  /** The group instance ID of a static member. An earlier process may have used the same ID. */
   readonly instanceId: string | null;
-  /** What it does with each partition; when left out, it reads it and commits. */
+  /** Processes each assigned partition. The default reads it and commits offsets. */
   readonly work?: WorkFactory;
 }
 
-/**
- * Offsets are committed in member epochs from the one on, and one request asks for several coordinators from
- * the other.
- */
+/** OffsetCommit supports member epochs from v9. The FindCoordinator version must support batched keys. */
 const versions: ReadonlyMap<number, number> = new Map([
   [offsetCommitApi.key, 9],
   [findCoordinatorApi.key, 6],
@@ -51,13 +48,13 @@ const coordinatorErrors: ReadonlySet<number> = new Set([
   errorCodes.COORDINATOR_NOT_AVAILABLE,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
 ]);
-/** Answers after which the member gives up all it has and joins again. */
+/** Errors after which the member drops its assignment and rejoins. */
 const rejoinErrors: ReadonlySet<number> = new Set([
   errorCodes.FENCED_MEMBER_EPOCH,
   errorCodes.UNKNOWN_MEMBER_ID,
-  // All were silent for too long, and the group has gone over to the classic protocol.
+  // All members timed out, and the group has switched to the classic protocol.
   errorCodes.GROUP_ID_NOT_FOUND,
-  // Its predecessor has not left yet, or died.
+  // The previous process with this instance ID has crashed or has not left yet.
   errorCodes.UNRELEASED_INSTANCE_ID,
 ]);
 
@@ -70,7 +67,7 @@ export class ServerAssignedMember {
   #coordinator: number | undefined;
   #epoch = 0;
   #closed = false;
-  /** In a row. */
+  /** The number of consecutive failures. */
   #failures = 0;
   #pausedUntilMs = 0;
 
@@ -97,19 +94,22 @@ export class ServerAssignedMember {
     return this.#options.protocol;
   }
 
-  /** Works on and does not beat, as if that thread stood still: it does not hear when others take over. */
+  /**
+   * Stops heartbeats but keeps processing, as if the heartbeat thread had stalled. The member does not notice
+   * a reassignment.
+   */
   pauseHeartbeats(ms: number): void {
     this.#pausedUntilMs = this.#host.timers.now + ms;
   }
 
-  /** Dies without a word; its session will tell. */
+  /** Stops without leaving the group, so that the session times out. */
   crash(): void {
     this.#closed = true;
     this.#setAssignment([]);
     this.#client.close();
   }
 
-  /** Says goodbye, and does not wait for the answer. A static member says that it will be back. */
+  /** Leaves the group without waiting for the response. A static member leaves temporarily, with epoch -2. */
   leave(): void {
     this.#setAssignment([]);
     this.#closed = true;
@@ -125,7 +125,7 @@ export class ServerAssignedMember {
   get #heartbeatState(): MemberHeartbeat {
     const { group, name, instanceId } = this.#options;
     const { partitions } = this;
-    // After a failure it says everything.
+    // After a failure, the member sends all fields again.
     const isFull = this.#epoch === 0 || this.#failures > 0;
     return { groupId: group, memberId: name, instanceId, memberEpoch: this.#epoch, partitions, isFull };
   }
@@ -163,7 +163,7 @@ export class ServerAssignedMember {
       this.#setAssignment(partitions);
     }
     const names = this.partitions.map(this.#partitionName);
-    // A process has the partitions, in the same epoch, of the one whose instance it goes on with.
+    // A static member inherits the partitions and epoch of the previous process with its instance ID.
     this.#host.owners.onAssigned(group, this.instanceId ?? name, memberEpoch, names);
     const pauseMs = this.#pausedUntilMs - this.#host.timers.now;
     schedule(this.#host, Math.max(heartbeatIntervalMs, pauseMs), () => this.#sendHeartbeat());
@@ -187,7 +187,7 @@ export class ServerAssignedMember {
     );
   }
 
-  /** Ceases to read what is not among them, and begins with what is new. */
+  /** Stops reading revoked partitions and starts reading new ones. */
   #setAssignment(partitions: readonly number[]): void {
     for (const [partition, reader] of this.#readers) {
       if (partitions.includes(partition)) continue;
@@ -215,7 +215,7 @@ export class ServerAssignedMember {
       },
       coordinator: () => this.#coordinator,
       pause: (ms) => this.pauseHeartbeats(ms),
-      // The next heartbeat will tell what is wrong.
+      // The next heartbeat reports the same problem.
       onError: () => {},
     });
     this.#readers.set(partition, reader);

@@ -1,6 +1,6 @@
 /**
- * What a member does with its partitions in one generation: reads them from the committed offsets on, and
- * commits.
+ * Consumes a member's partitions during one generation: reads from the committed offsets and commits its
+ * progress.
  */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
@@ -18,17 +18,17 @@ export interface AssignedPartitionsOptions {
   readonly partitions: readonly number[];
   readonly memberId: string;
   readonly generation: number;
-  /** Of APIs that it must speak in a certain version, by key. */
+  /** Fixed API versions, by API key. */
   readonly versions?: ReadonlyMap<number, number>;
-  /** Undefined while it is not known. */
+  /** Returns the coordinator's node ID, or undefined while it is unknown. */
   coordinator(): number | undefined;
-  /** The whole process stands still, and with it the member's heartbeats. */
+  /** Pauses the whole process, including the member's heartbeats. */
   pause(ms: number): void;
-  /** The coordinator did not take a request; undefined when it did not answer. */
+  /** Called when the coordinator rejects a request, or with undefined when it does not respond. */
   onError(error: number | undefined): void;
 }
 
-/** What a member does with the partitions of one assignment, until they are no longer its own. */
+/** The processing of one assignment, which runs until the partitions are revoked. */
 export interface AssignedWork {
   readonly partitions: readonly number[];
   start(): void;
@@ -37,14 +37,17 @@ export interface AssignedWork {
 
 export type WorkFactory = (host: ClientHost, options: AssignedPartitionsOptions) => AssignedWork;
 
-/** As most consumers do. */
+/** The default processing, as in a typical consumer. */
 export const readAndCommit: WorkFactory = (host, options) => new AssignedPartitions(host, options);
 
 type FetchedPartition = Decoded<typeof offsetFetchApi.response>['topics'][number]['partitions'][number];
 
 const commitIntervalMs = 120;
 
-/** Answers that pass by themselves: commits under way, a coordinator whose metadata is behind ours. */
+/**
+ * Transient errors: a transactional commit is pending, or the coordinator's metadata is older than the
+ * client's.
+ */
 const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNSTABLE_OFFSET_COMMIT,
   errorCodes.UNKNOWN_TOPIC_ID,
@@ -55,7 +58,7 @@ export class AssignedPartitions implements AssignedWork {
   readonly #host: ClientHost;
   readonly #options: AssignedPartitionsOptions;
   readonly #clients: WireClient[] = [];
-  /** A connection of its own: a heartbeat must not wait behind a commit. */
+  /** A separate connection, so that heartbeats do not wait behind commits. */
   readonly #offsetsClient: WireClient;
   readonly #view: MetadataCache;
   readonly #readers = new Map<number, PartitionReader>();
@@ -74,7 +77,7 @@ export class AssignedPartitions implements AssignedWork {
   }
 
   start(): void {
-    // Topic ids may be needed.
+    // Newer API versions need the topic ID.
     this.#view.refresh(() => this.#fetchOffsets());
   }
 

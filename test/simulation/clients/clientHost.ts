@@ -1,4 +1,4 @@
-/** What the simulation gives its clients: time, chance, connections, and the checkers that they report to. */
+/** The services that the simulation provides to its clients: time, randomness, connections and checkers. */
 import type { Timers } from '../../../src/broker/timers.ts';
 import type { ReplicaId } from '../checkers/clusterEye.ts';
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
@@ -18,39 +18,40 @@ export interface ClientHost {
   readonly compaction: CompactionChecker;
   readonly transactions: TransactionLedger;
   random(): number;
-  /** For the trace. */
+  /** Adds an event to the trace. */
   note(event: string): void;
   /**
-   * The epoch in which this node leads a partition; undefined when another does, of whom it may not have
-   * heard.
+   * Returns the leader epoch if this node leads the partition in the latest metadata. Returns undefined for
+   * any other node, including a stale leader.
    */
   leaderEpoch(nodeId: number, topic: string, partition: number): number | undefined;
   /**
-   * Whether compaction may have removed a batch of a producer from a node's log: later ones are there, and
-   * this one is not.
+   * Returns true if compaction may have removed a producer's batch from a replica: the batch is missing, but
+   * later ones exist.
    */
   isCompactedAway(replica: ReplicaId, producerId: number, baseSequence: number): boolean;
   /**
-   * The leader epoch in which this node coordinates a group; undefined when another does: old news may come
-   * from it.
+   * Returns the leader epoch if this node is the group's current coordinator. Returns undefined for any other
+   * node, whose responses may be stale.
    */
   coordinatorEpoch(nodeId: number, groupId: string): number | undefined;
 }
 
-/** How long clients wait for an answer before they give the connection up. */
+/** How long a client waits for a response before it closes the connection. */
 export const requestTimeoutMs = 3_000;
-/** How long clients wait before they try again, at first. */
+/** The initial retry backoff. */
 export const backoffMs = 40;
 const maxBackoffMs = 500;
 
 /**
- * Longer after each failure in a row, as Kafka's clients wait: a history is about more than being refused.
+ * Doubles the backoff after each consecutive failure, as Kafka's clients do. Otherwise retries would dominate
+ * a history.
  */
 export function exponentialBackoffMs(failures: number): number {
   return Math.min(maxBackoffMs, backoffMs * 2 ** failures);
 }
 
-/** A whole number from 0 to `limit`, exclusive. */
+/** Returns a random integer from 0 to `limit`, exclusive. */
 export function randomInt(host: ClientHost, limit: number): number {
   return Math.floor(host.random() * limit);
 }

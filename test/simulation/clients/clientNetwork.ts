@@ -1,6 +1,6 @@
 /**
- * Connections of clients in simulated time: in order and lossless as TCP is, but slow, cut into odd pieces,
- * stalled for a while, or broken off. What a connection brings, it brings later, never within a call.
+ * Simulates client connections. Like TCP, they are ordered and lossless, but they can delay data, split it at
+ * any byte, stall or break. Data always arrives asynchronously.
  */
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import type { Connection } from '../../../src/broker/connection.ts';
@@ -13,10 +13,10 @@ export interface ClientNetworkOptions {
   readonly random: () => number;
 }
 
-/** What the client is told of its connection. */
+/** The events that a client receives from its connection. */
 export interface SocketEvents {
   received(bytes: Buffer): void;
-  /** Not when the client itself closed. */
+  /** Not called when the client closes the connection itself. */
   closed(): void;
 }
 
@@ -26,14 +26,15 @@ export interface ClientSocket {
 }
 
 const maxDelayMs = 2;
-/**
- * What a chunk is overwritten with as soon as the host may use it again: whoever still reads it is found out.
- */
+/** Overwrites a chunk as soon as the host may reuse it, to expose code that still reads it. */
 const poisonByte = 0xdb;
 
 export class ClientNetwork {
   readonly options: ClientNetworkOptions;
-  /** Told when a client gave up on an answer. @param since when it asked */
+  /**
+   * Called when a request times out.
+   * @param since The time at which the request was sent.
+   */
   onRequestTimeout: (request: string, since: number) => void = () => {};
   readonly #sockets = new Set<Socket>();
   readonly #stalledUntil = new Map<number, number>();
@@ -42,7 +43,7 @@ export class ClientNetwork {
     this.options = options;
   }
 
-  /** Undefined when nobody listens there. */
+  /** Opens a connection, or returns undefined if the node is down. */
   open(nodeId: number, events: SocketEvents): ClientSocket | undefined {
     if (this.options.cluster.broker(nodeId) === undefined) return undefined;
     const socket = new Socket(this, nodeId, events, () => this.#sockets.delete(socket));
@@ -50,12 +51,12 @@ export class ClientNetwork {
     return socket;
   }
 
-  /** The node's process is gone: the system closes its connections. */
+  /** Closes all connections to a node, as the operating system does when a process exits. */
   disconnectNode(nodeId: number): void {
     for (const socket of [...this.#sockets]) if (socket.nodeId === nodeId) socket.break();
   }
 
-  /** Some connections to a node break, for no reason that either side knows of. */
+  /** Breaks each connection to a node with the given probability. */
   breakSome(nodeId: number, probability: number): void {
     for (const socket of [...this.#sockets]) {
       if (socket.nodeId === nodeId && this.options.random() < probability) socket.break();
@@ -63,8 +64,8 @@ export class ClientNetwork {
   }
 
   /**
-   * Between some clients and a node nothing moves for a while.
-   * @param fraction of its connections, from 0 to 1
+   * Stalls client connections to a node until the given time.
+   * @param fraction The fraction of connections to stall, from 0 to 1.
    */
   stall(nodeId: number, until: number, fraction: number): void {
     if (fraction === 1) this.#stalledUntil.set(nodeId, until);
@@ -80,7 +81,7 @@ export class ClientNetwork {
     for (const socket of this.#sockets) socket.stalledUntil = 0;
   }
 
-  /** When something sent now, behind what arrives at `previous`, arrives. */
+  /** Returns the arrival time of data sent now. It is never before `previous`, which preserves the order. */
   arrivalTime(nodeId: number, previous: number): number {
     const { random, timers } = this.options;
     const delay = Math.floor(random() * (maxDelayMs + 1));
@@ -137,7 +138,7 @@ class Socket implements ClientSocket {
     timers.schedule(timers.now, () => cluster.disconnect(this.nodeId, this.#connection));
   }
 
-  /** The node dies, or something between breaks: the client hears of it a little later. */
+  /** Breaks the connection. The client notices after a short delay. */
   break(): void {
     if (!this.#open) return;
     this.close();
@@ -149,7 +150,7 @@ class Socket implements ClientSocket {
     return this.#network.arrivalTime(this.nodeId, Math.max(previous, this.stalledUntil));
   }
 
-  /** The parts are put together only when they arrive: until then nobody may change them. */
+  /** Concatenates the parts only on arrival, to expose a broker that modifies them after the write. */
   #sendToClient(parts: readonly Buffer[]): void {
     const { timers } = this.#network.options;
     this.#lastToClient = this.#arrivalTime(this.#lastToClient);

@@ -1,6 +1,6 @@
 /**
- * What one client knows of the cluster from Metadata: leaders, their epochs, topic ids. Old news never
- * replaces newer news of the same topic (KIP-320).
+ * One client's cached metadata: leaders, leader epochs and topic IDs. A stale response never replaces a newer
+ * leader epoch (KIP-320).
  */
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
@@ -31,12 +31,14 @@ export class MetadataCache {
     return leader === undefined || leader.nodeId < 0 ? undefined : leader;
   }
 
-  /** The zero uuid while it is not known, or where the client's versions know no ids. */
+  /**
+   * Returns the topic ID, or the zero UUID if it is unknown or the client's API versions have no topic IDs.
+   */
   topicId(topic: string): string {
     return this.#topicIds.get(topic) ?? zeroUuid;
   }
 
-  /** Asks any node; `done` is called whether or not it answered. */
+  /** Requests metadata from a random node. Calls `done` even if the request fails. */
   refresh(done: () => void): void {
     if (this.#refreshCallbacks !== undefined) {
       this.#refreshCallbacks.push(done);

@@ -1,6 +1,6 @@
 /**
- * Reads committed records, as consumers with `isolation.level=read_committed` do: up to the first open
- * transaction, without aborted ones.
+ * Reads like a consumer with `isolation.level=read_committed`: it stops at the first open transaction and
+ * skips aborted ones.
  */
 import { createTransactionLookup } from '../../../src/client/consume/transactionReader.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
@@ -13,7 +13,7 @@ import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
 const maxWaitMs = 100;
-/** Small, so that a transaction is read in pieces. */
+/** Small enough that a transaction spans several fetches. */
 const maxBytes = 400;
 
 export class CommittedReader {
@@ -35,7 +35,7 @@ export class CommittedReader {
     this.#client.close();
   }
 
-  /** Calls `done` with what there is, which may be nothing, and with the offset to go on from. */
+  /** Fetches once, and calls `done` with the records (possibly none) and the next offset. */
   read(
     partition: number,
     from: number,

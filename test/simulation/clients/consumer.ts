@@ -1,4 +1,4 @@
-/** A consumer outside of any group: reads every partition of a topic from its start. */
+/** A consumer without a group that reads every partition of a topic from the start. */
 import type { ClientHost } from './clientHost.ts';
 import { MetadataCache } from './clusterView.ts';
 import { PartitionReader } from './partitionReader.ts';
@@ -10,7 +10,7 @@ export class Consumer {
 
   constructor(host: ClientHost, name: string, topic: string, partitions: number) {
     this.#readers = Array.from({ length: partitions }, (_, partition) => {
-      // A long poll holds up what follows it on its connection: a connection of its own for each.
+      // Each partition has its own connection, because a long poll blocks the requests behind it.
       const client = new WireClient(host.network, `${name}/${partition}`);
       this.#clients.push(client);
       const view = new MetadataCache(host, client, [topic]);
@@ -27,7 +27,7 @@ export class Consumer {
     for (const client of this.#clients) client.close();
   }
 
-  /** How far it has read each partition. */
+  /** The next offset to read in each partition. */
   get positions(): readonly number[] {
     return this.#readers.map(({ position }) => position);
   }

@@ -1,7 +1,6 @@
 /**
- * A group whose members come and go, fall silent and come back in a simulated cluster: they speak the classic
- * protocol, the new one (KIP-848), or some this and some that, as while an application goes over. Or they are
- * threads of Kafka Streams (KIP-1071).
+ * A group whose members join, leave, crash and pause at random. They use the classic protocol, the consumer
+ * protocol (KIP-848) or a mix, as during a migration. They can also be Kafka Streams threads (KIP-1071).
  */
 import { check } from '../checkers/violation.ts';
 import { ServerAssignedMember } from './assignedMember.ts';
@@ -14,15 +13,15 @@ export interface ConsumerGroupOptions {
   readonly topic: string;
   readonly partitions: number;
   readonly protocols: readonly GroupProtocol[];
-  /** What members do with what they are assigned; when left out, they read it and commit. */
+  /** Processes each assignment. The default reads it and commits offsets. */
   readonly work?: WorkFactory;
 }
 
 export type GroupProtocol = 'classic' | 'consumer' | 'streams';
 
-/** Longest time between two comings or goings. */
+/** The maximum time between two membership changes. */
 const maxChurnIntervalMs = 2_500;
-/** Longer than a session. */
+/** Longer than the session timeout. */
 const maxPauseMs = 3_000;
 
 export class ConsumerGroup {
@@ -43,12 +42,12 @@ export class ConsumerGroup {
     this.#churn();
   }
 
-  /** Nobody comes or goes any more. */
+  /** Stops the membership changes. */
   finish(): void {
     this.#finishing = true;
   }
 
-  /** Every partition has one owner, and all that is in it is committed. */
+  /** Returns true if every partition has one owner and is committed to its end. */
   isConsumed(getEndOffset: (partition: number) => number): boolean {
     const { group, topic, partitions } = this.#options;
     const owned = this.#members.flatMap((member) => member.partitions).sort();
@@ -78,7 +77,7 @@ export class ConsumerGroup {
       if (this.#finishing) return;
       const { partitions, protocols } = this.#options;
       const kind = randomInt(this.#host, 5);
-      // One has nothing to do.
+      // Allow one more member than partitions, so that one is idle.
       const hasRoom = this.#members.length <= partitions;
       if (kind < 2 && hasRoom) this.#add(protocols[randomInt(this.#host, protocols.length)] ?? 'consumer');
       else if (kind === 2 || kind === 3) this.#pauseRandomMember();
@@ -87,7 +86,7 @@ export class ConsumerGroup {
     });
   }
 
-  /** @param instanceId of a static member, which the classic protocol does not have here */
+  /** @param instanceId Makes the member static. Classic members ignore it. */
   #add(protocol: GroupProtocol, instanceId: string | null = null): void {
     const { group, topic, partitions, work } = this.#options;
     const name = `${protocol} member ${this.#nextMemberNumber++}`;
@@ -107,7 +106,7 @@ export class ConsumerGroup {
     this.#members[randomInt(this.#host, this.#members.length)]?.pauseHeartbeats(ms);
   }
 
-  /** Another process takes the place of a static member. */
+  /** Removes a random member. A static member is replaced by a new process with the same instance ID. */
   #remove(isGraceful: boolean): void {
     const [member] = this.#members.splice(randomInt(this.#host, this.#members.length), 1);
     if (member === undefined) return;

@@ -1,4 +1,7 @@
-/** Heartbeats of a consumer (KIP-848): it subscribes to a topic, and is told which partitions are its own. */
+/**
+ * Sends the heartbeats of a KIP-848 consumer, which subscribes to one topic and receives its assigned
+ * partitions.
+ */
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { requestTimeoutMs } from './clientHost.ts';
 import {

@@ -1,5 +1,6 @@
 /**
- * What members of a group tell each other through the coordinator: subscriptions and assignments, version 0.
+ * Encodes version 0 of the subscriptions and assignments that classic group members exchange through the
+ * coordinator.
  */
 import { Reader } from '../../../src/protocol/bytes.ts';
 import {
@@ -19,7 +20,7 @@ export function encodeAssignment(topic: string, partitions: readonly number[]): 
   return Buffer.concat([version, ...encodeMessage(consumerProtocolAssignment, 0, { assignedPartitions })]);
 }
 
-/** @returns the partitions of the one topic; an empty assignment has no bytes */
+/** Returns the assigned partitions of the only topic. An empty assignment has no bytes. */
 export function decodeAssignment(bytes: Buffer): readonly number[] {
   if (bytes.length === 0) return [];
   const { assignedPartitions } = consumerProtocolAssignment.read(0, new Reader(bytes, version.length));

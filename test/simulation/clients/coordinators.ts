@@ -1,6 +1,6 @@
 /**
- * The coordinators of a group and of a transactional id, as one client knows them: found, asked, and looked
- * for again when they have moved.
+ * Sends requests to the coordinators of one group and one transactional ID. It finds each coordinator on
+ * demand, and again after it has moved.
  */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -8,14 +8,14 @@ import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import type { WireClient } from './wireClient.ts';
 
-/** As FindCoordinator numbers them. */
+/** The key types of FindCoordinator. */
 export const coordinatorType = { group: 0, transaction: 1 } as const;
 type KeyType = (typeof coordinatorType)[keyof typeof coordinatorType];
 
-/** Undefined: there was no answer. */
+/** An error code, or undefined if no response arrived. */
 export type ResponseCode = number | undefined;
 
-/** What a coordinator, or the leader of a partition, says while it cannot do what it is asked yet. */
+/** Errors from a coordinator or partition leader after which the request is retried. */
 export const transientErrors: ReadonlySet<number> = new Set([
   errorCodes.CONCURRENT_TRANSACTIONS,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
@@ -49,8 +49,8 @@ export class CoordinatorClient {
   }
 
   /**
-   * In which leader epoch the group's coordinator leads, as far as this client knows who that is; undefined
-   * when it does not, or another does by now.
+   * The leader epoch of the cached group coordinator. Undefined if none is cached, or if that node is no
+   * longer the coordinator.
    */
   get groupEpoch(): number | undefined {
     const nodeId = this.#nodeIds.get(coordinatorType.group);
@@ -59,12 +59,12 @@ export class CoordinatorClient {
       : this.#host.coordinatorEpoch(nodeId, this.#keys[coordinatorType.group]);
   }
 
-  /** Looks for it again when it is needed next. */
+  /** Discards the cached coordinator, so that the next request looks it up again. */
   invalidate(keyType: KeyType): void {
     this.#nodeIds.delete(keyType);
   }
 
-  /** Asks until the coordinator says more than that it is busy. */
+  /** Sends a request, and retries on timeouts and transient errors up to `maxAttempts` times. */
   requestWithRetries<A extends Api>(
     keyType: KeyType,
     api: A,
@@ -103,7 +103,7 @@ export class CoordinatorClient {
     });
   }
 
-  /** Unless the client is gone by then. */
+  /** Runs a callback after a random backoff, unless the client is closed by then. */
   afterBackoff(run: () => void): void {
     schedule(this.#host, backoffMs + randomInt(this.#host, backoffMs), () => {
       if (!this.#closed) run();

@@ -1,4 +1,4 @@
-/** Records that their producer counts, so that a checker sees which are missing, repeated or out of order. */
+/** Generates numbered records, so that a checker can detect missing, duplicated and reordered ones. */
 import { formatProducedValue, type RecordsChecker } from '../checkers/recordsChecker.ts';
 import type { ProducerContent } from './producer.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A member of a classic consumer group: joins, takes or makes the assignment, beats, reads its partitions
- * from the committed offsets, commits how far it has come, and starts over whenever the coordinator says so.
+ * A member of a classic consumer group. It joins, computes or receives the assignment, sends heartbeats,
+ * reads from the committed offsets and commits its progress. It rejoins whenever the coordinator requires it.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -27,25 +27,23 @@ export interface ClassicMemberOptions {
   readonly topic: string;
   readonly partitions: number;
   readonly sessionTimeoutMs: number;
-  /** What it does with its partitions; when left out, it reads them and commits. */
+  /** Processes the assigned partitions. The default reads them and commits offsets. */
   readonly work?: WorkFactory;
 }
 
 const heartbeatIntervalMs = 150;
 const rebalanceTimeoutMs = 1_500;
-/** A join waits for the others: longer than any rebalance. */
+/** Longer than any rebalance, because JoinGroup waits for the other members. */
 const joinTimeoutMs = 8_000;
 
-/** Answers that are about the coordinator, not about the member. */
+/** Errors after which the member looks up the coordinator again. */
 const coordinatorErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
   errorCodes.COORDINATOR_NOT_AVAILABLE,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
   errorCodes.REQUEST_TIMED_OUT,
 ]);
-/**
- * Answers after which the member joins again, under its id or, when that is not known any more, a new one.
- */
+/** Errors after which the member rejoins, with a new member ID if the old one is unknown. */
 const rejoinErrors: ReadonlySet<number> = new Set([
   errorCodes.REBALANCE_IN_PROGRESS,
   errorCodes.ILLEGAL_GENERATION,
@@ -64,7 +62,7 @@ export class ClassicMember {
   #assigned: AssignedWork | undefined;
   #pausedUntilMs = 0;
   #closed = false;
-  /** In a row. */
+  /** The number of consecutive failures. */
   #failures = 0;
 
   constructor(host: ClientHost, options: ClassicMemberOptions) {
@@ -77,24 +75,27 @@ export class ClassicMember {
     this.#join();
   }
 
-  /** The partitions it reads, none while it is between two generations. */
+  /** The assigned partitions. Empty during a rebalance. */
   get partitions(): readonly number[] {
     return this.#assigned?.partitions ?? [];
   }
 
-  /** Works on and does not beat, as if that thread stood still: it does not hear when others take over. */
+  /**
+   * Stops heartbeats but keeps processing, as if the heartbeat thread had stalled. The member does not notice
+   * a rebalance.
+   */
   pauseHeartbeats(ms: number): void {
     this.#pausedUntilMs = this.#host.timers.now + ms;
   }
 
-  /** Dies without a word; its session will tell. */
+  /** Stops without leaving the group, so that the session times out. */
   crash(): void {
     this.#closed = true;
     this.#revoke();
     this.#client.close();
   }
 
-  /** Says goodbye, and does not wait for the answer. */
+  /** Leaves the group without waiting for the response. */
   leave(): void {
     const { group } = this.#options;
     this.#revoke();
@@ -215,13 +216,13 @@ export class ClassicMember {
     });
   }
 
-  /** A member that has its partitions hears that it may not go on like this. */
+  /** Handles a failed heartbeat or offset request while the member has an assignment. */
   #handleErrorWhileAssigned(error: number | undefined): void {
     if (error === undefined || !rejoinErrors.has(error)) {
       this.#handleError(error, () => {});
       return;
     }
-    // At once, so that the next refusal finds nobody to join a second time.
+    // Revoke immediately, so that a second error cannot trigger a second join.
     this.#revoke();
     this.#handleError(error, () => this.#join());
   }

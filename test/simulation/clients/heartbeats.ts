@@ -1,28 +1,28 @@
-/** What the protocols have in common whose members beat, and with each answer are told what they have. */
+/** The common interface of the group protocols in which heartbeat responses carry the assignment. */
 import type { WireClient } from './wireClient.ts';
 
 export interface MemberHeartbeat {
   readonly groupId: string;
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** 0 joins; below 0 the member leaves. */
+  /** The member joins with 0, and leaves with a negative epoch. */
   readonly memberEpoch: number;
-  /** What it has. */
+  /** The partitions that the member owns. */
   readonly partitions: readonly number[];
-  /** Nobody knows what the coordinator has heard: the member says everything. */
+  /** True to send all fields, because it is unknown what the coordinator has received. */
   readonly isFull: boolean;
 }
 
 export interface HeartbeatResult {
   readonly errorCode: number;
   readonly memberEpoch: number;
-  /** What the member has from now on; undefined where that is as before. */
+  /** The new assignment, or undefined if it has not changed. */
   readonly partitions: readonly number[] | undefined;
 }
 
-/** As one member speaks it. */
+/** Sends one member's heartbeats in one protocol. */
 export interface Heartbeats {
-  /** `answered` is told undefined when no answer came. */
+  /** Calls `onResponse` with undefined if no response arrives. */
   send(
     client: WireClient,
     coordinator: number,
@@ -31,5 +31,5 @@ export interface Heartbeats {
   ): void;
 }
 
-/** How long a member may take to give partitions up. */
+/** How long a member may take to revoke partitions. */
 export const rebalanceTimeoutMs = 1_500;

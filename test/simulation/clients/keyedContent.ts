@@ -1,5 +1,6 @@
 /**
- * Records of few keys, some of them tombstones: what a compacted topic is for. A key belongs to one producer.
+ * Generates records for a compacted topic, with few keys and some tombstones. Each key belongs to one
+ * producer.
  */
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
 import { type ClientHost, randomInt } from './clientHost.ts';

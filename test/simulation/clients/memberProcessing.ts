@@ -1,14 +1,13 @@
 /**
- * What members of a group do with their partitions where results and offsets are to be exactly once: each
- * assignment has a transactional id of its own, so that nothing but the membership keeps an old owner from
- * committing (KIP-447).
+ * Exactly-once processing by group members. Each assignment has its own transactional ID, so only group
+ * membership prevents a previous owner from committing (KIP-447).
  */
 import type { NewTopic } from './admin.ts';
 import type { AssignedPartitionsOptions, AssignedWork, WorkFactory } from './assignedPartitions.ts';
 import { type ClientHost, randomInt } from './clientHost.ts';
 import { Processor } from './processor.ts';
 
-/** @param topic gets the results */
+/** @param topic The output topic. */
 export function createExactlyOnceWork(topic: NewTopic): WorkFactory {
   let count = 0;
   return (host, assignment) => {
@@ -42,7 +41,7 @@ class MemberProcessing implements AssignedWork {
     this.#processor.start();
   }
 
-  /** In order, or as a process that dies: its transaction is open then until it times out. */
+  /** Stops cleanly or crashes, at random. After a crash, the transaction stays open until it times out. */
   close(): void {
     if (randomInt(this.#host, 2) === 0) this.#processor.stop();
     else this.#processor.crash();

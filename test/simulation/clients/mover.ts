@@ -1,6 +1,6 @@
 /**
- * Moves partitions between brokers, calls moves off, and gives preferred leaders their partitions back, while
- * things go wrong.
+ * A client that reassigns partitions, cancels reassignments and triggers preferred leader elections during
+ * faults.
  */
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { electLeadersApi } from '../../../src/protocol/messages/electLeaders.ts';
@@ -10,7 +10,10 @@ import { WireClient } from './wireClient.ts';
 export interface ReassignedTopic {
   readonly name: string;
   readonly partitions: number;
-  /** A partition never gets fewer replicas, or what was acknowledged could not be on as many. */
+  /**
+   * The minimum number of replicas in a reassignment. With fewer, acknowledged records could not be on this
+   * many replicas.
+   */
   readonly minInsyncReplicas: number;
 }
 
@@ -28,7 +31,7 @@ export class Reassigner {
     this.#client = new WireClient(host.network, 'mover');
   }
 
-  /** Something moves every `intervalMs` at most. */
+  /** Sends a request at random intervals of up to `intervalMs`. */
   startRandomChanges(intervalMs: number): void {
     schedule(this.#host, 1 + randomInt(this.#host, intervalMs), () => {
       if (!this.#isRunning) return;

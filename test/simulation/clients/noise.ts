@@ -1,6 +1,6 @@
 /**
- * A careless producer with acks=1 and no sequences: what it writes may be lost, and makes logs diverge that
- * would otherwise be alike. Nothing is promised of its records but that no consumer sees them change.
+ * A non-idempotent producer with acks=1. Its records can be lost, which makes replica logs diverge. The only
+ * guarantee is that a record never changes once a consumer has read it.
  */
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads one partition from an offset on, as consumers do: fetch from the leader, look for the new one when it
- * has moved. Checks that offsets come without gaps and that what is read is committed for good.
+ * Reads one partition like a consumer: fetches from the leader, and follows leader changes. It checks that
+ * offsets have no gaps and that every record read is committed.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
@@ -32,10 +32,10 @@ export interface PartitionReaderOptions {
 
 const maxWaitMs = 200;
 const earliestTimestamp = -2;
-/** Small, so that answers are cut in the middle of what there is. */
+/** Small enough that a response holds only part of the available records. */
 const maxBytes = 400;
 
-/** Answers after which the leader is looked up and asked again. */
+/** Errors after which the reader refreshes the metadata and retries. */
 const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
@@ -58,7 +58,7 @@ export class PartitionReader {
     this.#nextOffset = options.from;
   }
 
-  /** The offset that it reads next. */
+  /** The next offset to read. */
   get position(): number {
     return this.#nextOffset;
   }
@@ -133,7 +133,7 @@ export class PartitionReader {
   }
 
   /**
-   * What it was to read may have been removed: it goes on where the log begins
+   * Continues at the log start offset, because the next records may have been deleted
    * (`auto.offset.reset=earliest`).
    */
   #resetToLogStart({ nodeId, epoch }: { readonly nodeId: number; readonly epoch: number }): void {

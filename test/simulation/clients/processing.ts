@@ -1,6 +1,6 @@
 /**
- * One step of a read-process-write chain: somebody processes each message of a topic, and a reader of
- * committed messages sees the results.
+ * A read-process-write pipeline. Workers process each message of a topic, and `read_committed` readers check
+ * the results.
  */
 import type { ClusterInspector } from '../checkers/clusterEye.ts';
 import { decodeText } from '../checkers/clusterEye.ts';
@@ -9,10 +9,10 @@ import type { Admin, NewTopic } from './admin.ts';
 import { type ClientHost, schedule } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
 
-/** Whoever processes. */
+/** The clients that process the messages. */
 export interface Workers {
   start(): void;
-  /** Nobody comes or goes any more. */
+  /** Stops replacing, adding and removing workers. */
   finish(): void;
   close(): void;
 }
@@ -25,7 +25,7 @@ export class ProcessingPipeline {
   readonly #checker: ResultChecker;
   readonly #readers: readonly CommittedReader[];
 
-  /** @param source gets a result for each of its messages, in the same partition of `topic` */
+  /** @param source The input topic. Each of its messages gets a result in the same partition of `topic`. */
   constructor(
     host: ClientHost,
     inspector: ClusterInspector,

@@ -1,7 +1,7 @@
 /**
- * Reads committed messages from partitions of one topic, writes a result for each to the same partition of
- * another, and commits the group's offset in the same transaction. Whoever was replaced, or has lost its
- * partitions, goes on until it is rejected, since nobody has told it.
+ * Reads committed messages from one topic, writes a result for each to the same partition of another, and
+ * commits the group's offset in the same transaction. A processor that was replaced or lost its partitions
+ * continues as a zombie until a request is rejected.
  */
 import { backoffMs, type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
@@ -12,17 +12,19 @@ import {
 } from './transactionalProducer.ts';
 
 export interface ProcessorOptions extends TransactionalProducerOptions {
-  /** Partitions of the source. */
+  /** The source partitions to read. */
   readonly reads: readonly number[];
-  /** As it is when a transaction begins. Left out where the transactional id alone tells who may process. */
+  /**
+   * Returns the group membership at the start of a transaction. Omitted if only the transactional ID fences
+   * zombies.
+   */
   member?(): GroupMembership;
-  /** Told when the process stands still in the middle of a transaction. */
+  /** Called when the process pauses in the middle of a transaction. */
   pause?(ms: number): void;
 }
 
 /**
- * How long a process may stand still in the middle of a transaction: longer than a session, and than a
- * transaction may last.
+ * The maximum pause inside a transaction. It exceeds both the session timeout and the transaction timeout.
  */
 const maxPauseMs = 3_000;
 
@@ -31,7 +33,7 @@ export class Processor {
   readonly #options: ProcessorOptions;
   readonly #producer: TransactionalProducer;
   readonly #reader: CommittedReader;
-  /** By partition, the offset that it reads next. */
+  /** The next offset to read, by partition. */
   #positions = new Map<number, number>();
   #isReplaced = false;
   #isClosed = false;
@@ -55,12 +57,12 @@ export class Processor {
     });
   }
 
-  /** Another process has its transactional id now. */
+  /** Records that another process has taken over the transactional ID. */
   markReplaced(): void {
     this.#isReplaced = true;
   }
 
-  /** It aborts what it has begun, unless it has asked to commit it. */
+  /** Stops, and aborts the open transaction unless its commit was already requested. */
   stop(): void {
     this.#isClosed = true;
     this.#reader.close();
@@ -73,7 +75,7 @@ export class Processor {
     this.#producer.close();
   }
 
-  /** @param round counts the partitions round and round */
+  /** @param round Selects the partition in round-robin order. */
   #readNext(round: number): void {
     const { reads } = this.#options;
     const partition = reads[round % reads.length];
@@ -90,7 +92,7 @@ export class Processor {
     });
   }
 
-  /** The result says which message it is of. */
+  /** Writes the results in one transaction. Each result is the offset of its source message. */
   #process(
     partition: number,
     results: readonly string[],
@@ -126,7 +128,7 @@ export class Processor {
     this.#producer.addPartitions([partition], ifSucceeded(write));
   }
 
-  /** Now and then others take over meanwhile. */
+  /** Occasionally pauses before `run`, so that another processor can take over in the meantime. */
   #maybePause(run: () => void): void {
     if (randomInt(this.#host, 20) > 0) {
       run();

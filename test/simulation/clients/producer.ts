@@ -1,6 +1,6 @@
 /**
- * An idempotent producer with acks=all, as Kafka's clients are: sequences per partition, several batches in
- * flight, retries with the same sequence until an answer says that the records are written.
+ * An idempotent producer with acks=all, modelled on Kafka's clients. It keeps a sequence per partition, has
+ * several batches in flight, and retries each batch with the same sequence until it is acknowledged.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -18,12 +18,12 @@ import {
 import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
-/** What a producer sends. */
+/** Generates a producer's records and receives their acknowledgements. */
 export interface ProducerContent {
   /**
-   * Some records for one partition, and what to call them.
-   * @param producer who writes them: unique in the cluster and for the partition
-   * @param first number of the first of them, which count up for each partition
+   * Generates records for one partition, with a label for each.
+   * @param producer Identifies the producer and partition uniquely in the cluster.
+   * @param first The number of the first record. Each partition has its own counter.
    */
   generate(
     producer: string,
@@ -38,9 +38,8 @@ export interface ProducerOptions {
   readonly content: ProducerContent;
   readonly topic: string;
   readonly partitions: number;
-  /** Longest time between two batches. */
+  /** The maximum time between two batches. */
   readonly intervalMs: number;
-  /** In one batch. */
   readonly maxBatchRecords: number;
 }
 
@@ -50,8 +49,9 @@ interface Batch {
   readonly records: Buffer;
   inFlight: boolean;
   /**
-   * The leader epoch in which its sequence must be taken: nothing before it was in doubt when it was sent.
-   * Undefined when something was, or when it was sent to a leader that has been deposed and does not know it.
+   * The leader epoch in which the broker must accept this sequence, because all earlier batches were
+   * acknowledged when it was sent. Undefined if one was still pending, or if the batch went to a stale
+   * leader.
    */
   inSequenceEpoch: number | undefined;
 }
@@ -61,28 +61,29 @@ interface PartitionState {
   readonly queue: Batch[];
   nextSequence: number;
   nextNumber: number;
-  /** Whom the batches in flight were sent to: another leader gets none until they are answered. */
+  /** The node that received the in-flight batches. Nothing is sent to another leader until they complete. */
   sentTo: number;
-  /** Something in flight must be sent again: first let everything in flight come back. */
+  /** True if a batch must be resent. The retry waits for all in-flight batches to complete. */
   recovering: boolean;
-  /** It will be sent again when the pause is over and the leader looked up. */
+  /** True while the retry waits for the backoff and the metadata refresh. */
   waiting: boolean;
-  /** In a row. */
+  /** The number of consecutive failures. */
   failures: number;
   /**
-   * Until its first batch is acknowledged no replica knows the producer, and would take any sequence from it.
+   * False until the first batch is acknowledged. Until then a replica may not know the producer, and would
+   * accept any sequence.
    */
   hasAcknowledgedBatch: boolean;
-  /** Of each batch that was, the offset behind it. */
+  /** The acknowledged batches, each with the offset after its last record. */
   readonly acknowledged: { readonly baseSequence: number; readonly endOffset: number }[];
 }
 
 const maxInFlight = 3;
 const maxQueuedBatches = 20;
-/** Kafka's clients would wait 30 s; the shorter time makes more retries of requests that did succeed. */
+/** Kafka's clients wait 30 s. A shorter timeout causes more retries of requests that succeeded. */
 const produceTimeoutMs = 1_500;
 
-/** Answers after which the same batch is sent again. */
+/** Errors after which the same batch is sent again. */
 const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.UNKNOWN_TOPIC_ID,
@@ -91,7 +92,8 @@ const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.REQUEST_TIMED_OUT,
   errorCodes.NOT_ENOUGH_REPLICAS,
   errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-  // The memory is full: nothing was appended. Others would give up; this one comes back until there is room.
+  // The memory limit was reached and nothing was appended. Real clients give up, but this one retries until
+  // there is room.
   errorCodes.POLICY_VIOLATION,
 ]);
 
@@ -128,17 +130,17 @@ export class Producer {
     this.#initialize();
   }
 
-  /** No new records; what is queued is still delivered. */
+  /** Stops generating records. Queued records are still delivered. */
   finish(): void {
     this.#producing = false;
   }
 
-  /** Whether every record was acknowledged. */
+  /** True if every record was acknowledged. */
   get isIdle(): boolean {
     return this.#partitions.every(({ queue }) => queue.length === 0);
   }
 
-  /** The process dies with what it had not delivered. */
+  /** Stops immediately and drops undelivered records. */
   crash(): void {
     this.#closed = true;
     this.#client.close();
@@ -259,8 +261,8 @@ export class Producer {
   }
 
   /**
-   * Whether it was written, which no answer said, and may have been deleted or compacted away since. As in
-   * Kafka, a broker that starts again then knows the producer by later batches only.
+   * Returns true if the batch may have been written without an acknowledgement and then deleted or compacted.
+   * As in Kafka, a restarted broker then knows only the producer's later batches.
    */
   #mayBeForgotten(partition: PartitionState, batch: Batch): boolean {
     const replica = { nodeId: partition.sentTo, topic: this.#options.topic, partition: partition.index };
@@ -271,7 +273,7 @@ export class Producer {
     );
   }
 
-  /** One behind it was acknowledged. */
+  /** Returns true if a later batch was acknowledged and this one may be in a deleted range. */
   #mayBeDeleted({ acknowledged, index }: PartitionState, baseSequence: number): boolean {
     if (!acknowledged.some((other) => other.baseSequence > baseSequence)) return false;
     const before = acknowledged.filter((other) => other.baseSequence < baseSequence);
@@ -297,7 +299,7 @@ export class Producer {
   }
 }
 
-/** The first and the last of its values, or the one. */
+/** Formats a batch as its first and last value. */
 function formatBatch({ values }: Batch): string {
   return values.length === 1 ? `${values[0]}` : `${values[0]} to ${values.at(-1)}`;
 }

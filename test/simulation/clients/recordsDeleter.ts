@@ -1,4 +1,4 @@
-/** Deletes records of a topic now and then, up to an offset that somebody has been shown. */
+/** Deletes a topic's records at random intervals, up to an offset that a client has already observed. */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
 import { check } from '../checkers/violation.ts';
@@ -12,12 +12,12 @@ export interface RecordsDeleterOptions {
   readonly intervalMs: number;
 }
 
-/** Answers after which nothing was promised. */
+/** Errors that can occur during faults. The deletion may or may not have happened. */
 const expectedErrors: ReadonlySet<number> = new Set([
   errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
   errorCodes.NOT_LEADER_OR_FOLLOWER,
   errorCodes.REQUEST_TIMED_OUT,
-  // A leader that has just been elected may not know yet how much is committed.
+  // A new leader's high watermark can still be below the offset.
   errorCodes.OFFSET_OUT_OF_RANGE,
 ]);
 

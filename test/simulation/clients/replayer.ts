@@ -1,7 +1,6 @@
 /**
- * Reads a compacted partition from its start to its end, again and again, as a service does that keeps its
- * state in a topic. A replay in which the leader changed proves nothing: the next one may have removed a
- * tombstone sooner.
+ * Repeatedly reads a compacted partition from start to end, like a service that stores its state in a topic.
+ * A replay is discarded if the leader changes, because the new leader may have removed a tombstone earlier.
  */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
@@ -13,7 +12,7 @@ import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './client
 import { MetadataCache } from './clusterView.ts';
 import { WireClient } from './wireClient.ts';
 
-/** Longest pause between two replays. */
+/** The maximum pause between two replays. */
 const maxPauseMs = 1_000;
 
 interface Replay {
@@ -99,7 +98,7 @@ export class Replayer {
       this.#fetch(replay);
       return;
     }
-    // An old leader that does not know of the new one may not have heard of what was acknowledged since.
+    // Skip the check for a stale leader, which may lack records that the new leader has acknowledged.
     const currentEpoch = this.#host.leaderEpoch(replay.leader.nodeId, this.#topic, this.#partition);
     if (currentEpoch !== undefined && currentEpoch === replay.leader.epoch) {
       this.#host.note(`${this.#topic}-${this.#partition} is replayed up to ${replay.next}`);

@@ -1,4 +1,7 @@
-/** A share group whose members come and go: it reads a topic from the beginning, and forgets no record. */
+/**
+ * A share group whose members join, leave and crash at random. It reads a topic from the start and must
+ * process every record.
+ */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { ShareChecker } from '../checkers/shareChecker.ts';
@@ -14,9 +17,9 @@ export interface ShareGroupOptions {
 
 const groupResource = 32;
 const maxMembers = 4;
-/** Longest time between two comings or goings. */
+/** The maximum time between two membership changes. */
 const maxChurnIntervalMs = 1_500;
-/** Until all brokers have heard of a config. */
+/** The time for a config change to reach all brokers. */
 const configPropagationMs = 500;
 
 export class ShareGroup {
@@ -32,7 +35,7 @@ export class ShareGroup {
     this.#options = options;
   }
 
-  /** Says where the group begins, before anybody is in it. */
+  /** Sets the group's offset reset policy before any member joins. */
   prepare(done: () => void): void {
     const client = new WireClient(this.#host.network, `admin of ${this.#options.group}`);
     const configs = [{ name: 'share.auto.offset.reset', configOperation: 0, value: 'earliest' }];
@@ -61,7 +64,7 @@ export class ShareGroup {
     this.#churn();
   }
 
-  /** Nobody comes or goes any more. */
+  /** Stops the membership changes. */
   finish(): void {
     this.#finishing = true;
   }

@@ -1,7 +1,7 @@
 /**
- * A member of a share group (KIP-932): beats, and takes records of any partition that it is told to read. It
- * accepts most and releases some, with the next fetch or as the last word of its session, and now and then is
- * too slow.
+ * A member of a share group (KIP-932). It sends heartbeats and acquires records from its assigned partitions.
+ * It accepts most records and releases some, either in the next fetch or when it closes the session.
+ * Occasionally it exceeds the lock duration.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -29,18 +29,18 @@ export interface ShareMemberOptions {
   readonly checker: ShareChecker;
 }
 
-/** Records that lie one after the other, and what is said of them all. */
+/** A range of acquired records that are all acknowledged in the same way. */
 interface AcquiredRange {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly isAccepted: boolean;
   readonly from: number;
-  /** The leader kept them for the member until then at least, if it leads in this epoch still. */
+  /** The acquisition lock lasts at least until this time, unless the leader epoch changes. */
   readonly lockedUntilMs: number;
   readonly leaderEpoch: number | undefined;
 }
 
-/** With the leader of one partition. */
+/** A share session with the leader of one partition. */
 interface Session {
   readonly nodeId: number;
   readonly partition: number;
@@ -50,7 +50,7 @@ interface Session {
 
 type ShareFetchResponse = Decoded<typeof shareFetchApi.response>;
 
-/** Topics have ids, and one request asks for several coordinators, from these on. */
+/** These versions support topic IDs and batched coordinator keys. */
 const versions: ReadonlyMap<number, number> = new Map([
   [metadataApi.key, metadataApi.maxVersion],
   [findCoordinatorApi.key, 6],
@@ -58,7 +58,7 @@ const versions: ReadonlyMap<number, number> = new Map([
 const heartbeatIntervalMs = 150;
 const maxWaitMs = 200;
 const maxWorkMs = 60;
-/** Longer than the leader keeps records for a member. */
+/** Longer than the acquisition lock duration. */
 const slowWorkMs = 1_200;
 const accept = 1;
 const release = 2;
@@ -72,7 +72,7 @@ export class ShareMember {
   #epoch = 0;
   #partitions: readonly number[] = [];
   #closed = false;
-  /** In a row. */
+  /** The number of consecutive failures. */
   #failures = 0;
 
   constructor(host: ClientHost, options: ShareMemberOptions) {
@@ -87,13 +87,13 @@ export class ShareMember {
     this.#metadata.refresh(() => this.#openSession());
   }
 
-  /** Dies without a word, whatever it has. */
+  /** Stops without leaving the group or releasing its records. */
   crash(): void {
     this.#closed = true;
     this.#client.close();
   }
 
-  /** Says goodbye, and does not wait for the answer. */
+  /** Leaves the group without waiting for the response. */
   leave(): void {
     this.#epoch = -1;
     this.#sendHeartbeat();
@@ -136,7 +136,7 @@ export class ShareMember {
     });
   }
 
-  /** Turns to any of its partitions. */
+  /** Opens a session for a random assigned partition. */
   #openSession(): void {
     if (this.#closed) return;
     const partition = this.#partitions[randomInt(this.#host, this.#partitions.length)];
@@ -168,8 +168,7 @@ export class ShareMember {
     this.#client.request(nodeId, shareFetchApi, body, requestTimeoutMs, (response) => {
       const result = response?.responses.flatMap(({ partitions }) => partitions)[0];
       const error = response?.errorCode || result?.errorCode;
-      // Nothing is said of a partition of which there is nothing to say: neither records nor an
-      // acknowledgement.
+      // The response omits a partition that has neither records nor an acknowledgement result.
       if (response === undefined || error) {
         this.#traceError(`fetch of ${partition}`, error);
         this.#scheduleRetry();
@@ -182,7 +181,7 @@ export class ShareMember {
     });
   }
 
-  /** The last word of a session. */
+  /** Sends the final acknowledgements and closes the session. */
   #closeSession(session: Session): void {
     const { acquired, nodeId, partition } = session;
     const sentAtMs = this.#host.timers.now;
@@ -233,7 +232,10 @@ export class ShareMember {
     return acquired;
   }
 
-  /** What comes too late is answered as if it held, where all is settled already. */
+  /**
+   * Reports successful acknowledgements to the checker. It skips late ones, because the broker also returns
+   * success for records that are already settled.
+   */
   #reportAcknowledged(session: Session, acquired: readonly AcquiredRange[], until: number): void {
     const { checker, name: member, topic } = this.#options;
     const leaderEpoch = this.#leaderEpoch(session);

@@ -1,7 +1,7 @@
 /**
- * Heartbeats of a thread of Kafka Streams (KIP-1071): its application keeps a state for each partition of a
- * topic. What the thread is told are tasks, to work on or to keep a copy of their state. It has each until it
- * says that it has not; what has not changed it does not say again, as Kafka's clients do not.
+ * Sends the heartbeats of a Kafka Streams thread (KIP-1071) whose application has one state store per
+ * partition. The thread receives active and standby tasks, and owns each until it reports otherwise. Like
+ * Kafka's clients, it omits unchanged fields.
  */
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
@@ -21,7 +21,7 @@ const subtopologyId = '0';
 export class StreamsHeartbeats implements Heartbeats {
   readonly #topic: string;
   #standbyTasks: NonNullable<HeartbeatResponse['standbyTasks']> = [];
-  /** The tasks that it has named last. */
+  /** The tasks of the previous heartbeat, as JSON. */
   #lastSentTasks = '';
 
   constructor(topic: string) {
@@ -56,7 +56,7 @@ export class StreamsHeartbeats implements Heartbeats {
   }
 }
 
-/** The coordinator has the changelog created before it gives anybody a task. */
+/** Returns a topology with a changelog topic, which the coordinator must create before it assigns tasks. */
 function createCountingTopology(topic: string) {
   const changelog = {
     name: `${topic}-counts-changelog`,

@@ -1,11 +1,11 @@
 /**
- * Processes that take turns with one transactional id: whoever comes next fences the one before, which may be
- * gone, or only seem so.
+ * Starts a series of processors with the same transactional ID. Each fences its predecessor, which has either
+ * crashed or is still running.
  */
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { Processor, type ProcessorOptions } from './processor.ts';
 
-/** Longest time until another process takes over. */
+/** The maximum time until the next processor takes over. */
 const maxTakeoverIntervalMs = 4_000;
 
 export class Takeovers {
@@ -30,7 +30,7 @@ export class Takeovers {
     schedule(this.#host, 1 + randomInt(this.#host, maxTakeoverIntervalMs), () => this.start());
   }
 
-  /** The last one processes what is left. */
+  /** Stops the takeovers. The last processor handles the remaining messages. */
   finish(): void {
     this.#finishing = true;
   }

@@ -1,6 +1,6 @@
 /**
- * A producer with a transactional id that also commits a group's offsets. It speaks as Kafka's producers did
- * before transaction version 2, or as they do since.
+ * A transactional producer that also commits a group's offsets. The seed decides whether it uses transaction
+ * version 2 or the earlier protocol.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
@@ -18,7 +18,10 @@ import { MetadataCache } from './clusterView.ts';
 import { CoordinatorClient, coordinatorType, type ResponseCode, transientErrors } from './coordinators.ts';
 import { WireClient } from './wireClient.ts';
 
-/** A member of the group, which alone may commit offsets of what it was assigned (KIP-447). */
+/**
+ * Identifies the group member that commits. Only the current owner of a partition may commit its offsets
+ * (KIP-447).
+ */
 export interface GroupMembership {
   readonly memberId: string;
   readonly generation: number;
@@ -26,7 +29,7 @@ export interface GroupMembership {
 
 export interface TransactionalProducerOptions {
   readonly transactionalId: string;
-  /** That it writes to. */
+  /** The output topic. */
   readonly topic: string;
   readonly partitions: number;
   readonly group: string;
@@ -34,7 +37,10 @@ export interface TransactionalProducerOptions {
   readonly source: string;
 }
 
-/** Newer producers leave it to the brokers to add partitions, and get an epoch for each transaction. */
+/**
+ * The API versions select the protocol. With transaction version 2, brokers add partitions implicitly and
+ * bump the epoch for each transaction.
+ */
 const transactionV1Versions = new Map([
   [produceApi.key, 11],
   [endTxnApi.key, 4],
@@ -82,7 +88,7 @@ export class TransactionalProducer {
     this.#sequences = new Array<number>(options.partitions).fill(0);
   }
 
-  /** The one that the next records and offsets are written in. */
+  /** The number of the current transaction. */
   get transaction(): number {
     return this.#transaction;
   }
@@ -92,7 +98,10 @@ export class TransactionalProducer {
     this.#client.close();
   }
 
-  /** Ends what another with the same transactional id has open; calls `done` once that is so. */
+  /**
+   * Gets a producer epoch, which ends any open transaction of a predecessor. Retries until it succeeds, then
+   * calls `done`.
+   */
   initTransactions(done: () => void): void {
     const { transactionalId } = this.#options;
     const body = { transactionalId, transactionTimeoutMs };
@@ -110,7 +119,10 @@ export class TransactionalProducer {
     });
   }
 
-  /** What the group has committed, by partition; waits for open transactions. Undefined when nobody tells. */
+  /**
+   * Fetches the group's committed offsets by partition, and waits for open transactions. Passes undefined on
+   * failure.
+   */
   fetchCommittedOffsets(
     partitionIndexes: readonly number[],
     done: (offsets: ReadonlyMap<number, number> | undefined) => void,
@@ -131,8 +143,8 @@ export class TransactionalProducer {
       getErrorCode,
       (code, response) => {
         if (code !== errorCodes.NONE) return done(undefined);
-        // Who was replaced and has not heard of it tells old offsets, in Kafka too: it asks nobody whether it
-        // still coordinates.
+        // As in Kafka, a stale coordinator returns old offsets, because it does not confirm its leadership on
+        // reads.
         if (groupEpoch !== this.#coordinators.groupEpoch || groupEpoch === undefined) {
           if (this.#coordinators.groupEpoch === undefined)
             this.#coordinators.invalidate(coordinatorType.group);
@@ -151,7 +163,7 @@ export class TransactionalProducer {
     );
   }
 
-  /** An older producer tells the coordinator before it writes. */
+  /** Adds partitions to the transaction. Only needed before transaction version 2. */
   addPartitions(indexes: readonly number[], done: SuccessCallback): void {
     if (this.#usesTransactionV2) {
       done(true);
@@ -224,7 +236,7 @@ export class TransactionalProducer {
     });
   }
 
-  /** @param member for which it commits; left out where the transactional id alone tells who may */
+  /** @param member The member that commits. Omitted if only the transactional ID fences zombies. */
   commitOffset(partition: number, offset: number, done: SuccessCallback, member?: GroupMembership): void {
     const { transactionalId, group, source } = this.#options;
     const committedMetadata = String(this.#transaction);
@@ -267,7 +279,7 @@ export class TransactionalProducer {
     );
   }
 
-  /** `done` is told false when it is in doubt how the transaction ended. */
+  /** Commits or aborts the transaction. Passes false to `done` if the outcome is unknown. */
   end(isCommit: boolean, done: SuccessCallback): void {
     const { transactionalId } = this.#options;
     const body = { transactionalId, ...this.#producer, committed: isCommit };

@@ -1,7 +1,7 @@
 /**
- * Transactions in a simulated cluster: producers take turns with one transactional id, others work beside
- * them, and what both have committed is processed further, once by processes that take turns with a
- * transactional id, once by the members of a group.
+ * The transactional workload. For each of two topics, a series of producers shares one transactional ID. A
+ * pipeline processes each topic's committed messages: one with processors that take over a transactional ID,
+ * the other with group members.
  */
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import type { ClusterInspector } from '../checkers/clusterEye.ts';
@@ -16,22 +16,22 @@ import { Takeovers } from './takeovers.ts';
 import { Transactor, type TransactorOptions } from './transactor.ts';
 
 const partitions = 2;
-/** Longest time until another producer takes an id over. */
+/** The maximum time until the next producer takes over a transactional ID. */
 const maxTakeoverIntervalMs = 5_000;
 
-/** What the members of a group speak: one protocol or the other, or the group goes over. */
+/** The protocols of a consumer group: classic, KIP-848, or both as in a migration. */
 const consumerProtocolSets: readonly (readonly GroupProtocol[])[] = [
   ['classic'],
   ['consumer'],
   ['classic', 'consumer'],
 ];
-/** An application with `exactly_once_v2`. */
+/** A Kafka Streams application with `exactly_once_v2`. */
 const streamsProtocolSets: readonly (readonly GroupProtocol[])[] = [['streams']];
 
 interface TransactorSlot {
   readonly options: TransactorOptions;
   current: Transactor | undefined;
-  /** Those that were taken over and do not know it. */
+  /** Producers that were replaced but are still running. */
   readonly zombies: Transactor[];
 }
 
@@ -44,7 +44,7 @@ export class TransactionWorkload {
   #nextTransactorNumber = 0;
   #finishing = false;
 
-  /** @param withStreams whether the group that processes is an application of Kafka Streams */
+  /** @param withStreams Whether the processing group is a Kafka Streams application. */
   constructor(host: ClientHost, inspector: ClusterInspector, { nodes }: Climate, withStreams = false) {
     this.#host = host;
     this.#inspector = inspector;
@@ -121,7 +121,7 @@ export class TransactionWorkload {
       for (const transactor of [...zombies, current]) transactor?.crash();
   }
 
-  /** A new producer begins; the old one may go on for a while, or be gone. */
+  /** Starts a new producer. The previous one either crashes or keeps running for a while. */
   #takeOver(slot: TransactorSlot): void {
     if (this.#finishing) return;
     const { current } = slot;
@@ -133,7 +133,7 @@ export class TransactionWorkload {
     schedule(this.#host, 1 + randomInt(this.#host, maxTakeoverIntervalMs), () => this.#takeOver(slot));
   }
 
-  /** No transaction is open any more. */
+  /** Returns true if the topic has no open transaction. */
   #isStable(topic: string): boolean {
     return Array.from({ length: partitions }, (_, index) =>
       this.#inspector.leaderReplica(topic, index),
@@ -165,7 +165,7 @@ function createTakeoverWorkers(host: ClientHost, source: string, topic: NewTopic
   return new Takeovers(host, { transactionalId: name, topic: name, partitions, group, source, reads });
 }
 
-/** @param protocolSets of groups, of which it becomes one */
+/** @param protocolSets The protocol combinations, of which one is chosen at random. */
 function createGroupWorkers(
   host: ClientHost,
   source: string,

@@ -1,7 +1,6 @@
 /**
- * Writes the same value to every partition of a topic in one transaction, commits an offset with it, and then
- * commits or aborts. When it is told that it is fenced, or is in doubt, a new one with the same transactional
- * id takes over.
+ * Runs transactions that write one value to every partition of a topic, commit an offset, and then commit or
+ * abort. If it is fenced or the outcome is unknown, it initializes its transactional ID again.
  */
 import type { TransactionChecker } from '../checkers/transactionChecker.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
@@ -11,7 +10,7 @@ export interface TransactorOptions extends TransactionalProducerOptions {
   readonly checker: TransactionChecker;
 }
 
-/** Longest time between two transactions. */
+/** The maximum time between two transactions. */
 const maxPauseMs = 400;
 
 export class Transactor {
@@ -28,7 +27,7 @@ export class Transactor {
     this.#producer = new TransactionalProducer(host, name, options);
   }
 
-  /** Nothing of its own is under way. */
+  /** True if no transaction or initialization is in progress. */
   get isIdle(): boolean {
     return this.#isIdle;
   }
@@ -86,7 +85,7 @@ export class Transactor {
     });
   }
 
-  /** Only the log knows what became of it; a new identity ends it. */
+  /** Gives up on a transaction whose outcome is unknown. Getting a new producer epoch ends it. */
   #abandon(number: number): void {
     this.#host.note(`${this.#producer.name} is in doubt about ${number}`);
     this.start();

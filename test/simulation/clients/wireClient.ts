@@ -1,6 +1,6 @@
 /**
- * A client as the cluster sees it: requests as frames, one connection a node, answers matched by correlation
- * id, in versions that the seed chose. It knows frames and connections, not what they say.
+ * The protocol layer of all simulated clients. It encodes requests in API versions chosen by the seed, uses
+ * one connection per node, and matches responses by correlation ID. It does not interpret them.
  */
 import type { Timer } from '../../../src/broker/timers.ts';
 import { Reader } from '../../../src/protocol/bytes.ts';
@@ -43,7 +43,7 @@ export class WireClient {
   #correlationId = 0;
   #closed = false;
 
-  /** @param versions that it speaks of some APIs, by key; the seed chooses the others */
+  /** @param versions Fixed API versions, by API key. The seed chooses the others. */
   constructor(network: ClientNetwork, name: string, versions: ReadonlyMap<number, number> = new Map()) {
     this.#network = network;
     this.name = name;
@@ -52,7 +52,10 @@ export class WireClient {
       versionPolicies[Math.floor(network.options.random() * versionPolicies.length)] ?? 'new';
   }
 
-  /** The one version of an API that this client speaks: a third of the clients the newest, others any. */
+  /**
+   * Returns the version that this client uses for an API. A third of the clients use the latest, and the
+   * others a random one.
+   */
   version(api: Api): number {
     const chosen = this.#versions.get(api.key);
     if (chosen !== undefined) return chosen;
@@ -62,9 +65,9 @@ export class WireClient {
   }
 
   /**
-   * Asks a node; `reply` is called later, once, and not after `close`. Undefined when the node cannot be
-   * reached, the connection broke, or no answer came within `timeoutMs`, upon which the connection is given
-   * up.
+   * Sends a request. Calls `reply` once, asynchronously, and never after `close`. The response is undefined
+   * if the node is down, the connection breaks or the request times out. A timeout also closes the
+   * connection.
    */
   request<A extends Api>(
     nodeId: number,
@@ -104,7 +107,7 @@ export class WireClient {
     connection.socket.send(encodeRequestFrame(api, version, header, body));
   }
 
-  /** The client is gone; nothing more is called back. */
+  /** Closes all connections. No callbacks run afterwards. */
   close(): void {
     this.#closed = true;
     for (const [nodeId, connection] of [...this.#connections]) {
@@ -114,8 +117,8 @@ export class WireClient {
   }
 
   /**
-   * Who names topics by their ids must hear of ids: an old client knows neither, a mixed one asks Metadata
-   * for them.
+   * Chooses a version consistently with the client's support for topic IDs. An old client never uses them,
+   * and a mixed client always gets them from Metadata.
    */
   #chooseVersion({ key, minVersion, maxVersion }: Api): number {
     if (this.#versionPolicy === 'new') return maxVersion;

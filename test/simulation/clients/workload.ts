@@ -1,7 +1,7 @@
 /**
- * Who uses the simulated cluster: two topics and a compacted one with readers that replay it, idempotent
- * producers that now and then die, a careless one, a consumer outside of groups, a group whose members come
- * and go, and people who make and delete other topics, delete records, and move partitions.
+ * The clients of a simulated cluster. They use two regular topics and a compacted one. There are idempotent
+ * producers that sometimes crash, acks=1 producers, standalone consumers, replayers and a group with changing
+ * members. Admin clients create and delete topics, delete records and reassign partitions.
  */
 import type { ClusterInspector } from '../checkers/clusterEye.ts';
 import { check } from '../checkers/violation.ts';
@@ -23,10 +23,10 @@ import { TransactionWorkload } from './transactions.ts';
 
 const groupName = 'billing';
 const maxMembers = 4;
-/** Longest time between two comings or goings of clients. */
+/** The maximum time between two client starts or stops. */
 const maxChurnIntervalMs = 4_000;
 
-/** What a cluster of few nodes cannot have is as much of it as there are nodes. */
+/** Returns the topics of a fault profile. Replica counts are capped at the number of nodes. */
 function createTopicSpecs({ nodes, replicas: requestedReplicas, minInsyncReplicas, powerCuts }: Climate) {
   const replicas = Math.min(requestedReplicas, nodes);
   const orders: NewTopic = {
@@ -47,22 +47,19 @@ function createTopicSpecs({ nodes, replicas: requestedReplicas, minInsyncReplica
   return { orders, payments, accounts };
 }
 
-/** What only some histories have. */
+/** Optional clients that only some histories include. */
 export interface WorkloadExtras {
-  /** Some producers write in transactions, too. */
+  /** Adds transactional producers and exactly-once pipelines. */
   readonly transactions?: boolean;
-  /** A group of the new protocol reads beside the classic one. */
+  /** Adds a group that uses the consumer protocol (KIP-848). */
   readonly consumerGroup?: boolean;
-  /** A share group reads, too. */
+  /** Adds a share group. */
   readonly shareGroup?: boolean;
-  /**
-   * An application of Kafka Streams reads, too; with transactions another one processes messages exactly
-   * once.
-   */
+  /** Adds a Kafka Streams application. With `transactions`, a second one processes messages exactly once. */
   readonly streamsGroup?: boolean;
 }
 
-/** Where nobody says: a read-process-write chain, and beside it a group of one kind or another. */
+/** Returns the default extras of a seed: transactions and one kind of group. */
 export function defaultExtras(seed: number): WorkloadExtras {
   const kind = seed % 3;
   return { transactions: true, consumerGroup: kind === 0, shareGroup: kind === 1, streamsGroup: kind === 2 };
@@ -81,12 +78,12 @@ export class Workload {
   readonly #payments: NewTopic;
   readonly #accounts: NewTopic;
   readonly #batchRecords: number;
-  /** How much more time others take beside transactions, which are what such a history is about. */
+  /** Slows the other producers down in histories that focus on transactions. */
   readonly #intervalFactor: number;
   #producers: { readonly producer: Producer; readonly topic: NewTopic }[] = [];
   #members: ClassicMember[] = [];
   readonly #transactions: TransactionWorkload | undefined;
-  /** Beside the classic one. */
+  /** The groups in addition to the classic one. */
   readonly #groups: readonly ConsumerGroup[];
   readonly #shareGroup: ShareGroup | undefined;
   #createdTopics = 0;
@@ -157,7 +154,7 @@ export class Workload {
     return this.#producers.length > 0;
   }
 
-  /** Nobody comes or goes any more; what is under way is delivered and read. */
+  /** Stops generating load and membership changes. Pending records are still delivered and read. */
   finish(): void {
     this.#finishing = true;
     this.#transactions?.finish();
@@ -175,7 +172,7 @@ export class Workload {
     return isSettled && this.#producers.every(({ producer }) => producer.isIdle);
   }
 
-  /** Everybody has read to the end, and the group has committed it. */
+  /** True if all consumers have read to the end and the groups have committed their offsets. */
   get isConsumed(): boolean {
     const isFullyRead = this.#consumers.every(({ topic, consumer }) =>
       consumer.positions.every((position, partition) => position === this.#highWatermark(topic, partition)),
@@ -198,7 +195,7 @@ export class Workload {
     );
   }
 
-  /** Nobody uses the cluster any more. */
+  /** Closes all clients. */
   close(): void {
     this.#transactions?.close();
     for (const group of this.#groups) group.close();
@@ -213,7 +210,7 @@ export class Workload {
     this.#admin.close();
   }
 
-  /** What was read was also processed, and what was made is there. */
+  /** Checks that every record was processed and every admin change persisted. */
   checkFinalState(): void {
     this.#transactions?.checkFinalState();
     for (const group of this.#groups) group.checkFinalState();
