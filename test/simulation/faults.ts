@@ -7,7 +7,7 @@
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
 import type { Timers } from '../../src/broker/timers.ts';
-import type { PowerCutTracker } from './checkers/powerCuts.ts';
+import type { PowerCutTracker } from './checkers/powerCutTracker.ts';
 import type { ClientNetwork } from './clients/clientNetwork.ts';
 import type { Climate } from './climates.ts';
 import { damageFiles, sparedCopies } from './diskDamage.ts';

@@ -6,9 +6,9 @@
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
-import { type ClusterInspector, committedRecords, decodeText } from './clusterEye.ts';
-import type { ReplicaObserver } from './replicaWatch.ts';
-import { check } from './violation.ts';
+import { type ClusterInspector, committedRecords, decodeText } from './clusterInspector.ts';
+import type { ReplicaObserver } from './replicaWatcher.ts';
+import { check } from './safetyViolation.ts';
 
 /** The last value (a counter) of each key, or undefined if the last record is a tombstone. */
 export type KeyState = ReadonlyMap<string, number | undefined>;

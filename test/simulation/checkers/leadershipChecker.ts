@@ -4,9 +4,9 @@
  * committed.
  */
 import type { Partition } from '../../../src/broker/replica/partition.ts';
-import type { ClusterInspector } from './clusterEye.ts';
-import type { ReplicaObserver, ReplicaState } from './replicaWatch.ts';
-import { check } from './violation.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
+import type { ReplicaObserver, ReplicaState } from './replicaWatcher.ts';
+import { check } from './safetyViolation.ts';
 
 export interface LeadershipEvents {
   /** Reports an election for the trace. */

@@ -8,8 +8,8 @@ import type {
   PartitionRegistration,
   ResourceConfigs,
 } from '../../../src/broker/controller/metadataImage.ts';
-import type { ClusterInspector } from './clusterEye.ts';
-import { check } from './violation.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 
 export class MetadataChecker {
   readonly #inspector: ClusterInspector;

@@ -3,8 +3,8 @@
  * the current coordinator, and all records before them were processed.
  */
 import { decodeClassicGroupRecord } from '../../../src/broker/group/records.ts';
-import { type ClusterInspector, committedRecords } from './clusterEye.ts';
-import { check } from './violation.ts';
+import { type ClusterInspector, committedRecords } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 
 export class OffsetsChecker {
   readonly #inspector: ClusterInspector;

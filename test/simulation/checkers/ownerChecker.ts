@@ -3,7 +3,7 @@
  * the same partition in one generation, and the coordinator never accepts two owners at once. A member that
  * has lost a partition commits nothing for it.
  */
-import { check } from './violation.ts';
+import { check } from './safetyViolation.ts';
 
 interface PartitionOwner {
   readonly since: number;

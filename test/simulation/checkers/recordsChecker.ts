@@ -4,10 +4,10 @@
  * are byte-identical. `CompactionChecker` covers compacted topics.
  */
 import { batchPositions, readBaseOffset, readLastOffset } from '../../../src/protocol/recordBatch.ts';
-import type { ClusterInspector } from './clusterEye.ts';
-import { dataRecords, decodeText } from './clusterEye.ts';
-import type { DeletionTracker } from './removals.ts';
-import { check } from './violation.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
+import { dataRecords, decodeText } from './clusterInspector.ts';
+import type { DeletionTracker } from './deletionTracker.ts';
+import { check } from './safetyViolation.ts';
 
 /** The position of a value in an idempotent producer's sequence. */
 export interface ProducedValue {

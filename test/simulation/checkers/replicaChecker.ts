@@ -11,10 +11,10 @@ import {
   readBaseOffset,
   readLastOffset,
 } from '../../../src/protocol/recordBatch.ts';
-import type { ClusterInspector } from './clusterEye.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
 import { formatReplica } from './leadershipChecker.ts';
-import type { ReplicaObserver, ReplicaState } from './replicaWatch.ts';
-import { check } from './violation.ts';
+import type { ReplicaObserver, ReplicaState } from './replicaWatcher.ts';
+import { check } from './safetyViolation.ts';
 
 export class ReplicaChecker implements ReplicaObserver {
   readonly #inspector: ClusterInspector;

@@ -3,8 +3,8 @@
  * of the source topic, in order.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
-import { type ClusterInspector, committedRecords } from './clusterEye.ts';
-import { check } from './violation.ts';
+import { type ClusterInspector, committedRecords } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 
 export class ResultChecker {
   readonly #inspector: ClusterInspector;

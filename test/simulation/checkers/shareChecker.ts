@@ -3,7 +3,7 @@
  * no member acquires a record after it was accepted. At the end, every record acknowledged to its producer
  * has been processed.
  */
-import { check } from './violation.ts';
+import { check } from './safetyViolation.ts';
 
 /** The period during which a member held a record that it then acknowledged successfully. */
 export interface RecordAcquisition {

@@ -3,9 +3,9 @@
  * in none. If the outcome is unknown to the client, all partitions must agree. The group's committed offset
  * must be that of the last committed transaction.
  */
-import { type ClusterInspector, committedRecords } from './clusterEye.ts';
+import { type ClusterInspector, committedRecords } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 import { readTransactionNumber, type TransactionLedger } from './transactionLedger.ts';
-import { check } from './violation.ts';
 
 export class TransactionChecker {
   readonly #inspector: ClusterInspector;

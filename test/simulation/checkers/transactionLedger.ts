@@ -3,8 +3,8 @@
  * aborted transaction must never be visible as committed.
  */
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
-import { decodeText } from './clusterEye.ts';
-import { check } from './violation.ts';
+import { decodeText } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 
 /** `committing` means that a commit was requested and its outcome is unknown. */
 export type TransactionStatus = 'open' | 'committing' | 'committed' | 'aborted';

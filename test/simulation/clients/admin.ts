@@ -8,8 +8,8 @@ import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts'
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
-import type { ClusterInspector } from '../checkers/clusterEye.ts';
-import { check } from '../checkers/violation.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import { backoffMs, type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { WireClient } from './wireClient.ts';
 

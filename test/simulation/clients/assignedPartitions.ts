@@ -7,7 +7,7 @@ import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts'
 import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
 import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
 import { backoffMs, type ClientHost, requestTimeoutMs, schedule } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { PartitionReader } from './partitionReader.ts';
 import { WireClient } from './wireClient.ts';
 

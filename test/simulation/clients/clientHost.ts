@@ -1,6 +1,6 @@
 /** The services that the simulation provides to its clients: time, randomness, connections and checkers. */
 import type { Timers } from '../../../src/broker/timers.ts';
-import type { ReplicaId } from '../checkers/clusterEye.ts';
+import type { ReplicaId } from '../checkers/clusterInspector.ts';
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
 import type { OffsetsChecker } from '../checkers/offsetsChecker.ts';
 import type { OwnerChecker } from '../checkers/ownerChecker.ts';

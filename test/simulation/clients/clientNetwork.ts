@@ -5,7 +5,7 @@
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import type { Connection } from '../../../src/broker/connection.ts';
 import type { Timers } from '../../../src/broker/timers.ts';
-import { SafetyViolation } from '../checkers/violation.ts';
+import { SafetyViolation } from '../checkers/safetyViolation.ts';
 
 export interface ClientNetworkOptions {
   readonly cluster: Cluster;

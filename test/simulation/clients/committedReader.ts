@@ -9,7 +9,7 @@ import { batchPositions, batchView, isControl, readLastOffset } from '../../../s
 import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
 import { readTransactionNumber } from '../checkers/transactionLedger.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 const maxWaitMs = 100;

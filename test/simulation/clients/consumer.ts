@@ -1,6 +1,6 @@
 /** A consumer without a group that reads every partition of a topic from the start. */
 import type { ClientHost } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { PartitionReader } from './partitionReader.ts';
 import { WireClient } from './wireClient.ts';
 

@@ -2,11 +2,11 @@
  * A group whose members join, leave, crash and pause at random. They use the classic protocol, the consumer
  * protocol (KIP-848) or a mix, as during a migration. They can also be Kafka Streams threads (KIP-1071).
  */
-import { check } from '../checkers/violation.ts';
-import { ServerAssignedMember } from './assignedMember.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import type { WorkFactory } from './assignedPartitions.ts';
+import { ClassicMember } from './classicMember.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
-import { ClassicMember } from './groupMember.ts';
+import { ServerAssignedMember } from './serverAssignedMember.ts';
 
 export interface ConsumerGroupOptions {
   readonly group: string;

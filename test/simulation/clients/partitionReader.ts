@@ -6,8 +6,8 @@ import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
-import { check } from '../checkers/violation.ts';
+import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import {
   type ClientHost,
   exponentialBackoffMs,
@@ -15,7 +15,7 @@ import {
   requestTimeoutMs,
   schedule,
 } from './clientHost.ts';
-import type { MetadataCache } from './clusterView.ts';
+import type { MetadataCache } from './metadataCache.ts';
 import type { WireClient } from './wireClient.ts';
 
 type FetchResponse = Decoded<typeof fetchApi.response>;

@@ -6,7 +6,7 @@ import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch, type NewRecord } from '../../../src/protocol/records.ts';
-import { check } from '../checkers/violation.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import {
   backoffMs,
   type ClientHost,
@@ -15,7 +15,7 @@ import {
   requestTimeoutMs,
   schedule,
 } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 /** Generates a producer's records and receives their acknowledgements. */

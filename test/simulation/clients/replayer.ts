@@ -6,10 +6,10 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { batchPositions, readLastOffset } from '../../../src/protocol/recordBatch.ts';
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
-import { dataRecords } from '../checkers/clusterEye.ts';
+import { dataRecords } from '../checkers/clusterInspector.ts';
 import { type CompactionChecker, type ReplayExpectation, toKeyState } from '../checkers/compactionChecker.ts';
 import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 /** The maximum pause between two replays. */

@@ -4,8 +4,8 @@
  */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import { ShareChecker } from '../checkers/shareChecker.ts';
-import { check } from '../checkers/violation.ts';
 import { backoffMs, type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
 import { ShareMember } from './shareMember.ts';
 import { WireClient } from './wireClient.ts';

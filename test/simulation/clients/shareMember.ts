@@ -10,7 +10,7 @@ import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowl
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import type { ShareChecker } from '../checkers/shareChecker.ts';
 import {
   type ClientHost,
@@ -19,7 +19,7 @@ import {
   requestTimeoutMs,
   schedule,
 } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 export interface ShareMemberOptions {

@@ -14,8 +14,13 @@ import { txnOffsetCommitApi } from '../../../src/protocol/messages/txnOffsetComm
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import { type Decoded, zeroUuid } from '../../../src/protocol/schema.ts';
 import { type ClientHost, randomInt, requestTimeoutMs } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
-import { CoordinatorClient, coordinatorType, type ResponseCode, transientErrors } from './coordinators.ts';
+import {
+  CoordinatorClient,
+  coordinatorType,
+  type ResponseCode,
+  transientErrors,
+} from './coordinatorClient.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 /**

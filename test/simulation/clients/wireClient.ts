@@ -11,7 +11,7 @@ import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts'
 import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
-import { SafetyViolation } from '../checkers/violation.ts';
+import { SafetyViolation } from '../checkers/safetyViolation.ts';
 import type { ClientNetwork, ClientSocket } from './clientNetwork.ts';
 
 type ResponseHandler = (reader: Reader | undefined, correlationId: number) => void;

@@ -3,23 +3,23 @@
  * producers that sometimes crash, acks=1 producers, standalone consumers, replayers and a group with changing
  * members. Admin clients create and delete topics, delete records and reassign partitions.
  */
-import type { ClusterInspector } from '../checkers/clusterEye.ts';
-import { check } from '../checkers/violation.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import type { Climate } from '../climates.ts';
 import { Admin, type NewTopic } from './admin.ts';
+import { ClassicMember } from './classicMember.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { Consumer } from './consumer.ts';
 import { ConsumerGroup } from './consumerGroup.ts';
 import { countedContent } from './countedContent.ts';
-import { ClassicMember } from './groupMember.ts';
 import { keyedContent } from './keyedContent.ts';
-import { Reassigner } from './mover.ts';
-import { NoiseProducer } from './noise.ts';
+import { NoiseProducer } from './noiseProducer.ts';
 import { Producer } from './producer.ts';
+import { Reassigner } from './reassigner.ts';
 import { RecordsDeleter } from './recordsDeleter.ts';
 import { Replayer } from './replayer.ts';
 import { ShareGroup } from './shareGroup.ts';
-import { TransactionWorkload } from './transactions.ts';
+import { TransactionWorkload } from './transactionWorkload.ts';
 
 const groupName = 'billing';
 const maxMembers = 4;

@@ -7,8 +7,8 @@ import type {
   PartitionRegistration,
 } from '../../../src/broker/controller/metadataImage.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
-import type { ClusterInspector } from '../checkers/clusterEye.ts';
-import type { ReplicaObserver, ReplicaState } from '../checkers/replicaWatch.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
+import type { ReplicaObserver, ReplicaState } from '../checkers/replicaWatcher.ts';
 
 export class Narrator implements ReplicaObserver {
   readonly #eye: ClusterInspector;

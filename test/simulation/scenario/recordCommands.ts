@@ -6,7 +6,7 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { batchPositions, batchView, readLeaderEpoch } from '../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { dataRecords, decodeText } from '../checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { type Command, parseDuration, parsePartition } from './transcript.ts';
 

@@ -9,7 +9,7 @@ import { Partition } from '../../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import type { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import type { Decoded, Encodable } from '../../../../src/protocol/schema.ts';
-import { dataRecords, decodeText } from '../../../simulation/checkers/clusterEye.ts';
+import { dataRecords, decodeText } from '../../../simulation/checkers/clusterInspector.ts';
 import { createBatch } from '../testCluster.ts';
 
 type Response = Encodable<typeof fetchApi.response>;

@@ -2,8 +2,8 @@
  * A read-process-write pipeline. Workers process each message of a topic, and `read_committed` readers check
  * the results.
  */
-import type { ClusterInspector } from '../checkers/clusterEye.ts';
-import { decodeText } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
+import { decodeText } from '../checkers/clusterInspector.ts';
 import { ResultChecker } from '../checkers/resultChecker.ts';
 import type { Admin, NewTopic } from './admin.ts';
 import { type ClientHost, schedule } from './clientHost.ts';

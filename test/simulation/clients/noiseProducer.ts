@@ -5,7 +5,7 @@
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import { type ClientHost, randomInt, requestTimeoutMs, schedule } from './clientHost.ts';
-import { MetadataCache } from './clusterView.ts';
+import { MetadataCache } from './metadataCache.ts';
 import { WireClient } from './wireClient.ts';
 
 export interface NoiseProducerOptions {

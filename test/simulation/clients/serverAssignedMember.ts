@@ -6,7 +6,7 @@
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
-import { check } from '../checkers/violation.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
 import {
   type ClientHost,

@@ -8,7 +8,7 @@ import type { MetadataImage } from '../../../src/broker/controller/metadataImage
 import type { Disk } from '../../../src/broker/disk.ts';
 import type { Log } from '../../../src/broker/log/log.ts';
 import { batchPositions, readLastOffset } from '../../../src/protocol/recordBatch.ts';
-import { check } from './violation.ts';
+import { check } from './safetyViolation.ts';
 
 interface LostRange {
   readonly from: number;

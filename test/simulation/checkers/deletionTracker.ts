@@ -2,8 +2,8 @@
  * Tracks which records may be missing at the start of a log. A record may be missing only if a client
  * requested its deletion or the cluster's memory limit removed it.
  */
-import type { ClusterInspector } from './clusterEye.ts';
-import { check } from './violation.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
+import { check } from './safetyViolation.ts';
 
 interface PartitionDeletion {
   readonly topic: string;

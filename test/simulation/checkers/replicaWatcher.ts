@@ -4,7 +4,7 @@
  */
 import type { Broker } from '../../../src/broker/broker.ts';
 import type { Partition, ReplicaRole } from '../../../src/broker/replica/partition.ts';
-import type { ClusterInspector } from './clusterEye.ts';
+import type { ClusterInspector } from './clusterInspector.ts';
 
 /** The state of a replica at the last poll. */
 export interface ReplicaState {

@@ -20,7 +20,7 @@ import {
   readProducerId,
 } from '../../../src/protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../../src/protocol/records.ts';
-import { PowerCutTracker } from './powerCuts.ts';
+import { PowerCutTracker } from './powerCutTracker.ts';
 
 export interface ReplicaId {
   readonly nodeId: number;

@@ -4,14 +4,14 @@
  * the other with group members.
  */
 import { zeroUuid } from '../../../src/protocol/schema.ts';
-import type { ClusterInspector } from '../checkers/clusterEye.ts';
+import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { TransactionChecker } from '../checkers/transactionChecker.ts';
 import type { Climate } from '../climates.ts';
 import type { Admin, NewTopic } from './admin.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { ConsumerGroup, type GroupProtocol } from './consumerGroup.ts';
 import { createExactlyOnceWork } from './memberProcessing.ts';
-import { ProcessingPipeline, type Workers } from './processing.ts';
+import { ProcessingPipeline, type Workers } from './processingPipeline.ts';
 import { Takeovers } from './takeovers.ts';
 import { Transactor, type TransactorOptions } from './transactor.ts';
 

@@ -9,7 +9,7 @@ import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
 import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
 import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
-import { check } from '../checkers/violation.ts';
+import { check } from '../checkers/safetyViolation.ts';
 import { type AssignedWork, readAndCommit, type WorkFactory } from './assignedPartitions.ts';
 import {
   type ClientHost,
