@@ -9,7 +9,6 @@ import type {
   ReadOptions,
 } from '../../../src/client/clusterService.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { isEddy } from '../cluster.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, text } from './clients.ts';
@@ -210,9 +209,7 @@ describe("reading offset ranges with Eddy's client", () => {
     assert.equal(typeof last?.batch.producerId, 'number');
   });
 
-  it('returns aborted records only with read_uncommitted', async function () {
-    // Runs only against Apache Kafka.
-    if (isEddy()) this.skip();
+  it('returns aborted records only with read_uncommitted', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const transactionalId = unique('transactions');
