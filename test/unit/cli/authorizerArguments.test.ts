@@ -18,7 +18,7 @@ describe('parseAuthorizer', () => {
     [{ 'super-user': ['admin'] }, /--super-user requires --authorizer/],
     [{ 'allow-everyone-if-no-acl-found': true }, /requires --authorizer/],
   ] as const) {
-    it(`rejects ${JSON.stringify(texts)}`, () => {
+    it(`rejects ${JSON.stringify(options)}`, () => {
       assert.throws(() => parseAuthorizer(options), expectedMessage);
     });
   }

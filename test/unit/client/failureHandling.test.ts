@@ -177,7 +177,7 @@ describe('ClusterClient failure handling', () => {
   });
 
   it('retries the same offset if the leader does not have it yet', async () => {
-    const asked: number[] = [];
+    const fetchOffsets: number[] = [];
     const partition = { partitionIndex: 0, highWatermark: 10, abortedTransactions: null, records: null };
     const timestamps: Readonly<Record<string, number>> = { '-2': 0, '-1': 10 };
     await connect(
@@ -186,8 +186,8 @@ describe('ClusterClient failure handling', () => {
         return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset }] }] };
       }),
       handleApi(fetchApi, 11, ({ topics }) => {
-        asked.push(topics[0]?.partitions[0]?.fetchOffset ?? -1);
-        const errorCode = asked.length === 1 ? errorCodes.OFFSET_OUT_OF_RANGE : 0;
+        fetchOffsets.push(topics[0]?.partitions[0]?.fetchOffset ?? -1);
+        const errorCode = fetchOffsets.length === 1 ? errorCodes.OFFSET_OUT_OF_RANGE : 0;
         return {
           errorCode: 0,
           responses: [{ topic: 't', topicId: zeroUuid, partitions: [{ ...partition, errorCode }] }],
@@ -198,9 +198,9 @@ describe('ClusterClient failure handling', () => {
       { ranges: [{ topic: 't', partition: 0, offset: 7 }] },
       { onRecords: () => undefined, onError: () => undefined },
     );
-    while (asked.length < 2) await new Promise(setImmediate);
+    while (fetchOffsets.length < 2) await new Promise(setImmediate);
     await reader.close();
-    assert.deepEqual(asked.slice(0, 2), [7, 7]);
+    assert.deepEqual(fetchOffsets.slice(0, 2), [7, 7]);
   });
 
   it('reports which records were written when others in the same call were rejected', async () => {
@@ -254,11 +254,11 @@ describe('ClusterClient failure handling', () => {
   });
 
   it('retries describing a group until a coordinator is available', async () => {
-    let asked = 0;
+    let lookups = 0;
     await connect(
       handleApi(findCoordinatorApi, 2, () => {
-        asked++;
-        return asked === 1
+        lookups++;
+        return lookups === 1
           ? { errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, nodeId: -1, host: '', port: -1 }
           : coordinator();
       }),
@@ -266,7 +266,7 @@ describe('ClusterClient failure handling', () => {
       handleApi(describeGroupsApi, 5, () => ({ groups: [] })),
       handleApi(offsetFetchApi, 9, () => ({ groups: [] })),
     );
-    assert.deepEqual([(await client.describeGroup('g')).state, asked], ['Dead', 2]);
+    assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
   });
 
   it('finds the coordinator again if it moves during an offset reset', async () => {
@@ -380,20 +380,20 @@ describe('ClusterClient failure handling', () => {
 });
 
 describe('GroupReader with an unresponsive coordinator', () => {
-  const asked: string[] = [];
+  const requestedApis: string[] = [];
   let broker: FakeBroker;
   let reader: GroupReader;
 
   /** Joins a group on a broker that responds to every API except `silentApi`. */
   async function join(silentApi: Api, sessionTimeoutMs: number): Promise<void> {
-    asked.length = 0;
+    requestedApis.length = 0;
     const serveUnlessSilent = <A extends Api>(
       api: A,
       maxVersion: number,
       respond: () => Encodable<A['response']>,
     ): ApiHandler =>
       handleApi(api, maxVersion, () => {
-        asked.push(api.name);
+        requestedApis.push(api.name);
         return api === silentApi ? undefined : respond();
       });
     const assignment = encodeAssignment([{ topic: 't', partitions: [0] }]);
@@ -432,11 +432,11 @@ describe('GroupReader with an unresponsive coordinator', () => {
   async function until(name: string, count: number): Promise<void> {
     for (
       let attempt = 0;
-      attempt < 500 && asked.filter((apiName) => apiName === name).length < count;
+      attempt < 500 && requestedApis.filter((apiName) => apiName === name).length < count;
       attempt++
     )
       await sleep(10);
-    assert.equal(asked.filter((apiName) => apiName === name).length, count);
+    assert.equal(requestedApis.filter((apiName) => apiName === name).length, count);
   }
 
   afterEach(async () => {
@@ -459,7 +459,7 @@ describe('GroupReader with an unresponsive coordinator', () => {
     await until('OffsetCommit', 3);
     await reader.close();
     // Only the commit in flight and the final commit are sent.
-    assert.equal(asked.filter((name) => name === 'OffsetCommit').length, 4);
+    assert.equal(requestedApis.filter((name) => name === 'OffsetCommit').length, 4);
   });
 });
 

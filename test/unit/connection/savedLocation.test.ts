@@ -1,7 +1,7 @@
 /** Tests the notice for a cluster that was saved in a window on another machine. */
 
 import assert from 'node:assert/strict';
-import { englishLocalizer as words } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { formatSavedElsewhere, windowLocation } from '../../../src/connection/savedLocation.ts';
 
@@ -16,7 +16,7 @@ const cluster: SavedCluster = {
 describe('formatSavedElsewhere', () => {
   const here = windowLocation('ssh-remote', 'dev-box');
   const noticeFor = (change: Partial<SavedCluster>): string | undefined =>
-    formatSavedElsewhere({ ...cluster, savedIn: 'local', ...change }, here, words);
+    formatSavedElsewhere({ ...cluster, savedIn: 'local', ...change }, here, englishLocalizer);
 
   it('returns a notice if the cluster uses local files or addresses', () => {
     const machine = /^Saved in a local window\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
@@ -39,7 +39,7 @@ describe('formatSavedElsewhere', () => {
     assert.equal(noticeFor({}), undefined);
     assert.equal(noticeFor({ caFile: '/ca.pem', savedIn: here }), undefined);
     const { savedIn: _, ...old } = { ...cluster, savedIn: '', caFile: '/ca.pem' };
-    assert.equal(formatSavedElsewhere(old, here, words), undefined);
+    assert.equal(formatSavedElsewhere(old, here, englishLocalizer), undefined);
     for (const name of [undefined, 'wsl', 'dev-container'])
       assert.equal(windowLocation(name, 'x'), windowLocation(name, 'y'));
     // The same web workbench can be reached at different addresses.

@@ -23,7 +23,7 @@ describe('environments', () => {
   });
 
   for (const invalidEntry of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
-    it(`reports the line of ${mistake}`, () =>
+    it(`reports the line of ${invalidEntry}`, () =>
       assert.match(parse(`{\n${invalidEntry}}`).problems.join(), /^e.json:2: /));
   }
 

@@ -35,9 +35,9 @@ function countMatches(
   count: number | undefined,
   ...records: readonly StoredRecord[]
 ): MatchCounter {
-  const tally = new MatchCounter(compile(expression), { count, withinMs: 500 });
-  for (const record of records) tally.add(record);
-  return tally;
+  const counter = new MatchCounter(compile(expression), { count, withinMs: 500 });
+  for (const record of records) counter.add(record);
+  return counter;
 }
 
 describe('compileConditions', () => {
@@ -74,8 +74,8 @@ describe('unquoted variables in a condition', () => {
 describe('MatchCounter', () => {
   it('reports the nearest message and only its false condition', () => {
     const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];
-    const tally = countMatches('value.id == 7 && value.status == "PAID"', undefined, ...records);
-    assert.deepEqual(tally.report('orders', englishLocalizer).split('\n'), [
+    const counter = countMatches('value.id == 7 && value.status == "PAID"', undefined, ...records);
+    assert.deepEqual(counter.report('orders', englishLocalizer).split('\n'), [
       'No message matched within 0.5s.',
       'Messages read from orders: 3, matching: 0.',
       'Nearest message:',
@@ -104,7 +104,7 @@ describe('MatchCounter', () => {
     ['was not decoded', 'has(value.error)', message('', { decoded: { value: { reason: 'No registry.' } } })],
     ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
   ] as const) {
-    it(`reports an unknown count for a message that ${what}, unless another condition excludes it`, () => {
+    it(`reports an unknown count for a message that ${description}, unless another condition excludes it`, () => {
       assert.match(
         countMatches(expression, 0, record).report('orders', englishLocalizer),
         /^The count is unknown/,
@@ -130,7 +130,7 @@ describe('TopicWatch', () => {
         close: async () => {},
       }),
     } as unknown as ClusterService;
-    const tally = countMatches('true', 0);
+    const counter = countMatches('true', 0);
     const { signal } = new AbortController();
     const starts = [{ ...topicPartition, offset: 4 }];
     await new TopicWatch({
@@ -138,13 +138,13 @@ describe('TopicWatch', () => {
       topic: 'orders',
       partitions: undefined,
       starts,
-      tally,
+      tally: counter,
       decode: async (records) => records,
       signal,
       l10n: englishLocalizer,
       timeoutMs: 0,
     }).watch(0);
-    return tally;
+    return counter;
   }
 
   it('reads the existing records even after the timeout', async () => {

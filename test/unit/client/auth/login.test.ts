@@ -7,7 +7,7 @@ const errorChallenge = '{"status":"invalid_token"}';
 
 describe('logIn with OAUTHBEARER', () => {
   /**
-   * Logs in against the given broker responses, in order. An Error stands for a response with an error code.
+   * Logs in against the given broker responses, in order. An Error represents a response with an error code.
    */
   const tryLogin = async (...responses: readonly (string | Error)[]): Promise<string> => {
     const remaining = [...responses];

@@ -103,7 +103,7 @@ describe('ClusterClient with different broker versions', () => {
     ['a newer', 2, 5],
     ['an older', 5, 2],
   ] as const) {
-    it(`renegotiates versions when ${what} broker starts at the same address`, async () => {
+    it(`renegotiates versions when ${age} broker starts at the same address`, async () => {
       const versions: number[] = [];
       const listGroupsUpTo = (maxVersion: number): ApiHandler =>
         handleApi(listGroupsApi, maxVersion, (_, version) => {

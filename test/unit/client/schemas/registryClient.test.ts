@@ -95,7 +95,7 @@ describe('RegistryClient', () => {
     ['<html>', 'rejected', /Check the URL/],
     [{ ...stored, references: [1] }, 'rejected', /Check the URL/],
   ] as const) {
-    it(`reports a specific error for the response ${JSON.stringify(answer)}`, async () => {
+    it(`reports a specific error for the response ${JSON.stringify(body)}`, async () => {
       const client = await createClient({ 'GET /subjects/s/versions/2': body });
       await assert.rejects(client.version('s', 2), { failure, message });
       assert.equal(requests.length, 1);

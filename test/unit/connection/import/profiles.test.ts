@@ -35,7 +35,7 @@ describe('profile expressions', () => {
     ['!(a | b)', 'c', 'b'],
     ['(a, b) & (c)', 'b c', 'b'],
   ] as const) {
-    it(`"${condition}" matches ${accepted}${refused === undefined ? '' : ` but not ${refused}`}`, () => {
+    it(`"${condition}" matches ${accepted}${rejected === undefined ? '' : ` but not ${rejected}`}`, () => {
       assert.equal(matchesProfiles(condition, new Set(accepted.split(' '))), true);
       if (rejected !== undefined)
         assert.equal(matchesProfiles(condition, new Set(rejected.split(' '))), false);
