@@ -304,7 +304,7 @@ export class Cluster {
    * nothing is scheduled.
    */
   nextDeadline(): number | undefined {
-    const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextArrival()];
+    const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextDeliveryAt()];
     for (const node of this.#nodes.values()) deadlines.push(node.broker?.timers.nextDeadline());
     const scheduled = deadlines.filter((deadline) => deadline !== undefined);
     return scheduled.length === 0 ? undefined : Math.min(...scheduled);
@@ -321,7 +321,10 @@ export class Cluster {
       this.#timers.advanceTo(this.#now);
       for (const node of this.#nodes.values()) node.broker?.timers.advanceTo(this.#now);
       for (const run of this.#deferred.splice(0)) run();
-    } while (this.#deferred.length > 0 || (network.nextArrival() ?? Number.POSITIVE_INFINITY) <= this.#now);
+    } while (
+      this.#deferred.length > 0 ||
+      (network.nextDeliveryAt() ?? Number.POSITIVE_INFINITY) <= this.#now
+    );
   }
 
   #takeDown(node: Node, state: NodeState): void {

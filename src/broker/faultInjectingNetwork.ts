@@ -58,8 +58,8 @@ export class FaultInjectingNetwork implements Network {
     else if (delayMs < Number.POSITIVE_INFINITY) this.#deliverLater(from, to, message, delayMs);
   }
 
-  nextArrival(): number | undefined {
-    return this.#fifo.nextArrival() ?? this.#timers.nextDeadline();
+  nextDeliveryAt(): number | undefined {
+    return this.#fifo.nextDeliveryAt() ?? this.#timers.nextDeadline();
   }
 
   advanceTo(now: number): void {

@@ -7,7 +7,7 @@ export interface Network {
   /** Delivers `message` at most once, at a later time. `from` and `to` are node IDs. */
   deliver(from: number, to: number, message: () => void): void;
   /** Returns the arrival time of the next message in milliseconds, or undefined if none is in flight. */
-  nextArrival(): number | undefined;
+  nextDeliveryAt(): number | undefined;
   /** Delivers all messages that are due by `now`. */
   advanceTo(now: number): void;
 }
@@ -20,7 +20,7 @@ export class FifoNetwork implements Network {
     this.#queue.push(message);
   }
 
-  nextArrival(): number | undefined {
+  nextDeliveryAt(): number | undefined {
     return this.#queue.length > 0 ? 0 : undefined;
   }
 

@@ -95,7 +95,7 @@ export class SimulatedNetwork implements Network {
     });
   }
 
-  nextArrival(): number | undefined {
+  nextDeliveryAt(): number | undefined {
     return this.#messages.at(-1)?.at;
   }
 

@@ -22,9 +22,9 @@ describe('FaultInjectingNetwork', () => {
     const harness = new NetworkHarness();
     harness.send(1, 2);
     harness.send(2, 3);
-    assert.equal(harness.network.nextArrival(), 0);
+    assert.equal(harness.network.nextDeliveryAt(), 0);
     assert.deepEqual(harness.receiveAt(0), ['1>2', '2>3']);
-    assert.equal(harness.network.nextArrival(), undefined);
+    assert.equal(harness.network.nextDeliveryAt(), undefined);
   });
 
   it('drops only the messages between an isolated node and other nodes', () => {
@@ -49,7 +49,7 @@ describe('FaultInjectingNetwork', () => {
     ] as const)
       harness.send(from, to);
     assert.deepEqual(harness.receiveAt(0), ['2>2']);
-    assert.equal(harness.network.nextArrival(), 50);
+    assert.equal(harness.network.nextDeliveryAt(), 50);
     assert.deepEqual(harness.receiveAt(99), ['3>1']);
     assert.deepEqual(harness.receiveAt(100), ['1>2']);
     assert.deepEqual(harness.receiveAt(149), []);
@@ -61,7 +61,7 @@ describe('FaultInjectingNetwork', () => {
     harness.network.injectFault(1, { kind: 'slow', delayMs: 10 });
     harness.receiveAt(1_000);
     harness.send(1, 2);
-    assert.equal(harness.network.nextArrival(), 1_010);
+    assert.equal(harness.network.nextDeliveryAt(), 1_010);
   });
 
   for (const [what, change] of [
@@ -78,7 +78,7 @@ describe('FaultInjectingNetwork', () => {
       harness.send(1, 2, 'b');
       change(harness.network);
       harness.send(1, 2, 'c');
-      assert.equal(harness.network.nextArrival(), 0);
+      assert.equal(harness.network.nextDeliveryAt(), 0);
       assert.deepEqual(harness.receiveAt(1), ['1>2a', '1>2b', '1>2c']);
       assert.deepEqual(harness.receiveAt(1_000), []);
     });

@@ -8,10 +8,10 @@ describe('FifoNetwork', () => {
     const received: number[] = [];
     for (const value of [1, 2, 3]) network.deliver(1, 2, () => received.push(value));
     assert.deepEqual(received, []);
-    assert.notEqual(network.nextArrival(), undefined);
+    assert.notEqual(network.nextDeliveryAt(), undefined);
     network.advanceTo();
     assert.deepEqual(received, [1, 2, 3]);
-    assert.equal(network.nextArrival(), undefined);
+    assert.equal(network.nextDeliveryAt(), undefined);
   });
 
   it('queues messages sent during delivery behind those in flight', () => {
