@@ -11,7 +11,7 @@ import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { createBlockScope, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import { listActions, type RunAction } from './actions.ts';
-import { captureStartOffsets, checkExpectation } from './expecting/checkExpectation.ts';
+import { captureStartOffsets, checkExpectation } from './expectations/checkExpectation.ts';
 import { RunFaults } from './faults.ts';
 import { type ActionOutcome, type ActionResult, maxReportedMessages, messageLines } from './outcome.ts';
 import { publishBlock } from './publishBlock.ts';

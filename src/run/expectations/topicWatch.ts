@@ -10,16 +10,16 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { MatchCounter } from '../expecting/matchCounter.ts';
+import { RunError } from '../outcome.ts';
+import { checkPartitionsExist } from '../preconditions.ts';
+import type { MatchCounter } from './matchCounter.ts';
 import {
   defaultTimeoutMs,
   fetchTopicOffsets,
   isRetriable,
   pollIntervalMs,
   retryRequest,
-} from '../expecting/topicOffsets.ts';
-import { RunError } from '../outcome.ts';
-import { checkPartitionsExist } from '../preconditions.ts';
+} from './topicOffsets.ts';
 
 export interface TopicWatchOptions {
   readonly service: ClusterService;

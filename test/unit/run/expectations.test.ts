@@ -9,8 +9,8 @@ import { compileConditions } from '../../../src/messages/conditions.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { readConditions } from '../../../src/run/expectations/expressions.ts';
+import { MatchCounter } from '../../../src/run/expectations/matchCounter.ts';
 import { TopicWatch } from '../../../src/run/expectations/topicWatch.ts';
-import { MatchCounter } from '../../../src/run/expecting/matchCounter.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
 
 function compile(expression: string) {

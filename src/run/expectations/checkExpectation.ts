@@ -12,13 +12,13 @@ import {
 } from '../../kafkaFile/syntax.ts';
 import { createBlockScope, type VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../kafkaFile/variables/substitute.ts';
-import { createDecoder } from '../expectations/decoding.ts';
-import { readConditions } from '../expectations/expressions.ts';
-import { TopicWatch } from '../expectations/topicWatch.ts';
 import { type ActionOutcome, RunError, recordLines } from '../outcome.ts';
 import type { RunContext } from '../runContext.ts';
+import { createDecoder } from './decoding.ts';
+import { readConditions } from './expressions.ts';
 import { MatchCounter } from './matchCounter.ts';
 import { fetchTopicOffsets, retryRequest } from './topicOffsets.ts';
+import { TopicWatch } from './topicWatch.ts';
 
 type Offsets = readonly PartitionOffset[];
 
