@@ -54,24 +54,49 @@ import { registerTesting } from './ui/testing/register.ts';
 let running: { readonly clusters: Clusters; readonly stoppedActivities: StoppedActivities } | undefined;
 
 export function activate(context: vscode.ExtensionContext): void {
+  const services = createServices(context);
+  const { clusters, local, conventions, explorer, activities, practice } = services;
+  running = { clusters, stoppedActivities: new StoppedActivities(activities, context.workspaceState) };
+  context.subscriptions.push(
+    enforceNaming(local, conventions),
+    serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
+    startOnOpen(explorer, () => local.start()),
+  );
+  context.subscriptions.push(...registerCommands(services, registerFeatures(context, services)));
+  void notifyStoppedActivities(running.stoppedActivities.stopped, clusters, practice);
+}
+
+/** Creates the objects that several features share. */
+function createServices(context: vscode.ExtensionContext) {
   const log = vscode.window.createOutputChannel('Eddy', { log: true });
-  const workspaceState = context.workspaceState;
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
   const local = createLocalCluster(context, keys, log);
-  const clusters = new Clusters(local, remotes, workspaceState, log);
+  const clusters = new Clusters(local, remotes, context.workspaceState, log);
   const live = new LiveCluster(clusters);
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
   const names = new WorkspaceNames(createLintThread(context), conventions, log);
-  const sources = { topics, conventions, names };
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
   const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
+  const practice = new PracticePool(activities, live);
+  const disposables = { log, local, clusters, live, topics, conventions, names, naming, explorer };
+  context.subscriptions.push(...Object.values(disposables));
+  return { ...disposables, remotes, keys, activities, practice };
+}
+
+/**
+ * Returns the command handlers of all features. The compiler reports any command in the table without one.
+ */
+function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
+  const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
+  const { topics, conventions, names, naming } = services;
+  const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
+  context.subscriptions.push(recreationNotice);
   const templates = new TemplateFunctionLoader();
   const topicsChanged = () => live.refresh();
-  const practice = new PracticePool(activities, live);
   const example = new Example({
     clusters,
     practice,
@@ -81,32 +106,11 @@ export function activate(context: vscode.ExtensionContext): void {
     every,
     topicsChanged,
   });
-  const dashboardState = new DashboardViewState();
-  running = { clusters, stoppedActivities: new StoppedActivities(activities, workspaceState) };
-  const { subscriptions } = context;
-  subscriptions.push(
-    log,
-    local,
-    clusters,
-    live,
-    topics,
-    conventions,
-    names,
-    naming,
-    explorer,
-    recreationNotice,
-  );
-  subscriptions.push(
-    enforceNaming(local, conventions),
-    serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
-    startOnOpen(explorer, () => local.start()),
-  );
-  const shared = { clusters, live, practice, activities, dashboardState };
+  const sources = { topics, conventions, names };
+  const shared = { clusters, live, practice, activities, dashboardState: new DashboardViewState() };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
   const onClusterChanged = () => void topicsChanged();
-  // Each feature returns its command handlers. The compiler reports any command in the table that has no
-  // handler.
-  const handlers = {
+  return {
     ...registerClusterCommands(context, clusters, log),
     ...remoteCommands(clusters, remotes, log),
     ...registerActivities(context, activities),
@@ -139,8 +143,6 @@ export function activate(context: vscode.ExtensionContext): void {
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
   };
-  subscriptions.push(...registerCommands({ clusters, remotes, explorer, log }, handlers));
-  void notifyStoppedActivities(running.stoppedActivities.stopped, clusters, practice);
 }
 
 function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies) {

@@ -72,8 +72,8 @@ export class OpenCluster {
 
   /**
    * Sends a request to the controller. If the controller moved, it refreshes the metadata and retries.
-   * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its response
-   * was lost
+   * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its
+   * response was lost
    * @param isReadOnly if true, the first attempt may use the last known controller
    */
   async withController<Result>(

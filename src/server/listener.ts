@@ -114,3 +114,12 @@ export function listClientIds(listeners: Iterable<NodeListener>): readonly strin
   const connections = [...listeners].flatMap(({ sockets }) => [...sockets.values()]);
   return [...new Set(connections.map(({ clientId }) => clientId))].filter((id) => id !== '');
 }
+
+/** A connection is paused while its unprocessed requests exceed this size. */
+const maxBacklogBytes = 1024 * 1024;
+/** A connection is paused while its unsent responses exceed this size. */
+const maxUnsentBytes = 4 * 1024 * 1024;
+
+export function hasCapacity(socket: Socket, connection: Connection): boolean {
+  return connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
+}

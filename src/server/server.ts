@@ -28,6 +28,7 @@ import {
   acceptClients,
   closeListener,
   describeClient,
+  hasCapacity,
   listClientIds,
   listen,
   loopbackHost,
@@ -40,11 +41,6 @@ import { Persistence } from './persistence.ts';
 import { createSaslOptions } from './saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
 import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
-
-/** A connection is paused while its unprocessed requests exceed this size. */
-const maxBacklogBytes = 1024 * 1024;
-/** A connection is paused while its unsent responses exceed this size. */
-const maxUnsentBytes = 4 * 1024 * 1024;
 
 export class KafkaServer {
   readonly #host: ServerHost;
@@ -415,7 +411,7 @@ export class KafkaServer {
 
   #canRead(socket: Socket, connection: Connection): boolean {
     const isPaused = this.#isStarting || this.#persistence?.shouldPause() === true;
-    return !isPaused && connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
+    return !isPaused && hasCapacity(socket, connection);
   }
 
   #resume(socket: Socket, connection: Connection): void {

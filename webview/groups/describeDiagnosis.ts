@@ -62,15 +62,9 @@ export function describeDiagnosis(
       return describeFallingBehind(diagnosis, strings, numbers);
     case 'waitingForTransaction': {
       const { partition, transactionalId, seconds } = diagnosis;
-      return {
-        lead: fillPlaceholders(
-          strings.diagnosisWaitsLead,
-          partition,
-          transactionalId,
-          numbers.seconds(seconds),
-        ),
-        rest: strings.diagnosisWaits,
-      };
+      const age = numbers.seconds(seconds);
+      const lead = fillPlaceholders(strings.diagnosisWaitsLead, partition, transactionalId, age);
+      return { lead, rest: strings.diagnosisWaits };
     }
     case 'stalled':
       return {
@@ -82,26 +76,31 @@ export function describeDiagnosis(
         ),
       };
     case 'catchingUp':
-      return {
-        lead: fillPlaceholders(
-          strings.diagnosisCatchesUpLead,
-          numbers.seconds(roundEstimate(diagnosis.seconds)),
-        ),
-        rest:
-          diagnosis.producedPerSecond === 0
-            ? fillPlaceholders(strings.diagnosisCatchesUpQuiet, numbers.rate(diagnosis.consumedPerSecond))
-            : fillPlaceholders(
-                strings.diagnosisCatchesUp,
-                numbers.rate(diagnosis.consumedPerSecond),
-                numbers.rate(diagnosis.producedPerSecond),
-              ),
-      };
+      return describeCatchingUp(diagnosis, strings, numbers);
     case 'keepingUp':
       return {
         lead: strings.diagnosisKeepsUpLead,
         rest: fillPlaceholders(strings.diagnosisKeepsUp, numbers.rate(diagnosis.producedPerSecond)),
       };
   }
+}
+
+function describeCatchingUp(
+  diagnosis: Extract<GroupSnapshot['diagnosis'], { kind: 'catchingUp' }>,
+  strings: DashboardStrings,
+  numbers: NumberFormatter,
+): DiagnosisSentence {
+  return {
+    lead: fillPlaceholders(strings.diagnosisCatchesUpLead, numbers.seconds(roundEstimate(diagnosis.seconds))),
+    rest:
+      diagnosis.producedPerSecond === 0
+        ? fillPlaceholders(strings.diagnosisCatchesUpQuiet, numbers.rate(diagnosis.consumedPerSecond))
+        : fillPlaceholders(
+            strings.diagnosisCatchesUp,
+            numbers.rate(diagnosis.consumedPerSecond),
+            numbers.rate(diagnosis.producedPerSecond),
+          ),
+  };
 }
 
 /**

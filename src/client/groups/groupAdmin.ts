@@ -112,8 +112,8 @@ export async function removeMembers(
 
 /**
  * Retries while the coordinator is moving, loading or being created.
- * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its response was
- * lost
+ * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its
+ * response was lost
  */
 export async function withCoordinator<Result>(
   wire: Wire,

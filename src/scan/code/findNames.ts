@@ -101,9 +101,7 @@ export function findNames(
   const ruleSites = findTopicSites(program, language, values, types);
   const sites = [
     ...ruleSites,
-    ...(program.sqlTopicNames ?? []).map(
-      (value): TopicSite => ({ value, use: { offset: value.start, role: undefined } }),
-    ),
+    ...findSqlSites(program),
     ...(context === undefined || file === undefined
       ? []
       : findSitesFromContext(file, types, context, ruleSites)),
@@ -141,6 +139,10 @@ export function findNames(
       .filter((module) => language.projectWide?.module.test(module)),
     dependencies: [...(file?.externalSymbols.dependencies ?? [])],
   };
+}
+
+function findSqlSites({ sqlTopicNames = [] }: Program): readonly TopicSite[] {
+  return sqlTopicNames.map((value) => ({ value, use: { offset: value.start, role: undefined } }));
 }
 
 function findSitesFromContext(

@@ -19,6 +19,12 @@ import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from './conventions.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { ScanReport } from './scanReport.ts';
+import {
+  documentsDifferingFromDisk,
+  type FileWithTopics,
+  relativePath,
+  toFileEntries,
+} from './workspaceFiles.ts';
 
 /** The delay before a rescan after a change on disk. A checkout changes many files at once. */
 const rescanDebounceMs = 2_000;
@@ -31,10 +37,6 @@ const ignoredPathPattern =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
 
 const noNames: TextNames = { names: [], uses: [], skipReason: undefined };
-
-export interface FileWithTopics extends Omit<FileNames, 'path'> {
-  readonly uri: vscode.Uri;
-}
 
 /** A reference to a topic in a workspace file, with the service that the file belongs to. */
 export interface WorkspaceTopicReference extends TopicLocation {
@@ -399,29 +401,4 @@ export class WorkspaceNames implements vscode.Disposable {
     this.#folders.set(key, created);
     return created;
   }
-}
-
-function relativePath(folder: vscode.WorkspaceFolder, uri: vscode.Uri): string {
-  return uri.path.slice(folder.uri.path.length + 1);
-}
-
-function toFileEntries(
-  folder: vscode.WorkspaceFolder,
-  files: readonly FileNames[],
-): readonly (readonly [string, FileWithTopics])[] {
-  return files.map(({ path, ...names }) => {
-    const uri = vscode.Uri.joinPath(folder.uri, path);
-    return [uri.toString(), { uri, ...names }];
-  });
-}
-
-/**
- * Returns the URIs of open documents that may differ from the scanned text: those with unsaved changes, and
- * those that VS Code may have decoded with another encoding.
- */
-function documentsDifferingFromDisk(files: ReadonlyMap<string, FileWithTopics>): ReadonlySet<string> {
-  const editorUris = vscode.workspace.textDocuments.filter(
-    ({ isDirty, uri }) => isDirty || files.get(uri.toString())?.encoding !== undefined,
-  );
-  return new Set(editorUris.map(({ uri }) => uri.toString()));
 }
