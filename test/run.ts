@@ -231,10 +231,7 @@ function printSummary(): boolean {
   lines.push(`${'total'.padEnd(12)}${formatSeconds(performance.now()).padStart(6)}`);
   const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
   const failed = outcomes.flatMap((outcome) => outcome.failed);
-  lines.push(
-    ...retried.map((test) => `\ntried again: ${test}`),
-    ...failed.map((test) => `\nfailed: ${test}`),
-  );
+  lines.push(...retried.map((test) => `\nretried: ${test}`), ...failed.map((test) => `\nfailed: ${test}`));
   process.stdout.write(`${lines.join('\n')}\n\n${passed} passed, ${failed.length} failed\n`);
   return failed.length === 0 && passed > 0;
 }

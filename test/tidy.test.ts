@@ -22,15 +22,23 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
 describe('tidy', () => {
   const rules = [
-    { name: 'imports follow the arrows', rule: findForbiddenImports, where: /^(src|webview)\// },
+    {
+      name: 'folders import only their allowed dependencies',
+      rule: findForbiddenImports,
+      where: /^(src|webview)\//,
+    },
     {
       name: 'pure code uses no clock, randomness or async function',
       rule: findImpureCode,
       where: /^src\//,
     },
-    { name: 'files open by saying what they are for', rule: findMissingHeader, where: /^(src|webview)\// },
+    { name: 'every file starts with a header comment', rule: findMissingHeader, where: /^(src|webview)\// },
     { name: 'comments fit the line width', rule: findWideComments, where: /^(src|webview)\// },
-    { name: 'functions fit on a screen', rule: findLongFunctions, where: /^(src|webview)\// },
+    {
+      name: 'functions do not exceed the maximum length',
+      rule: findLongFunctions,
+      where: /^(src|webview)\//,
+    },
     { name: 'no code bypasses the lint rules', rule: findLintBypasses, where: /^(src|webview)\// },
   ];
   for (const { name, rule, where } of rules) {
@@ -51,56 +59,56 @@ describe('tidy rules bite', () => {
     it(name, () => assert.notEqual(faults.length, 0));
   };
   bites(
-    'the broker may not use the server',
+    'reports an import of the server by the broker',
     findForbiddenImports('src/broker/a.ts', "import '../server/server.ts';"),
   );
   bites(
-    'the protocol stands alone',
+    'reports an import of the broker by the protocol',
     findForbiddenImports('src/protocol/a.ts', "import '../broker/cluster.ts';"),
   );
   bites(
-    'nobody but extension.ts uses ui',
+    'reports an import of ui outside extension.ts',
     findForbiddenImports('src/client/a.ts', "import '../ui/tree.ts';"),
   );
   bites(
-    'ui may not reach the broker',
+    'reports an import of the broker by ui',
     findForbiddenImports('src/ui/dashboard/a.ts', "import '../../broker/broker.ts';"),
   );
   bites(
-    'of the server, ui takes types only',
+    'reports a value import of the server by ui',
     findForbiddenImports('src/ui/a.ts', "import { x } from '../server/control.ts';"),
   );
   bites(
-    'the webview sees only messages',
+    'reports an import of the client by the webview',
     findForbiddenImports('webview/a.ts', "import type { A } from '../src/client/model.ts';"),
   );
   bites(
-    'and of these only types',
+    'reports a value import of the dashboard protocol by the webview',
     findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/dashboardProtocol.ts';"),
   );
   bites(
-    'a folder of ui may not import a higher one',
+    'reports an import of a higher ui layer',
     findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
   bites(
-    'pure code may not import an impure file of base',
+    'reports an import of an impure base file by pure code',
     findForbiddenImports('src/scan/a.ts', "import '../base/retry.ts';"),
   );
   bites(
-    'the webview may not import an impure file of base',
+    'reports an import of an impure base file by the webview',
     findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
   );
   for (const text of ['Date.now()', 'new Date()', 'Math.random()', 'async () => 1', 'await a']) {
-    bites(`pure code may not say ${text}`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
+    bites(`reports ${text} in pure code`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
   }
-  bites('a file without a word about itself', findMissingHeader('src/a.ts', 'export const a = 1;'));
-  bites('a wide comment', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
+  bites('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));
+  bites('reports a comment that is too wide', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
   bites(
-    'a function longer than a screen',
+    'reports a function that is too long',
     findLongFunctions('src/a.ts', `function a() {\n${'  b();\n'.repeat(71)}}\n`),
   );
   bites(
-    'a method longer than a screen',
+    'reports a method that is too long',
     findLongFunctions('src/a.ts', `class A {\n  b() {\n${'    c();\n'.repeat(71)}  }\n}\n`),
   );
   for (const text of [
@@ -109,7 +117,7 @@ describe('tidy rules bite', () => {
     '// biome-ignore lint/style/noRestrictedImports: reason',
     '// biome-ignore-all lint: reason',
   ]) {
-    bites(`a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
+    bites(`reports a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
   }
 
   it('reports a cycle of three folders', () => {

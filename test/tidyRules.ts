@@ -103,7 +103,7 @@ export const findImpureCode: Rule = (path, text) => {
 };
 
 export const findMissingHeader: Rule = (path, text) =>
-  /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} does not say what it is for`];
+  /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];
 
 /** The formatter does not wrap comments. A `biome-ignore` comment must stay on one line. */
 export const findWideComments: Rule = (path, text) =>

@@ -128,16 +128,11 @@ function print(): void {
   for (const { label } of payloads) printRow(`messages of ${label} consumed`, `consume ${label}`, rate, 1);
   for (const kind of ['produce', 'consume'])
     for (const { label } of payloads)
-      printRow(
-        `processor time to ${kind} a message of ${label}`,
-        `cpu of ${kind} ${label}`,
-        microseconds,
-        -1,
-      );
-  printRow('latency at 500 messages a second, average', 'latency', milliseconds, -1);
-  printRow('latency at 500 messages a second, 99th percentile', 'p99', milliseconds, -1);
-  printRow('memory, at most', 'memory', mebibytes, -1);
-  printRow('start until all brokers serve', 'start', milliseconds, -1);
+      printRow(`CPU time to ${kind} a message of ${label}`, `cpu of ${kind} ${label}`, microseconds, -1);
+  printRow('latency at 500 messages per second, average', 'latency', milliseconds, -1);
+  printRow('latency at 500 messages per second, 99th percentile', 'p99', milliseconds, -1);
+  printRow('peak memory', 'memory', mebibytes, -1);
+  printRow('startup until all brokers are ready', 'start', milliseconds, -1);
 }
 
 /** @param better 1 where more is better, -1 where less is */

@@ -55,12 +55,9 @@ const residentBefore = process.memoryUsage().rss;
 const began = performance.now();
 const cluster = new Cluster();
 const brokers = await cluster.start();
-say('worker thread to three brokers that serve', milliseconds(performance.now() - began));
+say('worker thread startup until three brokers are ready', milliseconds(performance.now() - began));
 const rest = await cluster.ask({ type: 'status' }, 'status');
-say(
-  'memory at rest, above the process without the cluster',
-  mebibytes(rest.memory.residentBytes - residentBefore),
-);
+say('additional memory of the idle cluster', mebibytes(rest.memory.residentBytes - residentBefore));
 
 const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.ERROR });
 const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
@@ -69,7 +66,7 @@ await measureRate(1_000, 100);
 await fill();
 const full = await cluster.ask({ type: 'status' }, 'status');
 say('log bytes, three replicas summed', mebibytes(full.memory.logBytes));
-say('memory, with the client that produced it', mebibytes(full.memory.residentBytes));
+say('memory, including the producer', mebibytes(full.memory.residentBytes));
 await producer.disconnect();
 await cluster.close();
 
@@ -84,7 +81,7 @@ async function measureRate(perRequest: number, requests: number): Promise<void> 
   for (let sent = 0; sent < requests; sent += 1) await producer.send({ topic: 'bench', acks: -1, messages });
   const rate = (requests * perRequest) / ((performance.now() - from) / 1000);
   say(
-    'KafkaJS, acks=all, RF 3, 100-byte messages, 1,000 a request',
+    'KafkaJS, acks=all, RF 3, 100-byte messages, 1,000 per request',
     `${Math.round(rate).toLocaleString('en')} msg/s`,
   );
 }

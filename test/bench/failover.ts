@@ -26,7 +26,7 @@ const topic = 'failover';
 const pollMs = 5;
 
 const server = await startForBench([{ name: topic, partitions: 1 }]);
-heading('Without a leader: Eddy');
+heading('Failover: Eddy');
 await measureFailover(
   {
     addresses: server.listening.map(({ host, port }) => `${host}:${port}`),
@@ -42,7 +42,7 @@ if (process.argv.includes('--kafka')) {
   const addresses = kafka.bootstrapServers.split(',');
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 3 }];
   await ask(addresses[0] ?? '', createTopicsApi, 7, { topics });
-  heading('Without a leader: Apache Kafka 4.4, its own defaults');
+  heading('Failover: Apache Kafka 4.4 with default settings');
   await measureFailover({ addresses, kill: kafka.killBroker, start: kafka.startBroker }, 3);
   await kafka.stop();
 }
@@ -58,8 +58,8 @@ async function measureFailover(patient: Patient, runs: number): Promise<void> {
     const another = async () => (await controller(addresses, controlled)) !== undefined;
     controllerTimes.push(await timeToRecover(patient, controlled, another));
   }
-  say('from the kill of a leader to the next record at acks=all', medianAndSpread(leaderTimes));
-  say('from the kill of the controller to the next controller', medianAndSpread(controllerTimes));
+  say('leader killed, until the next record with acks=all', medianAndSpread(leaderTimes));
+  say('controller killed, until a new one is elected', medianAndSpread(controllerTimes));
 }
 
 /** Kills a node, waits for `recovered`, and puts the node back. @returns milliseconds from the kill */

@@ -49,7 +49,7 @@ for (let round = 0; round < rounds; round += 1) {
     note(together, name, await untilFirstMessage(start, atOnce));
   }
 }
-heading('from nothing to the first acknowledged message', 'alone', 'four at once');
+heading('Startup until the first acknowledged message', 'one cluster', 'four in parallel');
 for (const name of Object.keys(peers)) say(name, figure(alone, name), figure(together, name));
 
 async function eddy(brokers: number): Promise<Cluster> {

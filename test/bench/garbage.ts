@@ -19,6 +19,6 @@ const pauses = eddy.printed
   .slice(duringStart)
   .flatMap((line) => /([\d.]+) \/ [\d.]+ ms/.exec(line)?.[1] ?? []);
 const lengths = pauses.map(Number);
-heading('Pauses of the collector, up to 200,000 live batches of 1 KB', 'longest', 'median', 'how many');
+heading('GC pauses with up to 200,000 live batches of 1 KB', 'longest', 'median', 'count');
 say('three brokers', milliseconds(Math.max(...lengths)), milliseconds(median(lengths)), `${lengths.length}`);
 await eddy.end();

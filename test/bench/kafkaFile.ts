@@ -43,7 +43,7 @@ for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{
   say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
 }
 
-heading('Processor time of .kafka files of', '0.5 MB', '5 MB', 'growth');
+heading('CPU time for .kafka files', '0.5 MB', '5 MB', 'growth');
 for (const [name, [start, repeated]] of Object.entries(kinds)) {
   const [small, large] = [smallBytes, smallBytes * 10].map((size) =>
     measure(start + repeated.repeat(Math.ceil(size / repeated.length))),

@@ -51,7 +51,7 @@ const files: readonly LongFile[] = [
       `import org.springframework.kafka.annotation.KafkaListener;\nclass A {\n${lines(count, (one) => `  @KafkaListener(topics = "orders.v${one}") void on${one}(String order) {}`)}}\n`,
   },
   {
-    what: 'calls in a minified bundle, passed by',
+    what: 'calls in a minified bundle (skipped)',
     name: 'a.js',
     count: 4_000,
     text: (count) => lines(count, (one) => `require("kafkajs").a${one}({topic:"a"});`).replaceAll('\n', ''),

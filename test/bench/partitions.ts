@@ -27,10 +27,10 @@ const nodeFlags = ['--max-semi-space-size=16'];
 const rows: readonly (readonly [part: string, what: string, figure: string, unit: string])[] = [
   ['partitions', 'partitions on 3 replicas: live memory above the empty cluster', 'live', 'MiB'],
   ['partitions', '  resident memory above the empty cluster', 'resident', 'MiB'],
-  ['partitions', '  a record at acks=all beside them, median', 'latency', 'ms'],
-  ['topics', 'topics made by one request of KafkaJS', 'seconds', 's'],
-  ['topics', '  processor time of client and cluster for it', 'processor', 's'],
-  ['topics', '  of a core while nothing happens', 'idle', '%'],
+  ['partitions', '  median produce latency with acks=all', 'latency', 'ms'],
+  ['topics', 'topics created by one KafkaJS request', 'seconds', 's'],
+  ['topics', '  CPU time of client and cluster', 'processor', 's'],
+  ['topics', '  idle load of one core', 'idle', '%'],
 ];
 
 const [part, size] = process.argv.slice(2);

@@ -22,7 +22,9 @@ export async function replay({ port, frame, requests, onTheWay }: Replay): Promi
   for (let first = 0; first < sent; first += 1) socket.write(frame);
   await new Promise<void>((resolve, reject) => {
     socket.on('error', reject);
-    socket.on('close', () => reject(new Error(`cut off after ${answered} of ${requests} answers`)));
+    socket.on('close', () =>
+      reject(new Error(`connection closed after ${answered} of ${requests} responses`)),
+    );
     socket.on('data', (chunk: Buffer) => {
       answered += count(chunk);
       socket.cork();

@@ -40,5 +40,5 @@ export async function leaderPort(servers: string): Promise<number> {
     if (leader > 0) return Number(addresses[leader - 1]?.split(':')[1]);
     await sleep(10);
   }
-  throw new Error(`nobody leads ${topic}`);
+  throw new Error(`${topic} has no leader`);
 }

@@ -9,8 +9,18 @@ import { join } from 'node:path';
 
 const options = process.argv.slice(2);
 const scripts = [
-  ...(options.includes('--kafka') ? ['besideKafka', 'firstMessage'] : []),
-  ...['editor', 'socket', 'failover', 'partitions', 'garbage', 'simulation', 'lint', 'kafkaFile', 'terminal'],
+  ...(options.includes('--kafka') ? ['compareWithKafka', 'firstMessage'] : []),
+  ...[
+    'editor',
+    'socket',
+    'failover',
+    'partitions',
+    'gcPauses',
+    'simulation',
+    'lint',
+    'kafkaFile',
+    'terminal',
+  ],
 ];
 
 for (const script of scripts) {

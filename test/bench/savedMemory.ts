@@ -36,7 +36,7 @@ try {
       await again.place?.close();
     }
     say(`saving ${mebibytes} MB of messages in three replicas`, medianAndSpread(saving));
-    say('  the start that goes on with them', medianAndSpread(starting));
+    say('  startup with the saved messages', medianAndSpread(starting));
   }
 } finally {
   rmSync(directory, { recursive: true });

@@ -27,7 +27,7 @@ const cases = [
   { what: 'Fetch of 1 MB', frame: fetchRequest(kibibyte ** 2), answerBytes: kibibyte ** 2, requests: 200 },
 ];
 
-heading('Processor time a request, acks=all, 3 replicas', 'Eddy', 'Node socket', 'Eddy’s rate');
+heading('CPU time per request, acks=all, 3 replicas', 'Eddy', 'Node socket', 'Eddy’s rate');
 for (const each of cases) await compare(each);
 
 async function compare({ what, frame, answerBytes, requests }: (typeof cases)[number]): Promise<void> {

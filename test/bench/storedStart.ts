@@ -34,8 +34,8 @@ try {
     memory.push(again.peakBytes());
     await again.end();
   }
-  say('a start with 1 GB of messages in three replicas', medianAndSpread(took));
-  say('  most memory of the process until then', mebibytes(Math.max(...memory)));
+  say('startup with 1 GB of messages in three replicas', medianAndSpread(took));
+  say('  peak memory during startup', mebibytes(Math.max(...memory)));
 } finally {
   rmSync(directory, { recursive: true });
 }
@@ -98,6 +98,6 @@ async function fill(address: string): Promise<void> {
       topicData,
     });
     const error = answer?.responses[0]?.partitionResponses[0]?.errorCode;
-    if (error !== 0) throw new Error(`a batch was refused: error ${error}`);
+    if (error !== 0) throw new Error(`a batch was rejected: error ${error}`);
   }
 }

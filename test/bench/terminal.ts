@@ -14,7 +14,7 @@ const rounds = 5;
 const cli = `"${process.execPath}" "${join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs')}"`;
 
 if (spawnSync('kcat', ['-V']).status !== 0) {
-  say('messages in the terminal beside kcat', 'skipped: kcat is not installed');
+  say('messages in the terminal, compared with kcat', 'skipped: kcat is not installed');
 } else {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-bench-terminal-'));
   const cluster = await startEddy(['--memory-limit', '8192']);

@@ -36,7 +36,7 @@ export async function reencodeWithKafka(
   const [output] = await Promise.all([text(java.stdout), once(java, 'close')]);
   const answers = output.trimEnd().split('\n');
   encodings.forEach(({ message, version, hex }, index) => {
-    const answer = answers[index] ?? 'no answer';
+    const answer = answers[index] ?? 'no output';
     if (answer !== hex) report(`${message.name} v${version}: ours ${hex}, Kafka's ${answer}`);
   });
   return encodings.length;

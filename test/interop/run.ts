@@ -37,24 +37,24 @@ interface Outcome {
 
 await requireCommands();
 const outcomes = [
-  await step('Our messages against the definitions of Kafka 4.4', protocol),
-  await step('What the linter and the runner write, before the tools of others', () =>
-    tests(ourCluster(), linter, runner),
-  ),
-  await step('Schemas, before what others have written for them', () => tests(ourCluster(), schemas)),
+  await step('Eddy’s messages against the definitions of Kafka 4.4', protocol),
+  await step('SARIF and JUnit output against third-party tools', () => tests(ourCluster(), linter, runner)),
+  await step('Schemas against third-party libraries', () => tests(ourCluster(), schemas)),
   await step('Examples of tests that start a cluster', () => tests(ourCluster(), examples)),
-  await step('Our metadata snapshots in Kafka 4.4', () => tests(ourCluster(), snapshots)),
+  await step('Eddy’s metadata snapshots in Kafka 4.4', () => tests(ourCluster(), snapshots)),
   await step('Apache Kafka 4.4: conformance tests and clients', () =>
     tests('apache-kafka', conformance, clients, explorer),
   ),
-  await step(`Our cluster (${ourCluster()}): clients`, () => tests(ourCluster(), clients)),
+  await step(`Eddy (${ourCluster()}): clients`, () => tests(ourCluster(), clients)),
   await step('Apache Kafka 2.8 with ZooKeeper: the explorer', () =>
     tests('apache-kafka-2.8', ...explorerElsewhere, practiceConsumers),
   ),
-  await step('Apache Kafka 3.9 with a controller apart: the explorer', () =>
+  await step('Apache Kafka 3.9 with a dedicated controller: the explorer', () =>
     tests('apache-kafka-3.9', ...explorerElsewhere),
   ),
-  await step('Apache Kafka 4.4 with logins and rights: the explorer', () => tests(ourCluster(), logins)),
+  await step('Apache Kafka 4.4 with authentication and ACLs: the explorer', () =>
+    tests(ourCluster(), logins),
+  ),
 ];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);

@@ -49,7 +49,7 @@ function places(text: string): string {
 
 describe('Korean', () => {
   it('has every text of the code', () => {
-    assert.ok(asked().length > 500 && templates().length > 30, 'the search finds nothing any more');
+    assert.ok(asked().length > 500 && templates().length > 30, 'the search found too few strings');
     assert.deepEqual(
       [...asked(), ...templates()].filter((text) => korean[text] === undefined),
       [],

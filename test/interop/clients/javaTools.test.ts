@@ -41,7 +41,7 @@ describe("Kafka's command line tools", function () {
     await tool('TopicCommand', ['--alter', '--topic', topic, '--partitions', '5']);
     assert.match(await tool('TopicCommand', ['--describe', '--topic', topic]), /PartitionCount: 5/);
     await tool('TopicCommand', ['--delete', '--topic', topic]);
-    await eventually('gone', async () => {
+    await eventually('the topic deletion', async () => {
       const names = linesOf(await tool('TopicCommand', ['--list']));
       return names.includes(topic) ? undefined : true;
     });
@@ -58,7 +58,7 @@ describe("Kafka's command line tools", function () {
     const reassign = ['--reassignment-json-file', file];
     await tool('reassign.ReassignPartitionsCommand', [...reassign, '--execute']);
     await eventually(
-      'the move',
+      'the reassignment',
       async () => {
         const verify = [...reassign, '--verify', '--preserve-throttles'];
         const said = await tool('reassign.ReassignPartitionsCommand', verify);
@@ -113,7 +113,7 @@ describe("Kafka's command line tools", function () {
     const reset = ['--reset-offsets', '--to-earliest', '--execute', '--group', group, '--topic', topic];
     await tool('consumer.group.ConsumerGroupCommand', reset);
     const again = linesOf(await tool('consumer.ConsoleConsumer', consume));
-    assert.equal(again.length, 300, 'from the beginning once more');
+    assert.equal(again.length, 300, 'consumes from the beginning again');
     await tool('consumer.group.ConsumerGroupCommand', ['--delete', '--group', group]);
     assert.ok(!linesOf(await tool('consumer.group.ConsumerGroupCommand', ['--list'])).includes(group));
     shown.works('Messages');
@@ -186,7 +186,7 @@ describe("Kafka's command line tools", function () {
     } finally {
       await startBroker(3);
     }
-    await eventually('all (ISR)', async () => ((await lacking()).trim() === '' ? true : undefined), 60_000);
+    await eventually('a full ISR', async () => ((await lacking()).trim() === '' ? true : undefined), 60_000);
     shown.works('Administration', 'quorum');
   });
 });

@@ -60,7 +60,7 @@ describe('kafka-streams-groups', function () {
     await tool(...reset, '--to-earliest', '--delete-all-internal-topics', '--execute');
     assert.equal(last(await tool(...reset, '--to-current', '--dry-run')), '0');
     const changelog = `${groupId}-counts-changelog`;
-    await eventually(`the end of ${changelog}`, async () =>
+    await eventually(`the deletion of ${changelog}`, async () =>
       (await describeTopic(connection, changelog, 2)) === undefined ? true : undefined,
     );
     await tool('--delete', '--group', groupId);

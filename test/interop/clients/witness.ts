@@ -24,7 +24,7 @@ export function witness(client: string, version: () => Promise<string>): Witness
     });
     const result: ClientResult = { version: await version(), works: Object.fromEntries(ways) };
     if (process.env.EDDY_REWRITE === '1') writeResult(client, result);
-    else assert.deepEqual(readResults()[client], result, 'write the table of clients anew: EDDY_REWRITE=1');
+    else assert.deepEqual(readResults()[client], result, 'regenerate the client table with EDDY_REWRITE=1');
   });
   return {
     works(feature, ...ways) {

@@ -76,7 +76,7 @@ export class WordCount {
     const before = this.#lines.length;
     this.#child.stdin?.write(`${word}\n`);
     const answer = `${word} at `;
-    return eventually(`who has ${word}`, () =>
+    return eventually(`the owner of ${word}`, () =>
       this.#lines
         .slice(before)
         .find((line) => line.startsWith(answer))

@@ -47,7 +47,7 @@ describe('a topic with transactions', function () {
       });
       clean.defer(() => reading.cancel());
       await reading.run();
-      await eventually('all there is', () => reading.phase === 'live' || undefined);
+      await eventually('the end of the topic', () => reading.phase === 'live' || undefined);
       return () => store.list.all.map(words);
     };
     const committed = await show(false);
@@ -67,7 +67,7 @@ describe('a topic with transactions', function () {
 
     await open.commit();
     const later = [...seen, 'open 1', 'open 2', 'plain'];
-    await eventually('the rest', () => committed().length === later.length || undefined);
+    await eventually('the remaining messages', () => committed().length === later.length || undefined);
     await eventually('the end of the transaction', () => all().includes('open 1: committed') || undefined);
     await consumer.waitForCount(later.length);
     assert.deepEqual(committed(), later);

@@ -56,7 +56,7 @@ describe('a user with few rights at Apache Kafka', function () {
     // A writer may see where the topic begins and ends, and nothing in between.
     await clientOf(clean, plain('writer')).consume(reading, handlers);
     await lacks(
-      eventually('the end', () => errors[0]).then((error) => Promise.reject(error)),
+      eventually('an error', () => errors[0]).then((error) => Promise.reject(error)),
       `Read permission on topic "${topic}"`,
     );
     const nobody = clientOf(clean, plain('nobody'));
