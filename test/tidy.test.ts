@@ -25,26 +25,26 @@ describe('tidy', () => {
     {
       name: 'folders import only their allowed dependencies',
       rule: findForbiddenImports,
-      where: /^(src|webview)\//,
+      paths: /^(src|webview)\//,
     },
     {
       name: 'pure code uses no clock, randomness or async function',
       rule: findImpureCode,
-      where: /^src\//,
+      paths: /^src\//,
     },
-    { name: 'every file starts with a header comment', rule: findMissingHeader, where: /^(src|webview)\// },
-    { name: 'comments fit the line width', rule: findWideComments, where: /^(src|webview)\// },
+    { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
+    { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
     {
       name: 'functions do not exceed the maximum length',
       rule: findLongFunctions,
-      where: /^(src|webview)\//,
+      paths: /^(src|webview)\//,
     },
-    { name: 'no code bypasses the lint rules', rule: findLintBypasses, where: /^(src|webview)\// },
+    { name: 'no code bypasses the lint rules', rule: findLintBypasses, paths: /^(src|webview)\// },
   ];
-  for (const { name, rule, where } of rules) {
+  for (const { name, rule, paths } of rules) {
     it(name, () => {
-      const faults = sources.filter((path) => where.test(path)).flatMap((path) => rule(path, read(path)));
-      assert.deepEqual(faults, []);
+      const violations = sources.filter((path) => paths.test(path)).flatMap((path) => rule(path, read(path)));
+      assert.deepEqual(violations, []);
     });
   }
 
@@ -55,59 +55,59 @@ describe('tidy', () => {
 });
 
 describe('tidy rules bite', () => {
-  const bites = (name: string, faults: readonly string[]): void => {
-    it(name, () => assert.notEqual(faults.length, 0));
+  const itReports = (name: string, violations: readonly string[]): void => {
+    it(name, () => assert.notEqual(violations.length, 0));
   };
-  bites(
+  itReports(
     'reports an import of the server by the broker',
     findForbiddenImports('src/broker/a.ts', "import '../server/server.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of the broker by the protocol',
     findForbiddenImports('src/protocol/a.ts', "import '../broker/cluster.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of ui outside extension.ts',
     findForbiddenImports('src/client/a.ts', "import '../ui/tree.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of the broker by ui',
     findForbiddenImports('src/ui/dashboard/a.ts', "import '../../broker/broker.ts';"),
   );
-  bites(
+  itReports(
     'reports a value import of the server by ui',
     findForbiddenImports('src/ui/a.ts', "import { x } from '../server/control.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of the client by the webview',
     findForbiddenImports('webview/a.ts', "import type { A } from '../src/client/model.ts';"),
   );
-  bites(
+  itReports(
     'reports a value import of the dashboard protocol by the webview',
     findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/dashboardProtocol.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of a higher ui layer',
     findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of an impure base file by pure code',
     findForbiddenImports('src/scan/a.ts', "import '../base/retry.ts';"),
   );
-  bites(
+  itReports(
     'reports an import of an impure base file by the webview',
     findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
   );
   for (const text of ['Date.now()', 'new Date()', 'Math.random()', 'async () => 1', 'await a']) {
-    bites(`reports ${text} in pure code`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
+    itReports(`reports ${text} in pure code`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
   }
-  bites('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));
-  bites('reports a comment that is too wide', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
-  bites(
+  itReports('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));
+  itReports('reports a comment that is too wide', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
+  itReports(
     'reports a function that is too long',
     findLongFunctions('src/a.ts', `function a() {\n${'  b();\n'.repeat(71)}}\n`),
   );
-  bites(
+  itReports(
     'reports a method that is too long',
     findLongFunctions('src/a.ts', `class A {\n  b() {\n${'    c();\n'.repeat(71)}  }\n}\n`),
   );
@@ -117,7 +117,7 @@ describe('tidy rules bite', () => {
     '// biome-ignore lint/style/noRestrictedImports: reason',
     '// biome-ignore-all lint: reason',
   ]) {
-    bites(`reports a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
+    itReports(`reports a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
   }
 
   it('reports a cycle of three folders', () => {
@@ -178,7 +178,7 @@ describe('Biome reports an error', () => {
     ['noRestrictedImports', 'src/client', "export type { Uri } from 'vscode';"],
     ['noRestrictedImports', 'src/client', "await import('vscode');"],
   ];
-  const fileOf = (path: string, index: number) => (path.endsWith('.ts') ? path : `${path}/${index}.ts`);
+  const toFilePath = (path: string, index: number) => (path.endsWith('.ts') ? path : `${path}/${index}.ts`);
   let directory: string;
   let diagnostics: readonly { severity: string; category: string; location: { path: string } }[];
 
@@ -186,7 +186,7 @@ describe('Biome reports an error', () => {
     directory = mkdtempSync(join(tmpdir(), 'eddy-tidy-'));
     cpSync(join(root, '.config'), join(directory, '.config'), { recursive: true });
     for (const [index, [, folder, code]] of violations.entries()) {
-      const file = join(directory, fileOf(folder, index));
+      const file = join(directory, toFilePath(folder, index));
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, `${code}\n`);
     }
@@ -212,7 +212,7 @@ describe('Biome reports an error', () => {
       const reported = diagnostics
         .filter(
           ({ severity, location }) =>
-            severity === 'error' && basename(location.path) === basename(fileOf(folder, index)),
+            severity === 'error' && basename(location.path) === basename(toFilePath(folder, index)),
         )
         .map(({ category }) => basename(category));
       assert.ok(reported.includes(rule), `The reported rules are [${reported}].`);

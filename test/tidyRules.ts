@@ -68,7 +68,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
  * The folders and files with pure code. The lint configuration lists them in its `noRestrictedGlobals`
  * override.
  */
-const pure = lintConfig.overrides
+const purePaths = lintConfig.overrides
   .filter(({ linter }) => 'noRestrictedGlobals' in linter.rules.style)
   .flatMap(({ includes }) => includes.map((pattern) => pattern.replace('/**', '')));
 
@@ -76,8 +76,8 @@ const { lineWidth } = lintConfig.formatter;
 const maxFunctionLines = 70;
 
 export const findForbiddenImports: Rule = (path, text) =>
-  localImportsOf(path, text)
-    .filter(({ target, typeOnly }) => !mayReach(path, target, typeOnly))
+  findLocalImports(path, text)
+    .filter(({ target, typeOnly }) => !isImportAllowed(path, target, typeOnly))
     .map(({ target }) => `${path} may not import ${target}`);
 
 /**
@@ -137,9 +137,9 @@ export const findLongFunctions: Rule = (path, text) => {
 export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
   const dependencies = new Map<string, Set<string>>();
   for (const [path, text] of files) {
-    for (const { target, typeOnly } of localImportsOf(path, text)) {
+    for (const { target, typeOnly } of findLocalImports(path, text)) {
       if (typeOnly && isTypeBridge(path, target)) continue;
-      const [from, to] = siblingFoldersOf(path, target);
+      const [from, to] = findSiblingFolders(path, target);
       if (from === undefined || to === undefined || from.startsWith('src/broker/')) continue;
       dependencies.set(from, (dependencies.get(from) ?? new Set<string>()).add(to));
     }
@@ -158,7 +158,7 @@ export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
  * Returns the two folders at which the paths diverge, or none if the folder of one file contains the other
  * file.
  */
-function siblingFoldersOf(...paths: [string, string]): string[] {
+function findSiblingFolders(...paths: [string, string]): string[] {
   const [from = [], to = []] = paths.map((path) => path.split('/').slice(0, -1));
   const depth = from.findIndex((name, index) => name !== to[index]);
   return depth < 0 || depth >= to.length
@@ -172,7 +172,7 @@ interface Import {
   readonly typeOnly: boolean;
 }
 
-function localImportsOf(path: string, text: string): Import[] {
+function findLocalImports(path: string, text: string): Import[] {
   const pattern =
     /^(?:import|export)\s+(type\s+)?(?:[\w*{}\s,$]+?\s+from\s+)?['"]([^'"\n]+)['"]|\bimport\(\s*['"]([^'"\n]+)['"]\s*\)/gm;
   return [...text.matchAll(pattern)].flatMap(([, type, named, dynamic]) => {
@@ -186,7 +186,7 @@ function isTypeBridge(from: string, to: string): boolean {
   return typeBridges[to]?.some((folder) => isIn(from, folder)) ?? false;
 }
 
-function mayReach(from: string, to: string, typeOnly: boolean): boolean {
+function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
   if (isIn(to, 'src/base')) return isPure(to) || !(isPure(from) || isIn(from, 'webview'));
   if (typeOnly && isTypeBridge(from, to)) return true;
   if (isIn(from, 'webview')) return isIn(to, 'webview');
@@ -201,7 +201,7 @@ function mayReach(from: string, to: string, typeOnly: boolean): boolean {
 }
 
 function isPure(path: string): boolean {
-  return pure.some((folder) => isIn(path, folder));
+  return purePaths.some((folder) => isIn(path, folder));
 }
 
 function isIn(path: string, folder: string): boolean {

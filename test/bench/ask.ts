@@ -4,12 +4,12 @@ import { Reader } from '../../src/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
 import { type Api, type Decoded, decodeResponse, type Encodable } from '../../src/protocol/schema.ts';
 
-const longestFrame = 64 * 1024 * 1024;
+const maxFrameBytes = 64 * 1024 * 1024;
 
 /** One connection, which asks one thing after the other. */
-export interface Asker {
+export interface RawConnection {
   /** @returns undefined when the broker does not answer */
-  ask<A extends Api>(
+  request<A extends Api>(
     api: A,
     version: number,
     body: Encodable<A['request']>,
@@ -18,30 +18,30 @@ export interface Asker {
 }
 
 /** @param address `host:port` */
-export function askerOf(address: string): Asker {
+export function connectRaw(address: string): RawConnection {
   const [host = '', port] = address.split(':');
   const socket = connect({ host, port: Number(port), noDelay: true });
-  const frames = new FrameReader(longestFrame);
+  const frames = new FrameReader(maxFrameBytes);
   let isOpen = true;
-  let answered: (frame: Buffer | undefined) => void = () => {};
-  const end = (): void => {
+  let onFrame: (frame: Buffer | undefined) => void = () => {};
+  const onClose = (): void => {
     isOpen = false;
-    answered(undefined);
+    onFrame(undefined);
   };
-  socket.on('data', (chunk: Buffer) => frames.feed(chunk, (frame) => answered(frame)));
-  socket.on('error', end);
-  socket.on('close', end);
+  socket.on('data', (chunk: Buffer) => frames.feed(chunk, (frame) => onFrame(frame)));
+  socket.on('error', onClose);
+  socket.on('close', onClose);
   return {
-    async ask(api, version, body) {
+    async request(api, version, body) {
       if (!isOpen) return undefined;
-      const answer = new Promise<Buffer | undefined>((resolve) => {
-        answered = resolve;
+      const response = new Promise<Buffer | undefined>((resolve) => {
+        onFrame = resolve;
       });
       socket.cork();
       const header = { correlationId: 1, clientId: 'bench' };
       for (const part of encodeRequestFrame(api, version, header, body)) socket.write(part);
       socket.uncork();
-      const frame = await answer;
+      const frame = await response;
       if (frame === undefined) return undefined;
       const reader = new Reader(frame);
       decodeResponseHeader(reader, api, version);
@@ -56,14 +56,14 @@ export function askerOf(address: string): Asker {
  * @returns undefined when the broker does not answer.
  * @param address `host:port`
  */
-export async function ask<A extends Api>(
+export async function requestOnce<A extends Api>(
   address: string,
   api: A,
   version: number,
   body: Encodable<A['request']>,
 ): Promise<Decoded<A['response']> | undefined> {
-  const asker = askerOf(address);
-  const answer = await asker.ask(api, version, body);
-  asker.close();
-  return answer;
+  const connection = connectRaw(address);
+  const response = await connection.request(api, version, body);
+  connection.close();
+  return response;
 }

@@ -9,7 +9,7 @@ import { Worker } from 'node:worker_threads';
 import kafkajs from 'kafkajs';
 import { packageExtension } from '../../scripts/package.ts';
 import type { ControlEvent, ControlRequest } from '../../src/server/control.ts';
-import { heading, mebibyte, mebibytes, milliseconds, say } from './say.ts';
+import { mebibyte, mebibytes, milliseconds, printHeading, say } from './say.ts';
 
 const payloadBytes = 100 * mebibyte;
 const batchBytes = 64 * 1024;
@@ -18,9 +18,9 @@ class Cluster {
   readonly #worker = new Worker(join(import.meta.dirname, '..', '..', 'dist', 'worker.cjs'));
   #nextId = 1;
 
-  ask<Type extends ControlEvent['type']>(request: ControlRequest, expected: Type) {
+  request<Type extends ControlEvent['type']>(request: ControlRequest, expected: Type) {
     const id = this.#nextId++;
-    const answer = new Promise<Extract<ControlEvent, { type: Type }>>((resolve, reject) => {
+    const response = new Promise<Extract<ControlEvent, { type: Type }>>((resolve, reject) => {
       this.#worker.on('message', (event: ControlEvent) => {
         if (event.id !== id) return;
         if (event.type === expected) resolve(event as Extract<ControlEvent, { type: Type }>);
@@ -28,7 +28,7 @@ class Cluster {
       });
     });
     this.#worker.postMessage({ ...request, id });
-    return answer;
+    return response;
   }
 
   async start(): Promise<readonly string[]> {
@@ -40,7 +40,7 @@ class Cluster {
       memoryLimitMebibytes: 16_384,
       topics: [{ name: 'bench', partitions: 3 }],
     };
-    const { brokers } = await this.ask({ type: 'start', options }, 'listening');
+    const { brokers } = await this.request({ type: 'start', options }, 'listening');
     return brokers.map(({ host, port }) => `${host}:${port}`);
   }
 
@@ -49,22 +49,22 @@ class Cluster {
   }
 }
 
-heading('In the editor');
+printHeading('In the editor');
 say('VSIX', `${(statSync(await packageExtension()).size / 1024).toFixed(0)} KB`);
 const residentBefore = process.memoryUsage().rss;
-const began = performance.now();
+const startMs = performance.now();
 const cluster = new Cluster();
 const brokers = await cluster.start();
-say('worker thread startup until three brokers are ready', milliseconds(performance.now() - began));
-const rest = await cluster.ask({ type: 'status' }, 'status');
-say('additional memory of the idle cluster', mebibytes(rest.memory.residentBytes - residentBefore));
+say('worker thread startup until three brokers are ready', milliseconds(performance.now() - startMs));
+const idle = await cluster.request({ type: 'status' }, 'status');
+say('additional memory of the idle cluster', mebibytes(idle.memory.residentBytes - residentBefore));
 
 const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.ERROR });
 const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
 await producer.connect();
 await measureRate(1_000, 100);
 await fill();
-const full = await cluster.ask({ type: 'status' }, 'status');
+const full = await cluster.request({ type: 'status' }, 'status');
 say('log bytes, three replicas summed', mebibytes(full.memory.logBytes));
 say('memory, including the producer', mebibytes(full.memory.residentBytes));
 await producer.disconnect();
@@ -77,9 +77,9 @@ async function measureRate(perRequest: number, requests: number): Promise<void> 
     value: 'v'.repeat(100),
   }));
   for (let warm = 0; warm < 20; warm += 1) await producer.send({ topic: 'bench', acks: -1, messages });
-  const from = performance.now();
+  const startMs = performance.now();
   for (let sent = 0; sent < requests; sent += 1) await producer.send({ topic: 'bench', acks: -1, messages });
-  const rate = (requests * perRequest) / ((performance.now() - from) / 1000);
+  const rate = (requests * perRequest) / ((performance.now() - startMs) / 1000);
   say(
     'KafkaJS, acks=all, RF 3, 100-byte messages, 1,000 per request',
     `${Math.round(rate).toLocaleString('en')} msg/s`,

@@ -12,9 +12,9 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compileJava, javaFlags } from '../interop/javaPrograms.ts';
-import { ask } from './ask.ts';
+import { requestOnce } from './ask.ts';
 import { startEddy, startServer } from './processes.ts';
-import { heading, median, milliseconds, say } from './say.ts';
+import { median, milliseconds, printHeading, say } from './say.ts';
 
 interface Cluster {
   /** `host:port,…` */
@@ -23,14 +23,14 @@ interface Cluster {
 }
 
 const rounds = 5;
-const atOnce = 4;
+const parallelClusters = 4;
 const topic = 'first';
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 const embedded = await compileJava('java-embedded');
-const peers: Readonly<Record<string, () => Promise<Cluster>>> = {
-  'Eddy, one broker': () => eddy(1),
-  'Eddy, three brokers': () => eddy(3),
+const candidates: Readonly<Record<string, () => Promise<Cluster>>> = {
+  'Eddy, one broker': () => startEddyCluster(1),
+  'Eddy, three brokers': () => startEddyCluster(3),
   'Spring’s embedded Kafka, one broker': async () => {
     const { ready, end } = await startServer('java', [...javaFlags, '-cp', embedded, 'EmbeddedKafka']);
     return { servers: ready, end };
@@ -41,25 +41,26 @@ const peers: Readonly<Record<string, () => Promise<Cluster>>> = {
   },
 };
 
-const alone = new Map<string, number[]>();
-const together = new Map<string, number[]>();
+const singleSamples = new Map<string, number[]>();
+const parallelSamples = new Map<string, number[]>();
 for (let round = 0; round < rounds; round += 1) {
-  for (const [name, start] of Object.entries(peers)) {
-    note(alone, name, await untilFirstMessage(start, 1));
-    note(together, name, await untilFirstMessage(start, atOnce));
+  for (const [name, start] of Object.entries(candidates)) {
+    addSample(singleSamples, name, await timeToFirstMessage(start, 1));
+    addSample(parallelSamples, name, await timeToFirstMessage(start, parallelClusters));
   }
 }
-heading('Startup until the first acknowledged message', 'one cluster', 'four in parallel');
-for (const name of Object.keys(peers)) say(name, figure(alone, name), figure(together, name));
+printHeading('Startup until the first acknowledged message', 'one cluster', 'four in parallel');
+for (const name of Object.keys(candidates))
+  say(name, formatMedian(singleSamples, name), formatMedian(parallelSamples, name));
 
-async function eddy(brokers: number): Promise<Cluster> {
+async function startEddyCluster(brokers: number): Promise<Cluster> {
   const { ready, end } = await startEddy(['--brokers', String(brokers)]);
   return { servers: ready, end };
 }
 
 /** Of the slowest. */
-async function untilFirstMessage(start: () => Promise<Cluster>, count: number): Promise<number> {
-  const began = performance.now();
+async function timeToFirstMessage(start: () => Promise<Cluster>, count: number): Promise<number> {
+  const startMs = performance.now();
   const clusters = await Promise.all(
     Array.from({ length: count }, async () => {
       const cluster = await start();
@@ -67,37 +68,39 @@ async function untilFirstMessage(start: () => Promise<Cluster>, count: number): 
       return cluster;
     }),
   );
-  const took = performance.now() - began;
+  const elapsedMs = performance.now() - startMs;
   await Promise.all(clusters.map((cluster) => cluster.end()));
-  return took;
+  return elapsedMs;
 }
 
 /** Makes a topic and sends one message at acks=all, as soon as somebody takes it. */
 async function publish(address: string): Promise<void> {
-  const deadline = performance.now() + patienceMs;
+  const deadline = performance.now() + timeoutMs;
   const record = { key: null, value: Buffer.from('first'), timestamp: Date.now() };
   const partitionData = [{ index: 0, records: encodeBatch({ records: [record] }) }];
   const topicData = [{ name: topic, topicId: zeroUuid, partitionData }];
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1 }];
-  await ask(address, createTopicsApi, 7, { topics });
+  await requestOnce(address, createTopicsApi, 7, { topics });
   while (performance.now() < deadline) {
-    const found = await ask(address, metadataApi, 12, { topics: [{ name: topic, topicId: zeroUuid }] });
-    const leaderId = found?.topics[0]?.partitions[0]?.leaderId;
-    const leader = found?.brokers.find(({ nodeId }) => nodeId === leaderId);
+    const metadata = await requestOnce(address, metadataApi, 12, {
+      topics: [{ name: topic, topicId: zeroUuid }],
+    });
+    const leaderId = metadata?.topics[0]?.partitions[0]?.leaderId;
+    const leader = metadata?.brokers.find(({ nodeId }) => nodeId === leaderId);
     if (leader !== undefined) {
       const request = { transactionalId: null, acks: -1, timeoutMs: 30_000, topicData };
-      const answer = await ask(`${leader.host}:${leader.port}`, produceApi, 9, request);
-      if (answer?.responses[0]?.partitionResponses[0]?.errorCode === 0) return;
+      const response = await requestOnce(`${leader.host}:${leader.port}`, produceApi, 9, request);
+      if (response?.responses[0]?.partitionResponses[0]?.errorCode === 0) return;
     }
     await sleep(5);
   }
-  throw new Error(`no message was acknowledged by ${address} in ${patienceMs} ms`);
+  throw new Error(`no message was acknowledged by ${address} in ${timeoutMs} ms`);
 }
 
-function note(figures: Map<string, number[]>, name: string, value: number): void {
-  figures.set(name, [...(figures.get(name) ?? []), value]);
+function addSample(samples: Map<string, number[]>, name: string, value: number): void {
+  samples.set(name, [...(samples.get(name) ?? []), value]);
 }
 
-function figure(figures: ReadonlyMap<string, number[]>, name: string): string {
-  return milliseconds(median(figures.get(name) ?? []));
+function formatMedian(samples: ReadonlyMap<string, number[]>, name: string): string {
+  return milliseconds(median(samples.get(name) ?? []));
 }

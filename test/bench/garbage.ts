@@ -4,21 +4,26 @@
  */
 import { startEddy } from './processes.ts';
 import { replay } from './replay.ts';
-import { leaderPort, produceRequest, topic } from './requests.ts';
-import { heading, median, milliseconds, say } from './say.ts';
+import { findLeaderPort, produceRequest, topic } from './requests.ts';
+import { median, milliseconds, printHeading, say } from './say.ts';
 
 const batches = 200_000;
-const requestsOnTheWay = 64;
+const requestsInFlight = 64;
 
 // What is measured is all that is held, not what a user would allow.
 const eddy = await startEddy(['--topic', `${topic}:1`, '--memory-limit', '16384'], ['--trace-gc']);
-const port = await leaderPort(eddy.ready);
-const duringStart = eddy.printed.length;
-await replay({ port, frame: produceRequest(1), requests: batches, onTheWay: requestsOnTheWay });
+const port = await findLeaderPort(eddy.ready);
+const startupLineCount = eddy.printed.length;
+await replay({ port, frame: produceRequest(1), requests: batches, maxInFlight: requestsInFlight });
 const pauses = eddy.printed
-  .slice(duringStart)
+  .slice(startupLineCount)
   .flatMap((line) => /([\d.]+) \/ [\d.]+ ms/.exec(line)?.[1] ?? []);
-const lengths = pauses.map(Number);
-heading('GC pauses with up to 200,000 live batches of 1 KB', 'longest', 'median', 'count');
-say('three brokers', milliseconds(Math.max(...lengths)), milliseconds(median(lengths)), `${lengths.length}`);
+const pausesMs = pauses.map(Number);
+printHeading('GC pauses with up to 200,000 live batches of 1 KB', 'longest', 'median', 'count');
+say(
+  'three brokers',
+  milliseconds(Math.max(...pausesMs)),
+  milliseconds(median(pausesMs)),
+  `${pausesMs.length}`,
+);
 await eddy.end();

@@ -8,7 +8,7 @@ import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
 import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shopData } from '../unit/kafkaFile/service/support.ts';
-import { heading, median, milliseconds, say, sayGrowth } from './say.ts';
+import { median, milliseconds, printGrowthRow, printHeading, say } from './say.ts';
 
 const megabyte = 1_000_000;
 const smallBytes = megabyte / 2;
@@ -34,23 +34,23 @@ const kinds: Readonly<Record<string, readonly [start: string, repeated: string]>
   'blocks that lack ###': [head, `{}\n${head}`],
 };
 
-heading('Parsing 5,000 lines and completing at their end', 'first', 'median');
-const above = `${head}headers: source=web\n${json}\n###\n`.repeat(1000) + head;
+printHeading('Parsing 5,000 lines and completing at their end', 'first', 'median');
+const precedingText = `${head}headers: source=web\n${json}\n###\n`.repeat(1000) + head;
 for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{']) {
-  const text = above + typed;
+  const text = precedingText + typed;
   const run = () => getCompletions(getCursorContext(parseKafkaFile(text), text.length), shopData);
-  const times = Array.from({ length: rounds }, () => timeOf(run).milliseconds);
+  const times = Array.from({ length: rounds }, () => measureCpuTime(run).milliseconds);
   say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
 }
 
-heading('CPU time for .kafka files', '0.5 MB', '5 MB', 'growth');
+printHeading('CPU time for .kafka files', '0.5 MB', '5 MB', 'growth');
 for (const [name, [start, repeated]] of Object.entries(kinds)) {
   const [small, large] = [smallBytes, smallBytes * 10].map((size) =>
     measure(start + repeated.repeat(Math.ceil(size / repeated.length))),
   );
   if (small === undefined || large === undefined) continue;
-  sayGrowth(name, small.first, large.first);
-  sayGrowth('  an edit in the middle', small.edit, large.edit);
+  printGrowthRow(name, small.first, large.first);
+  printGrowthRow('  an edit in the middle', small.edit, large.edit);
 }
 
 function measure(text: string): { readonly first: number; readonly edit: number } {
@@ -58,28 +58,34 @@ function measure(text: string): { readonly first: number; readonly edit: number 
   const first: number[] = [];
   const edit: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const opened = timeOf(() => look(text));
+    const opened = measureCpuTime(() => parseAndDiagnose(text));
     first.push(opened.milliseconds);
     const edited = `${text.slice(0, middle)}x${text.slice(middle)}`;
-    edit.push(timeOf(() => look(edited, opened.result)).milliseconds);
+    edit.push(measureCpuTime(() => parseAndDiagnose(edited, opened.result)).milliseconds);
   }
   return { first: median(first), edit: median(edit) };
 }
 
-function look(text: string, before?: ReturnType<typeof parseKafkaFile>): ReturnType<typeof parseKafkaFile> {
-  const file = parseKafkaFile(text, before);
+function parseAndDiagnose(
+  text: string,
+  previous?: ReturnType<typeof parseKafkaFile>,
+): ReturnType<typeof parseKafkaFile> {
+  const file = parseKafkaFile(text, previous);
   diagnoseFile(file);
   return file;
 }
 
-function timeOf<Result>(run: () => Result): { readonly result: Result; readonly milliseconds: number } {
-  const began = processorTime();
+function measureCpuTime<Result>(run: () => Result): {
+  readonly result: Result;
+  readonly milliseconds: number;
+} {
+  const startMs = threadCpuTimeMs();
   const result = run();
-  return { result, milliseconds: processorTime() - began };
+  return { result, milliseconds: threadCpuTimeMs() - startMs };
 }
 
 /** Of this thread alone: others may be busy, too. */
-function processorTime(): number {
+function threadCpuTimeMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }

@@ -5,10 +5,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface GeneratedFolder {
-  readonly what: string;
+  readonly description: string;
   readonly files: number;
   /** One file in so many names a topic; 0 for none. */
-  readonly everyNth: number;
+  readonly topicInterval: number;
   readonly kinds: readonly ((id: string, topic: string | undefined) => SourceFile)[];
 }
 
@@ -16,24 +16,24 @@ const mixed = [java, typescript, python, yaml, text];
 const filesPerModule = 60;
 
 export const generatedFolders: readonly GeneratedFolder[] = [
-  { what: 'without Kafka', files: 20_000, everyNth: 0, kinds: mixed },
-  { what: 'of services, a topic in every twelfth', files: 3_600, everyNth: 12, kinds: mixed },
+  { description: 'without Kafka', files: 20_000, topicInterval: 0, kinds: mixed },
+  { description: 'of services, a topic in every twelfth', files: 3_600, topicInterval: 12, kinds: mixed },
   {
-    what: 'of Java that all import Kafka, a topic in every fifth',
+    description: 'of Java that all import Kafka, a topic in every fifth',
     files: 6_000,
-    everyNth: 5,
+    topicInterval: 5,
     kinds: [kafkaTool],
   },
-  { what: 'of Kotlin, a topic in every fifth', files: 1_000, everyNth: 5, kinds: [kotlin] },
+  { description: 'of Kotlin, a topic in every fifth', files: 1_000, topicInterval: 5, kinds: [kotlin] },
 ];
 
-export function generate(root: string, { files, everyNth, kinds }: GeneratedFolder): void {
+export function generateFolder(root: string, { files, topicInterval, kinds }: GeneratedFolder): void {
   for (let file = 0; file < files; file += 1) {
     const [index, number] = [Math.floor(file / filesPerModule), file % filesPerModule];
     const module = join(root, `module${index}`, 'src');
     mkdirSync(module, { recursive: true });
     const kind = kinds[number % kinds.length] ?? typescript;
-    const hasTopic = everyNth > 0 && number % everyNth === 0;
+    const hasTopic = topicInterval > 0 && number % topicInterval === 0;
     const { name, text } = kind(
       `${index}x${number}`,
       hasTopic ? `shop.area${index}.event.thing_${number}.v1` : undefined,

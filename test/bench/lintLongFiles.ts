@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { say } from './say.ts';
 
 interface LongFile {
-  readonly what: string;
+  readonly description: string;
   readonly name: string;
   /** Lines, or names, at the smaller length. */
   readonly count: number;
@@ -19,66 +19,68 @@ interface LongFile {
 
 const files: readonly LongFile[] = [
   {
-    what: 'lines of .properties',
+    description: 'lines of .properties',
     name: 'a.properties',
     count: 1_000,
-    text: (count) => `kafka.acks=all\n${lines(count, (one) => `app.area${one}.topic=shop.thing_${one}.v1`)}`,
+    text: (count) =>
+      `kafka.acks=all\n${lines(count, (index) => `app.area${index}.topic=shop.thing_${index}.v1`)}`,
   },
   {
-    what: 'lines of YAML',
+    description: 'lines of YAML',
     name: 'a.yml',
     count: 1_000,
-    text: (count) => `kafka:\n${lines(count, (one) => `  topic${one}: shop.thing_${one}.v1`)}`,
+    text: (count) => `kafka:\n${lines(count, (index) => `  topic${index}: shop.thing_${index}.v1`)}`,
   },
   {
-    what: 'commands of a shell script',
+    description: 'commands of a shell script',
     name: 'a.sh',
     count: 1_000,
-    text: (count) => lines(count, (one) => `kafka-topics.sh --create --topic shop.thing_${one}.v1`),
+    text: (count) => lines(count, (index) => `kafka-topics.sh --create --topic shop.thing_${index}.v1`),
   },
   {
-    what: 'topics in one TypeScript variable',
+    description: 'topics in one TypeScript variable',
     name: 'a.ts',
     count: 400,
     text: (count) =>
-      `import { Kafka } from 'kafkajs';\nlet topic = 'a';\n${lines(count, (one) => `topic = 't${one}';\nawait producer.send({ topic, messages: [] });`)}`,
+      `import { Kafka } from 'kafkajs';\nlet topic = 'a';\n${lines(count, (index) => `topic = 't${index}';\nawait producer.send({ topic, messages: [] });`)}`,
   },
   {
-    what: 'versions of one topic in Java',
+    description: 'versions of one topic in Java',
     name: 'A.java',
     count: 400,
     text: (count) =>
-      `import org.springframework.kafka.annotation.KafkaListener;\nclass A {\n${lines(count, (one) => `  @KafkaListener(topics = "orders.v${one}") void on${one}(String order) {}`)}}\n`,
+      `import org.springframework.kafka.annotation.KafkaListener;\nclass A {\n${lines(count, (index) => `  @KafkaListener(topics = "orders.v${index}") void on${index}(String order) {}`)}}\n`,
   },
   {
-    what: 'calls in a minified bundle (skipped)',
+    description: 'calls in a minified bundle (skipped)',
     name: 'a.js',
     count: 4_000,
-    text: (count) => lines(count, (one) => `require("kafkajs").a${one}({topic:"a"});`).replaceAll('\n', ''),
+    text: (count) =>
+      lines(count, (index) => `require("kafkajs").a${index}({topic:"a"});`).replaceAll('\n', ''),
   },
 ];
 
 export function measureLongFiles(cli: string): void {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-bench-long-'));
   try {
-    for (const { what, name, count, text } of files) {
+    for (const { description, name, count, text } of files) {
       const path = join(folder, name);
-      const [empty, once, tenfold] = [0, count, count * 10].map((length) => {
+      const [empty, base, tenfold] = [0, count, count * 10].map((length) => {
         writeFileSync(path, length === 0 ? '' : text(length));
-        return costOf(cli, path);
+        return measureLint(cli, path);
       });
-      if (empty === undefined || once === undefined || tenfold === undefined) continue;
-      const cost = ({ milliseconds, mebibytes }: Cost) =>
+      if (empty === undefined || base === undefined || tenfold === undefined) continue;
+      const formatUsage = ({ milliseconds, mebibytes }: ProcessUsage) =>
         `${Math.max(0, milliseconds - empty.milliseconds).toFixed(0)} ms, ${Math.max(0, mebibytes - empty.mebibytes).toFixed(0)} MiB`;
-      say(`lint of ${count.toLocaleString('en')} ${what}`, cost(once));
-      say('  ten times as many', cost(tenfold));
+      say(`lint of ${count.toLocaleString('en')} ${description}`, formatUsage(base));
+      say('  ten times as many', formatUsage(tenfold));
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-interface Cost {
+interface ProcessUsage {
   /** Of the processor, so that it does not depend on what else the machine does. */
   readonly milliseconds: number;
   /** The most that the process had at once. */
@@ -86,15 +88,15 @@ interface Cost {
 }
 
 /** Says at the end of a process what it took, as the last line of its standard error. */
-const tell = `import { writeSync } from 'node:fs';
+const usageReporter = `import { writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 if (isMainThread) process.on('exit', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   writeSync(2, '\\n' + (userCPUTime + systemCPUTime) + ' ' + maxRSS);
 });`;
 
-export function costOf(cli: string, path: string, env = process.env): Cost {
-  const args = ['--import', `data:text/javascript,${encodeURIComponent(tell)}`, cli, 'lint', path];
+export function measureLint(cli: string, path: string, env = process.env): ProcessUsage {
+  const args = ['--import', `data:text/javascript,${encodeURIComponent(usageReporter)}`, cli, 'lint', path];
   const { status, stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8', env });
   // 1 is what it says of its findings, not of itself.
   if (status !== 0 && status !== 1) throw new Error(`lint: ${stderr}`);
@@ -104,6 +106,6 @@ export function costOf(cli: string, path: string, env = process.env): Cost {
   return { milliseconds: microseconds / 1_000, mebibytes: kibibytes / 1_024 };
 }
 
-function lines(count: number, line: (one: number) => string): string {
-  return Array.from({ length: count }, (_, one) => `${line(one)}\n`).join('');
+function lines(count: number, line: (index: number) => string): string {
+  return Array.from({ length: count }, (_, index) => `${line(index)}\n`).join('');
 }

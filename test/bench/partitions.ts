@@ -12,11 +12,11 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { askerOf } from './ask.ts';
+import { connectRaw } from './ask.ts';
 import { mebibyte, say } from './say.ts';
-import { startForBench } from './startForBench.ts';
+import { startInProcessCluster } from './startForBench.ts';
 
-type Figures = Readonly<Record<string, number>>;
+type Measurements = Readonly<Record<string, number>>;
 
 const sizes = [1_000, 10_000] as const;
 /**
@@ -34,93 +34,99 @@ const rows: readonly (readonly [part: string, what: string, figure: string, unit
 ];
 
 const [part, size] = process.argv.slice(2);
-if (part === 'partitions') tell(await measurePartitions(Number(size)));
-else if (part === 'topics') tell(await measureTopics(Number(size)));
+if (part === 'partitions') printAndExit(await measurePartitions(Number(size)));
+else if (part === 'topics') printAndExit(await measureTopics(Number(size)));
 else {
-  const figures = new Map(
-    ['partitions', 'topics'].map((each) => [each, sizes.map((count) => measure(each, count))]),
+  const results = new Map(
+    ['partitions', 'topics'].map((scenario) => [scenario, sizes.map((count) => measure(scenario, count))]),
   );
   say('', sizes.map((count) => count.toLocaleString('en').padStart(10)).join(''));
-  for (const [each, what, name, unit] of rows) {
-    const found = figures.get(each)?.map((figure) => figure[name]?.toFixed(1).padStart(10)) ?? [];
-    say(what, `${found.join('')} ${unit}`);
+  for (const [scenario, label, name, unit] of rows) {
+    const cells = results.get(scenario)?.map((figure) => figure[name]?.toFixed(1).padStart(10)) ?? [];
+    say(label, `${cells.join('')} ${unit}`);
   }
 }
 
-function measure(each: string, count: number): Figures {
-  const { stdout } = spawnSync(process.execPath, [...nodeFlags, import.meta.filename, each, String(count)], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  return JSON.parse(String(stdout)) as Figures;
+function measure(scenario: string, count: number): Measurements {
+  const { stdout } = spawnSync(
+    process.execPath,
+    [...nodeFlags, import.meta.filename, scenario, String(count)],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
+  return JSON.parse(String(stdout)) as Measurements;
 }
 
-function tell(figures: Figures): never {
-  process.stdout.write(JSON.stringify(figures));
+function printAndExit(results: Measurements): never {
+  process.stdout.write(JSON.stringify(results));
   process.exit();
 }
 
-async function measurePartitions(count: number): Promise<Figures> {
+async function measurePartitions(count: number): Promise<Measurements> {
   setFlagsFromString('--expose_gc');
   const collectGarbage = runInNewContext('gc') as () => void;
-  const server = await startForBench([{ name: 'probe', partitions: 1 }]);
+  const server = await startInProcessCluster([{ name: 'probe', partitions: 1 }]);
   /** Live: what the collector keeps, buffers included. */
-  const settled = (): { readonly live: number; readonly resident: number } => {
+  const measureMemory = (): { readonly live: number; readonly resident: number } => {
     // The first time lets go of buffers, the second waits until they are gone.
     collectGarbage();
     collectGarbage();
     const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
     return { live: (heapUsed + arrayBuffers) / mebibyte, resident: rss / mebibyte };
   };
-  const before = settled();
+  const before = measureMemory();
   for (let topic = 0; topic < 10; topic += 1) {
     await server.createTopics([{ name: `wide-${topic}`, partitions: count / 10 }]);
   }
-  const after = settled();
+  const after = measureMemory();
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
-  const latency = await recordLatency(addresses);
+  const latency = await measureProduceLatency(addresses);
   return { live: after.live - before.live, resident: after.resident - before.resident, latency };
 }
 
 /** Milliseconds, the median of some hundred records sent one after the other. */
-async function recordLatency(addresses: readonly string[]): Promise<number> {
-  const any = askerOf(addresses[0] ?? '');
-  const metadata = await any.ask(metadataApi, 12, { topics: [{ name: 'probe', topicId: zeroUuid }] });
-  any.close();
-  const leader = askerOf(addresses[(metadata?.topics[0]?.partitions[0]?.leaderId ?? 1) - 1] ?? '');
+async function measureProduceLatency(addresses: readonly string[]): Promise<number> {
+  const bootstrap = connectRaw(addresses[0] ?? '');
+  const metadata = await bootstrap.request(metadataApi, 12, {
+    topics: [{ name: 'probe', topicId: zeroUuid }],
+  });
+  bootstrap.close();
+  const leader = connectRaw(addresses[(metadata?.topics[0]?.partitions[0]?.leaderId ?? 1) - 1] ?? '');
   const records = encodeBatch({ records: [{ key: null, value: Buffer.from('x'), timestamp: Date.now() }] });
   const topicData = [{ name: 'probe', topicId: zeroUuid, partitionData: [{ index: 0, records }] }];
   const times: number[] = [];
   for (let record = 0; record < 500; record += 1) {
-    const began = performance.now();
-    await leader.ask(produceApi, 9, { transactionalId: null, acks: -1, timeoutMs: 30_000, topicData });
-    times.push(performance.now() - began);
+    const startMs = performance.now();
+    await leader.request(produceApi, 9, { transactionalId: null, acks: -1, timeoutMs: 30_000, topicData });
+    times.push(performance.now() - startMs);
   }
   leader.close();
   return times.toSorted((a, b) => a - b)[times.length / 2] ?? 0;
 }
 
-async function measureTopics(count: number): Promise<Figures> {
-  const server = await startForBench();
+async function measureTopics(count: number): Promise<Measurements> {
+  const server = await startInProcessCluster();
   const brokers = server.listening.map(({ host, port }) => `${host}:${port}`);
   const kafka = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING, requestTimeout: 600_000 });
   const admin = kafka.admin();
   await admin.connect();
   const topics = Array.from({ length: count }, (_, index) => ({ topic: `topic-${index}`, numPartitions: 1 }));
-  const began = performance.now();
+  const startMs = performance.now();
   const usedBefore = process.cpuUsage();
   await admin.createTopics({ topics, timeout: 600_000 });
-  const seconds = (performance.now() - began) / 1_000;
-  const processor = processorSeconds(usedBefore);
+  const seconds = (performance.now() - startMs) / 1_000;
+  const processor = cpuSecondsSince(usedBefore);
   await admin.disconnect();
   await sleep(1_000);
-  const restsSince = performance.now();
-  const usedAtRest = process.cpuUsage();
+  const idleSinceMs = performance.now();
+  const usedBeforeIdle = process.cpuUsage();
   await sleep(6_000);
-  const idle = (100 * processorSeconds(usedAtRest)) / ((performance.now() - restsSince) / 1_000);
+  const idle = (100 * cpuSecondsSince(usedBeforeIdle)) / ((performance.now() - idleSinceMs) / 1_000);
   return { seconds, processor, idle };
 }
 
-function processorSeconds(since: NodeJS.CpuUsage): number {
+function cpuSecondsSince(since: NodeJS.CpuUsage): number {
   const { user, system } = process.cpuUsage(since);
   return (user + system) / 1_000_000;
 }

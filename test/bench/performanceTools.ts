@@ -10,7 +10,7 @@ import { resolveJars } from '../interop/mavenJars.ts';
 const pom = join(import.meta.dirname, '..', 'interop', 'java-tools', 'pom.xml');
 const source = join(import.meta.dirname, 'PerformanceTools.java');
 
-export interface Produced {
+export interface ProduceMeasurement {
   readonly messagesPerSecond: number;
   /**
    * Milliseconds from send to acknowledgement, once the connections stand; NaN when nothing was to warm up.
@@ -23,11 +23,11 @@ export interface ProduceOptions {
   readonly messages: number;
   readonly bytes: number;
   /** Messages a second; as many as go through when left out. */
-  readonly pace?: number;
+  readonly messagesPerSecond?: number;
   /** Of the messages, the first that do not count for latencies. */
-  readonly warmUp?: number;
-  /** Milliseconds that the client waits for more messages before it sends (`linger.ms`). */
-  readonly linger?: number;
+  readonly warmUpMessages?: number;
+  /** Milliseconds that the client waits for more messages before it sends (`lingerMs.ms`). */
+  readonly lingerMs?: number;
 }
 
 export class PerformanceTools {
@@ -47,17 +47,19 @@ export class PerformanceTools {
   }
 
   /** At acks=all. @param servers `host:port,…` */
-  async produce(servers: string, options: ProduceOptions): Promise<Produced> {
-    const { topic, messages, bytes, pace = -1, warmUp = 0, linger = 5 } = options;
-    const size = `--num-records ${messages} --record-size ${bytes} --warmup-records ${warmUp}`;
-    const properties = `--command-property acks=all linger.ms=${linger} bootstrap.servers=${servers}`;
-    const printed = await this.#run(`produce --topic ${topic} ${size} --throughput ${pace} ${properties}`);
+  async produce(servers: string, options: ProduceOptions): Promise<ProduceMeasurement> {
+    const { topic, messages, bytes, messagesPerSecond = -1, warmUpMessages = 0, lingerMs = 5 } = options;
+    const size = `--num-records ${messages} --record-size ${bytes} --warmup-records ${warmUpMessages}`;
+    const properties = `--command-property acks=all linger.ms=${lingerMs} bootstrap.servers=${servers}`;
+    const printed = await this.#run(
+      `produce --topic ${topic} ${size} --throughput ${messagesPerSecond} ${properties}`,
+    );
     const summary = printed.findLast((line) => line.includes('99th')) ?? '';
     return {
-      messagesPerSecond: figure(summary, /([\d.]+) records\/sec/),
+      messagesPerSecond: extractNumber(summary, /([\d.]+) records\/sec/),
       latency: {
-        average: figure(summary, /([\d.]+) ms avg/),
-        p99: figure(summary, /(\d+) ms 99th/),
+        average: extractNumber(summary, /([\d.]+) ms avg/),
+        p99: extractNumber(summary, /(\d+) ms 99th/),
       },
     };
   }
@@ -86,6 +88,6 @@ export class PerformanceTools {
   }
 }
 
-function figure(text: string, pattern: RegExp): number {
+function extractNumber(text: string, pattern: RegExp): number {
   return Number(pattern.exec(text)?.[1]);
 }

@@ -32,8 +32,8 @@ export function startProcess(...args: readonly string[]): Promise<ServerProcess>
 /** Runs a program until it prints `ready …`. */
 export async function startServer(program: string, args: readonly string[]): Promise<ServerProcess> {
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'ignore'] });
-  const abandon = (): boolean => child.kill('SIGKILL');
-  process.once('exit', abandon);
+  const kill = (): boolean => child.kill('SIGKILL');
+  process.once('exit', kill);
   const printed: string[] = [];
   const ready = await new Promise<string>((resolve, reject) => {
     child.once('exit', () => reject(new Error(`${args.join(' ')} ended: ${printed.join('\n')}`)));
@@ -46,7 +46,7 @@ export async function startServer(program: string, args: readonly string[]): Pro
     const ended = once(child, 'exit');
     child.kill('SIGKILL');
     await ended;
-    process.off('exit', abandon);
+    process.off('exit', kill);
   };
   return { processIds: child.pid === undefined ? [] : [child.pid], ready, printed, end };
 }
@@ -72,7 +72,7 @@ export function cpuSeconds(processIds: readonly number[]): number {
 }
 
 /** The most memory that the processes have ever had, each for itself. Linux only. */
-export function mostResidentBytes(processIds: readonly number[]): number {
+export function peakResidentBytes(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
     const status = readFileSync(`/proc/${processId}/status`, 'utf8');
     return Number(/VmHWM:\s+(\d+) kB/.exec(status)?.[1]) * 1024;

@@ -5,8 +5,8 @@
 import { createServer } from 'node:net';
 import { FrameReader } from '../../src/protocol/frames.ts';
 
-const answer = Buffer.alloc(4 + Number(process.argv[2]));
-answer.writeInt32BE(answer.length - 4);
+const response = Buffer.alloc(4 + Number(process.argv[2]));
+response.writeInt32BE(response.length - 4);
 
 const server = createServer((socket) => {
   socket.setNoDelay(true);
@@ -14,7 +14,7 @@ const server = createServer((socket) => {
   socket.on('error', () => socket.destroy());
   socket.on('data', (chunk: Buffer) => {
     socket.cork();
-    frames.feed(chunk, () => socket.write(answer));
+    frames.feed(chunk, () => socket.write(response));
     socket.uncork();
   });
 });

@@ -4,33 +4,33 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 
-interface Replay {
+interface ReplayOptions {
   readonly port: number;
   readonly frame: Buffer;
   readonly requests: number;
   /** How many may be unanswered at a time. */
-  readonly onTheWay: number;
+  readonly maxInFlight: number;
 }
 
 /** Resolves with the last answer. */
-export async function replay({ port, frame, requests, onTheWay }: Replay): Promise<void> {
+export async function replay({ port, frame, requests, maxInFlight }: ReplayOptions): Promise<void> {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   await once(socket, 'connect');
-  const count = answerCounter();
-  let sent = Math.min(onTheWay, requests);
-  let answered = 0;
+  const countFrames = createFrameCounter();
+  let sent = Math.min(maxInFlight, requests);
+  let received = 0;
   for (let first = 0; first < sent; first += 1) socket.write(frame);
   await new Promise<void>((resolve, reject) => {
     socket.on('error', reject);
     socket.on('close', () =>
-      reject(new Error(`connection closed after ${answered} of ${requests} responses`)),
+      reject(new Error(`connection closed after ${received} of ${requests} responses`)),
     );
     socket.on('data', (chunk: Buffer) => {
-      answered += count(chunk);
+      received += countFrames(chunk);
       socket.cork();
-      for (; sent < requests && sent < answered + onTheWay; sent += 1) socket.write(frame);
+      for (; sent < requests && sent < received + maxInFlight; sent += 1) socket.write(frame);
       socket.uncork();
-      if (answered === requests) resolve();
+      if (received === requests) resolve();
     });
   });
   socket.removeAllListeners('close');
@@ -38,24 +38,24 @@ export async function replay({ port, frame, requests, onTheWay }: Replay): Promi
 }
 
 /** Of the frames in a stream, how many end in each chunk. Looks at nothing but their lengths. */
-function answerCounter(): (chunk: Buffer) => number {
+function createFrameCounter(): (chunk: Buffer) => number {
   let length = 0;
   let lengthBytes = 0;
-  let left = 0;
+  let remainingBytes = 0;
   return (chunk) => {
     let ended = 0;
-    for (let at = 0; at < chunk.length; ) {
+    for (let offset = 0; offset < chunk.length; ) {
       if (lengthBytes < 4) {
-        length = length * 256 + (chunk[at] ?? 0);
-        at += 1;
+        length = length * 256 + (chunk[offset] ?? 0);
+        offset += 1;
         lengthBytes += 1;
-        left = length;
+        remainingBytes = length;
       } else {
-        const taken = Math.min(left, chunk.length - at);
-        at += taken;
-        left -= taken;
+        const taken = Math.min(remainingBytes, chunk.length - offset);
+        offset += taken;
+        remainingBytes -= taken;
       }
-      if (lengthBytes === 4 && left === 0) {
+      if (lengthBytes === 4 && remainingBytes === 0) {
         ended += 1;
         length = 0;
         lengthBytes = 0;

@@ -6,7 +6,7 @@ import { fetchApi } from '../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { ask } from './ask.ts';
+import { requestOnce } from './ask.ts';
 
 /** One partition, which `startEddy('--topic', …)` makes. */
 export const topic = 'bench';
@@ -30,13 +30,13 @@ export function fetchRequest(bytes: number): Buffer {
 }
 
 /** @param servers `host:port,…` in order of node id */
-export async function leaderPort(servers: string): Promise<number> {
+export async function findLeaderPort(servers: string): Promise<number> {
   const addresses = servers.split(',');
   for (let attempt = 0; attempt < 1_000; attempt += 1) {
-    const answer = await ask(addresses[0] ?? '', metadataApi, 9, {
+    const response = await requestOnce(addresses[0] ?? '', metadataApi, 9, {
       topics: [{ name: topic, topicId: zeroUuid }],
     });
-    const leader = answer?.topics[0]?.partitions[0]?.leaderId ?? 0;
+    const leader = response?.topics[0]?.partitions[0]?.leaderId ?? 0;
     if (leader > 0) return Number(addresses[leader - 1]?.split(':')[1]);
     await sleep(10);
   }

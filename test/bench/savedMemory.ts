@@ -11,7 +11,7 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
-import { ask } from './ask.ts';
+import { requestOnce } from './ask.ts';
 import { medianAndSpread, say } from './say.ts';
 
 const runs = 3;
@@ -26,14 +26,14 @@ try {
     for (let run = 0; run < runs; run++) {
       const first = await start();
       await fill(first.server.listening[0]?.port ?? 0, mebibytes);
-      const remains = await first.server.close();
-      const began = performance.now();
-      await first.place?.close(remains);
-      saving.push(performance.now() - began);
-      const again = await start();
-      starting.push(again.tookMs);
-      await again.server.close();
-      await again.place?.close();
+      const finalState = await first.server.close();
+      const startMs = performance.now();
+      await first.place?.close(finalState);
+      saving.push(performance.now() - startMs);
+      const restarted = await start();
+      starting.push(restarted.elapsedMs);
+      await restarted.server.close();
+      await restarted.place?.close();
     }
     say(`saving ${mebibytes} MB of messages in three replicas`, medianAndSpread(saving));
     say('  startup with the saved messages', medianAndSpread(starting));
@@ -43,37 +43,39 @@ try {
 }
 
 async function start() {
-  const began = performance.now();
+  const startMs = performance.now();
   const log = (line: string): void => void process.stderr.write(`${line}\n`);
-  const place = await MemoryFileStore.open(join(directory, 'saved'), [1, 2, 3], log);
+  const store = await MemoryFileStore.open(join(directory, 'saved'), [1, 2, 3], log);
   const options = { ports: [0, 0, 0], autoCreateTopics: true, defaultPartitions: partitions, topics: [] };
   const onFailure = (error: unknown): never => {
     throw error;
   };
   const server = await startCluster(
     { ...options, defaultReplicationFactor: 3, memoryLimitMebibytes: 1024 },
-    { onFailure, log: () => {}, memoryChanged: () => {}, disks: place?.disks },
+    { onFailure, log: () => {}, memoryChanged: () => {}, disks: store?.disks },
   );
-  place?.deleteFile();
-  return { server, place, tookMs: performance.now() - began };
+  store?.deleteFile();
+  return { server, place: store, elapsedMs: performance.now() - startMs };
 }
 
 /** Messages of 1 kB, a thousand in each batch. */
 async function fill(port: number, mebibytes: number): Promise<void> {
-  const any = `127.0.0.1:${port}`;
+  const bootstrap = `127.0.0.1:${port}`;
   const record = { key: null, value: Buffer.alloc(1_000, 'x'), timestamp: Date.now() };
   const records = encodeBatch({ records: Array.from({ length: 1_000 }, () => record) });
   for (let sent = 0; sent * records.length < mebibytes * 1024 * 1024; ) {
     const index = sent % partitions;
-    const found = await ask(any, metadataApi, 12, { topics: [{ name: topic, topicId: zeroUuid }] });
-    const leader = found?.topics[0]?.partitions.find(
+    const metadata = await requestOnce(bootstrap, metadataApi, 12, {
+      topics: [{ name: topic, topicId: zeroUuid }],
+    });
+    const leader = metadata?.topics[0]?.partitions.find(
       ({ partitionIndex }) => partitionIndex === index,
     )?.leaderId;
-    const broker = found?.brokers.find(({ nodeId }) => nodeId === leader);
+    const broker = metadata?.brokers.find(({ nodeId }) => nodeId === leader);
     if (broker === undefined) continue;
     const topicData = [{ name: topic, topicId: zeroUuid, partitionData: [{ index, records }] }];
     const request = { acks: -1, timeoutMs: 5_000, topicData };
-    const answer = await ask(`${broker.host}:${broker.port}`, produceApi, 9, request);
-    if (answer?.responses[0]?.partitionResponses[0]?.errorCode === 0) sent += 1;
+    const response = await requestOnce(`${broker.host}:${broker.port}`, produceApi, 9, request);
+    if (response?.responses[0]?.partitionResponses[0]?.errorCode === 0) sent += 1;
   }
 }

@@ -9,22 +9,22 @@ const labelWidth = 66;
 const columnWidth = 18;
 
 /** Begins a group of rows, and names its columns. */
-export function heading(title: string, ...columns: readonly string[]): void {
-  process.stdout.write(`\n${line(title, columns)}\n`);
+export function printHeading(title: string, ...columns: readonly string[]): void {
+  process.stdout.write(`\n${formatLine(title, columns)}\n`);
 }
 
-export function say(what: string, ...figures: readonly string[]): void {
-  process.stdout.write(`${line(`  ${what}`, figures)}\n`);
+export function say(label: string, ...cells: readonly string[]): void {
+  process.stdout.write(`${formatLine(`  ${label}`, cells)}\n`);
 }
 
 /** Under a heading with the columns 1x, 10x and growth. */
-export function sayGrowth(
-  what: string,
-  once: number,
+export function printGrowthRow(
+  label: string,
+  base: number,
   tenfold: number,
   unit: (value: number) => string = milliseconds,
 ): void {
-  say(what, unit(once), unit(tenfold), `${(tenfold / once).toFixed(1)} times`);
+  say(label, unit(base), unit(tenfold), `${(tenfold / base).toFixed(1)} times`);
 }
 
 export function milliseconds(value: number): string {
@@ -41,10 +41,10 @@ export function median(values: readonly number[]): number {
 
 /** The middle of several runs, with the extremes. @param values milliseconds */
 export function medianAndSpread(values: readonly number[]): string {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
-  return `${median(values).toFixed(0)} ms (${least.toFixed(0)} to ${most.toFixed(0)} in ${values.length} runs)`;
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return `${median(values).toFixed(0)} ms (${min.toFixed(0)} to ${max.toFixed(0)} in ${values.length} runs)`;
 }
 
-function line(label: string, figures: readonly string[]): string {
-  return `${label.padEnd(labelWidth)}${figures.map((figure) => figure.padStart(columnWidth)).join('')}`;
+function formatLine(label: string, cells: readonly string[]): string {
+  return `${label.padEnd(labelWidth)}${cells.map((cell) => cell.padStart(columnWidth)).join('')}`;
 }

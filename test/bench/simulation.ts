@@ -3,13 +3,13 @@
  * core.
  */
 import { simulate } from '../simulation/clusterSimulator.ts';
-import { heading, say } from './say.ts';
+import { printHeading, say } from './say.ts';
 
 const seeds = 6;
 const durationMs = 20_000;
 
-const began = performance.now();
+const startMs = performance.now();
 for (let seed = 1; seed <= seeds; seed += 1) simulate({ seed, durationMs });
-const tookMs = performance.now() - began;
-heading('Simulation');
-say('simulated seconds per second, on one core', ((seeds * durationMs) / tookMs).toFixed(0));
+const elapsedMs = performance.now() - startMs;
+printHeading('Simulation');
+say('simulated seconds per second, on one core', ((seeds * durationMs) / elapsedMs).toFixed(0));

@@ -6,54 +6,82 @@
 import { join } from 'node:path';
 import { cpuSeconds, startEddy, startProcess } from './processes.ts';
 import { replay } from './replay.ts';
-import { fetchRequest, leaderPort, produceRequest, topic } from './requests.ts';
-import { heading, median, say } from './say.ts';
+import { fetchRequest, findLeaderPort, produceRequest, topic } from './requests.ts';
+import { median, printHeading, say } from './say.ts';
 
 const rounds = 5;
 const kibibyte = 1_024;
 /** As many as a Java producer has on the way. */
-const onTheWay = 5;
-const produceAnswerBytes = 56;
+const maxInFlight = 5;
+const produceResponseBytes = 56;
 const cases = [
-  { what: 'Produce of 1 KB', frame: produceRequest(1), answerBytes: produceAnswerBytes, requests: 10_000 },
-  { what: 'Produce of 16 KB', frame: produceRequest(16), answerBytes: produceAnswerBytes, requests: 3_000 },
-  { what: 'Produce of 1 MB', frame: produceRequest(1_000), answerBytes: produceAnswerBytes, requests: 50 },
   {
-    what: 'Fetch of 16 KB',
+    label: 'Produce of 1 KB',
+    frame: produceRequest(1),
+    responseBytes: produceResponseBytes,
+    requests: 10_000,
+  },
+  {
+    label: 'Produce of 16 KB',
+    frame: produceRequest(16),
+    responseBytes: produceResponseBytes,
+    requests: 3_000,
+  },
+  {
+    label: 'Produce of 1 MB',
+    frame: produceRequest(1_000),
+    responseBytes: produceResponseBytes,
+    requests: 50,
+  },
+  {
+    label: 'Fetch of 16 KB',
     frame: fetchRequest(17 * kibibyte),
-    answerBytes: 16 * kibibyte,
+    responseBytes: 16 * kibibyte,
     requests: 5_000,
   },
-  { what: 'Fetch of 1 MB', frame: fetchRequest(kibibyte ** 2), answerBytes: kibibyte ** 2, requests: 200 },
+  { label: 'Fetch of 1 MB', frame: fetchRequest(kibibyte ** 2), responseBytes: kibibyte ** 2, requests: 200 },
 ];
 
-heading('CPU time per request, acks=all, 3 replicas', 'Eddy', 'Node socket', 'Eddy’s rate');
-for (const each of cases) await compare(each);
+printHeading('CPU time per request, acks=all, 3 replicas', 'Eddy', 'Node socket', 'Eddy’s rate');
+for (const scenario of cases) await compare(scenario);
 
-async function compare({ what, frame, answerBytes, requests }: (typeof cases)[number]): Promise<void> {
+async function compare({ label, frame, responseBytes, requests }: (typeof cases)[number]): Promise<void> {
   const eddy = await startEddy(['--topic', `${topic}:1`]);
-  const socket = await startProcess(join(import.meta.dirname, 'rawSocket.ts'), String(answerBytes));
-  const eddyPort = await leaderPort(eddy.ready);
-  await replay({ port: eddyPort, frame: produceRequest(16), requests: 100, onTheWay });
+  const socket = await startProcess(join(import.meta.dirname, 'rawSocket.ts'), String(responseBytes));
+  const eddyPort = await findLeaderPort(eddy.ready);
+  await replay({ port: eddyPort, frame: produceRequest(16), requests: 100, maxInFlight });
   const costs = { eddy: [] as number[], socket: [] as number[] };
   for (let round = 0; round <= rounds; round += 1) {
-    const [ours, theirs] = [
-      await cost(eddy.processIds, { port: eddyPort, frame, requests, onTheWay }),
-      await cost(socket.processIds, { port: Number(socket.ready), frame, requests, onTheWay }),
+    const [eddySeconds, socketSeconds] = [
+      await measureCpuPerRequest(eddy.processIds, { port: eddyPort, frame, requests, maxInFlight }),
+      await measureCpuPerRequest(socket.processIds, {
+        port: Number(socket.ready),
+        frame,
+        requests,
+        maxInFlight,
+      }),
     ];
     // The first round only warms up.
     if (round === 0) continue;
-    costs.eddy.push(ours);
-    costs.socket.push(theirs);
+    costs.eddy.push(eddySeconds);
+    costs.socket.push(socketSeconds);
   }
-  const [ours, theirs] = [median(costs.eddy), median(costs.socket)];
-  say(what, microseconds(ours), microseconds(theirs), (theirs / ours).toFixed(2));
+  const [eddySeconds, socketSeconds] = [median(costs.eddy), median(costs.socket)];
+  say(
+    label,
+    microseconds(eddySeconds),
+    microseconds(socketSeconds),
+    (socketSeconds / eddySeconds).toFixed(2),
+  );
   await eddy.end();
   await socket.end();
 }
 
 /** @returns seconds a request */
-async function cost(processIds: readonly number[], requests: Parameters<typeof replay>[0]): Promise<number> {
+async function measureCpuPerRequest(
+  processIds: readonly number[],
+  requests: Parameters<typeof replay>[0],
+): Promise<number> {
   const before = cpuSeconds(processIds);
   await replay(requests);
   return (cpuSeconds(processIds) - before) / requests.requests;

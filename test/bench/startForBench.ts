@@ -4,7 +4,7 @@ import type { KafkaServer } from '../../src/server/server.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
 
 /** @param topics made before it resolves */
-export function startForBench(
+export function startInProcessCluster(
   topics: readonly { readonly name: string; readonly partitions: number }[] = [],
 ): Promise<KafkaServer> {
   const options = {

@@ -12,7 +12,7 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { ask } from './ask.ts';
+import { requestOnce } from './ask.ts';
 import { mebibytes, medianAndSpread, say } from './say.ts';
 
 const batches = 1_000;
@@ -26,15 +26,15 @@ try {
   const first = await start();
   await fill(first.address);
   await first.end();
-  const took: number[] = [];
+  const durationsMs: number[] = [];
   const memory: number[] = [];
   for (let run = 0; run < runs; run++) {
-    const again = await start();
-    took.push(again.tookMs);
-    memory.push(again.peakBytes());
-    await again.end();
+    const restarted = await start();
+    durationsMs.push(restarted.elapsedMs);
+    memory.push(restarted.peakBytes());
+    await restarted.end();
   }
-  say('startup with 1 GB of messages in three replicas', medianAndSpread(took));
+  say('startup with 1 GB of messages in three replicas', medianAndSpread(durationsMs));
   say('  peak memory during startup', mebibytes(Math.max(...memory)));
 } finally {
   rmSync(directory, { recursive: true });
@@ -51,14 +51,14 @@ async function start() {
     '--topic',
     `${topic}:4`,
   ];
-  const began = performance.now();
+  const startMs = performance.now();
   const child = spawn(process.execPath, [...command, '--memory-limit', '4096'], {
     cwd: root,
     stdio: ['pipe', 'pipe', 'ignore'],
   });
   const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string];
   return {
-    tookMs: performance.now() - began,
+    elapsedMs: performance.now() - startMs,
     address: line.split(' ')[1]?.split(',')[0] ?? '',
     /** Linux tells it; elsewhere it is 0. */
     peakBytes: (): number => {
@@ -74,10 +74,12 @@ async function start() {
 }
 
 async function fill(address: string): Promise<void> {
-  const found = await ask(address, metadataApi, 12, { topics: [{ name: topic, topicId: zeroUuid }] });
+  const metadata = await requestOnce(address, metadataApi, 12, {
+    topics: [{ name: topic, topicId: zeroUuid }],
+  });
   const leaders = new Map(
-    found?.topics[0]?.partitions.map(({ partitionIndex, leaderId }) => {
-      const broker = found.brokers.find(({ nodeId }) => nodeId === leaderId);
+    metadata?.topics[0]?.partitions.map(({ partitionIndex, leaderId }) => {
+      const broker = metadata.brokers.find(({ nodeId }) => nodeId === leaderId);
       return [partitionIndex, `${broker?.host}:${broker?.port}`];
     }),
   );
@@ -92,12 +94,12 @@ async function fill(address: string): Promise<void> {
     });
     const index = batch % leaders.size;
     const topicData = [{ name: topic, topicId: zeroUuid, partitionData: [{ index, records }] }];
-    const answer = await ask(leaders.get(index) ?? '', produceApi, 9, {
+    const response = await requestOnce(leaders.get(index) ?? '', produceApi, 9, {
       acks: -1,
       timeoutMs: 30_000,
       topicData,
     });
-    const error = answer?.responses[0]?.partitionResponses[0]?.errorCode;
+    const error = response?.responses[0]?.partitionResponses[0]?.errorCode;
     if (error !== 0) throw new Error(`a batch was rejected: error ${error}`);
   }
 }

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startEddy } from './processes.ts';
-import { heading, median, milliseconds, say } from './say.ts';
+import { median, milliseconds, printHeading, say } from './say.ts';
 
 const count = 100_000;
 const rounds = 5;
@@ -43,8 +43,8 @@ function measure(servers: string, file: string): void {
   });
   writeFileSync(file, `${lines.join('\n')}\n`);
   const eddy = (command: string): string => `${cli} ${command} --bootstrap-servers ${servers}`;
-  timeOf(eddy(`publish orders "${file}"`));
-  heading(`${count.toLocaleString('en')} messages in the terminal`, 'Eddy', 'kcat', 'ratio');
+  measureMs(eddy(`publish orders "${file}"`));
+  printHeading(`${count.toLocaleString('en')} messages in the terminal`, 'Eddy', 'kcat', 'ratio');
   compare('read as JSON', eddy('read orders --format json'), `kcat -b ${servers} -C -e -q -J -t orders`);
   compare('publish', `${eddy('publish a')} < "${file}"`, `kcat -b ${servers} -P -t b -l "${file}"`);
   compare(
@@ -55,15 +55,15 @@ function measure(servers: string, file: string): void {
 }
 
 /** In turn, so that both have the machine at its best and at its worst. */
-function compare(what: string, eddy: string, kcat: string): void {
-  const times = Array.from({ length: rounds }, () => [timeOf(eddy), timeOf(kcat)] as const);
-  const [ours, theirs] = [median(times.map(([time]) => time)), median(times.map(([, time]) => time))];
-  say(what, milliseconds(ours), milliseconds(theirs), (ours / theirs).toFixed(1));
+function compare(label: string, eddy: string, kcat: string): void {
+  const times = Array.from({ length: rounds }, () => [measureMs(eddy), measureMs(kcat)] as const);
+  const [eddyMs, kcatMs] = [median(times.map(([time]) => time)), median(times.map(([, time]) => time))];
+  say(label, milliseconds(eddyMs), milliseconds(kcatMs), (eddyMs / kcatMs).toFixed(1));
 }
 
-function timeOf(command: string): number {
-  const began = performance.now();
+function measureMs(command: string): number {
+  const startMs = performance.now();
   const { status, stderr } = spawnSync(`${command} > /dev/null`, { shell: true, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${command}: ${stderr}`);
-  return performance.now() - began;
+  return performance.now() - startMs;
 }

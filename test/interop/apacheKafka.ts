@@ -64,24 +64,24 @@ export interface ApacheKafka {
 export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promise<ApacheKafka> {
   const { release = '4.4', brokers = 3, settings = {}, logins = false } = options;
   const classPath = await resolveJars(join(import.meta.dirname, folders[release], 'pom.xml'));
-  const data = await mkdtemp(join(await memoryFolder(), 'eddy-apache-kafka-'));
-  const ports = (await freePorts(3 * brokers + 1)).values();
+  const data = await mkdtemp(join(await findMemoryFolder(), 'eddy-apache-kafka-'));
+  const ports = (await findFreePorts(3 * brokers + 1)).values();
   const plans = planNodes({ release, brokers, settings, logins }, () => ports.next().value ?? 0);
   const java = [...(options.javaFlags ?? javaFlags), '-cp', classPath];
   const nodes = plans.map((plan) => new KafkaProcess(plan, join(data, `node-${plan.id}`), java));
   let startedInMs = 0;
-  const bootstrapServers = serversOf(plans.map(({ port }) => port));
-  const abandon = (): void => {
-    for (const node of nodes) node.abandon();
+  const bootstrapServers = formatServers(plans.map(({ port }) => port));
+  const killAndCleanUp = (): void => {
+    for (const node of nodes) node.killWithoutWaiting();
     rmSync(data, { recursive: true, force: true });
   };
-  process.once('exit', abandon);
+  process.once('exit', killAndCleanUp);
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.end('SIGKILL')));
     await rm(data, { recursive: true, force: true });
-    process.off('exit', abandon);
+    process.off('exit', killAndCleanUp);
   };
-  const find = (nodeId: number): KafkaProcess => {
+  const findNode = (nodeId: number): KafkaProcess => {
     const node = nodes.find(({ plan }) => plan.id === nodeId);
     if (node === undefined) {
       throw new Error(`no node ${nodeId}`);
@@ -91,10 +91,10 @@ export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promis
   try {
     const clusterId = Buffer.from(nanoid(16).slice(0, 16)).toString('base64url');
     await Promise.all(nodes.map((node) => node.prepare(clusterId)));
-    const began = performance.now();
+    const startMs = performance.now();
     await Promise.all(nodes.map((node) => node.start()));
-    await allServe(nodes, bootstrapServers);
-    startedInMs = performance.now() - began;
+    await waitUntilReady(nodes, bootstrapServers);
+    startedInMs = performance.now() - startMs;
   } catch (error) {
     const output = await Promise.all(nodes.map((node) => node.lastOutput()));
     await stop();
@@ -102,41 +102,41 @@ export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promis
   }
   return {
     bootstrapServers,
-    loginServers: serversOf(plans.map(({ loginPort }) => loginPort)),
+    loginServers: formatServers(plans.map(({ loginPort }) => loginPort)),
     startedInMs,
     get processIds() {
       return nodes.flatMap((node) => node.processId ?? []);
     },
     stop,
-    killBroker: (nodeId) => find(nodeId).end('SIGKILL'),
-    stopBroker: (nodeId) => find(nodeId).end('SIGTERM'),
+    killBroker: (nodeId) => findNode(nodeId).end('SIGKILL'),
+    stopBroker: (nodeId) => findNode(nodeId).end('SIGTERM'),
     startBroker: async (nodeId) => {
-      await find(nodeId).start();
-      await allServe(nodes, bootstrapServers);
+      await findNode(nodeId).start();
+      await waitUntilReady(nodes, bootstrapServers);
     },
   };
 }
 
-function serversOf(ports: readonly (number | undefined)[]): string {
+function formatServers(ports: readonly (number | undefined)[]): string {
   return ports.flatMap((port) => (port === undefined ? [] : [`127.0.0.1:${port}`])).join(',');
 }
 
 /** A broker counts from the moment the controller lists it as alive, which Metadata shows. */
-async function allServe(nodes: readonly KafkaProcess[], bootstrapServers: string): Promise<void> {
+async function waitUntilReady(nodes: readonly KafkaProcess[], bootstrapServers: string): Promise<void> {
   const deadline = Date.now() + startTimeoutMs;
   const running = (): readonly KafkaProcess[] => nodes.filter((node) => node.processId !== undefined);
-  const atFirst = running().length;
+  const initialCount = running().length;
   const client = new kafkajs.Kafka({
     brokers: bootstrapServers.split(','),
     logLevel: kafkajs.logLevel.NOTHING,
     retry: { retries: 0 },
   });
   for (;;) {
-    const now = running();
-    if (now.length < atFirst) {
+    const runningNodes = running();
+    if (runningNodes.length < initialCount) {
       throw new Error('a node ended while starting');
     }
-    const expected = now.filter(({ plan }) => plan.port !== undefined).length;
+    const expected = runningNodes.filter(({ plan }) => plan.port !== undefined).length;
     const admin = client.admin();
     const alive = await admin
       .connect()
@@ -155,7 +155,7 @@ async function allServe(nodes: readonly KafkaProcess[], bootstrapServers: string
 }
 
 /** All ports are held open together before they are given back, so that they differ. */
-async function freePorts(count: number): Promise<readonly number[]> {
+async function findFreePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map((server) => {
@@ -166,7 +166,7 @@ async function freePorts(count: number): Promise<readonly number[]> {
   return ports;
 }
 
-async function memoryFolder(): Promise<string> {
+async function findMemoryFolder(): Promise<string> {
   return access('/dev/shm').then(
     () => '/dev/shm',
     () => tmpdir(),
@@ -189,16 +189,16 @@ async function main(): Promise<void> {
   console.log(`ready ${kafka.bootstrapServers}`);
   const actions = { kill: kafka.killBroker, stop: kafka.stopBroker, start: kafka.startBroker };
   // Of one node in their order; of several at once, for it may take two to have a controller again.
-  const turns = new Map<string, Promise<void>>();
+  const pendingByNode = new Map<string, Promise<void>>();
   for await (const line of createInterface({ input: process.stdin })) {
-    const [word, nodeId = ''] = line.trim().split(/\s+/);
-    if (word === 'kill' || word === 'stop' || word === 'start') {
-      const turn = (turns.get(nodeId) ?? Promise.resolve())
-        .then(() => actions[word](Number(nodeId)))
+    const [command, nodeId = ''] = line.trim().split(/\s+/);
+    if (command === 'kill' || command === 'stop' || command === 'start') {
+      const pending = (pendingByNode.get(nodeId) ?? Promise.resolve())
+        .then(() => actions[command](Number(nodeId)))
         .then(() => 'done')
         .catch((error: unknown) => `failed ${String(error)}`)
         .then(console.log);
-      turns.set(nodeId, turn);
+      pendingByNode.set(nodeId, pending);
     }
   }
   await kafka.stop();

@@ -12,9 +12,9 @@ import {
 } from './kafkaDefinitions.ts';
 import { reencodeWithKafka } from './reencode.ts';
 
-type Range = readonly [first: number, last: number];
+type VersionRange = readonly [first: number, last: number];
 /** What there is to know of one field, in words that can be compared. */
-type Facts = Readonly<Record<string, unknown>>;
+type FieldAttributes = Readonly<Record<string, unknown>>;
 
 const differences: string[] = [];
 let fieldCount = 0;
@@ -40,12 +40,12 @@ process.exitCode = differences.length > 0 ? 1 : 0;
 
 function compareMessage(message: Message<AnyStruct>, definition: KafkaMessage): void {
   const { name, minVersion, maxVersion } = message;
-  const [first, last] = rangeOf(definition.validVersions);
+  const [first, last] = parseRange(definition.validVersions);
   // A version that is marked as unstable is not advertised by Kafka either. Only requests carry the mark.
   const request = definitions.get(name.replace(/Response$/, 'Request'));
   const lastStable = request?.latestVersionUnstable ? last - 1 : last;
   expectSame(`${name} versions`, `${minVersion}-${maxVersion}`, `${first}-${lastStable}`);
-  expectSame(`${name} flexible versions`, message.flexibleFrom, rangeOf(definition.flexibleVersions)[0]);
+  expectSame(`${name} flexible versions`, message.flexibleFrom, parseRange(definition.flexibleVersions)[0]);
   expectSame(`${name} key`, message.key, definition.apiKey);
   compareFields(name, message.struct.fields, definition.fields, [minVersion, maxVersion], definition);
 }
@@ -53,14 +53,14 @@ function compareMessage(message: Message<AnyStruct>, definition: KafkaMessage): 
 function compareFields(
   path: string,
   ours: Fields,
-  theirs: readonly KafkaField[],
-  range: Range,
+  kafkaFields: readonly KafkaField[],
+  range: VersionRange,
   definition: KafkaMessage,
 ): void {
-  const expected = theirs.filter((field) => overlaps(versionsOf(field), range));
+  const expected = kafkaFields.filter((field) => overlaps(getFieldVersions(field), range));
   expectSame(
     `${path} fields in order`,
-    namesOf(ours),
+    joinFieldNames(ours),
     expected.map((field) => camelCase(field.name)).join(' '),
   );
   for (const field of expected) {
@@ -68,18 +68,18 @@ function compareFields(
     const own = ours[name];
     if (own === undefined) continue;
     fieldCount++;
-    const present = intersection(versionsOf(field), range);
-    const facts = factsOfOurs(own, range);
-    for (const [fact, value] of Object.entries(factsOfKafka(field, present, definition))) {
-      expectSame(`${path}.${name} ${fact}`, facts[fact], value);
+    const present = intersection(getFieldVersions(field), range);
+    const attributes = describeEddyField(own, range);
+    for (const [attribute, value] of Object.entries(describeKafkaField(field, present, definition))) {
+      expectSame(`${path}.${name} ${attribute}`, attributes[attribute], value);
     }
-    const inner = structOf(field, definition);
+    const inner = getStructFields(field, definition);
     const ownInner = own.fields ?? own.element?.fields;
     if (inner && ownInner) compareFields(`${path}.${name}`, ownInner, inner, present, definition);
   }
 }
 
-function factsOfOurs(field: AnyField, range: Range): Facts {
+function describeEddyField(field: AnyField, range: VersionRange): FieldAttributes {
   const { options } = field;
   const present = intersection([options.since ?? range[0], options.until ?? range[1]], range);
   const { nullable } = options;
@@ -89,36 +89,41 @@ function factsOfOurs(field: AnyField, range: Range): Facts {
     'nullable from': nullable === undefined ? 'never' : nullable === true ? present[0] : nullable,
     tag: options.tag,
     'tagged from': options.tag === undefined ? 'never' : present[0],
-    default: options.default === undefined ? zeroOf(field.type) : inWords(options.default),
+    default: options.default === undefined ? formatZeroValue(field.type) : formatValue(options.default),
     ignorable: options.ignorable ?? false,
     'map key': options.mapKey ?? false,
     flexible: options.flexible ?? true,
   };
 }
 
-function factsOfKafka(field: KafkaField, present: Range, definition: KafkaMessage): Facts {
-  const type = typeOf(field, definition);
-  const nullable = rangeOf(field.nullableVersions);
+function describeKafkaField(
+  field: KafkaField,
+  present: VersionRange,
+  definition: KafkaMessage,
+): FieldAttributes {
+  const type = getFieldType(field, definition);
+  const nullable = parseRange(field.nullableVersions);
   return {
     versions: present.join('-'),
     type,
     'nullable from': overlaps(nullable, present) ? Math.max(nullable[0], present[0]) : 'never',
     tag: field.tag,
-    'tagged from': field.tag === undefined ? 'never' : Math.max(rangeOf(field.taggedVersions)[0], present[0]),
-    default: defaultOf(field, type),
+    'tagged from':
+      field.tag === undefined ? 'never' : Math.max(parseRange(field.taggedVersions)[0], present[0]),
+    default: formatDefault(field, type),
     ignorable: field.ignorable ?? false,
     'map key': field.mapKey ?? false,
     flexible: field.flexibleVersions !== 'none',
   };
 }
 
-function typeOf(field: KafkaField, definition: KafkaMessage): string {
+function getFieldType(field: KafkaField, definition: KafkaMessage): string {
   const name = field.type.replace('[]', '');
-  const element = structOf(field, definition) ? 'struct' : name === 'bool' ? 'boolean' : name;
+  const element = getStructFields(field, definition) ? 'struct' : name === 'bool' ? 'boolean' : name;
   return field.type.startsWith('[]') ? `[]${element}` : element;
 }
 
-function structOf(field: KafkaField, definition: KafkaMessage): readonly KafkaField[] | undefined {
+function getStructFields(field: KafkaField, definition: KafkaMessage): readonly KafkaField[] | undefined {
   const name = field.type.replace('[]', '');
   return field.fields ?? definition.commonStructs?.find((struct) => struct.name === name)?.fields;
 }
@@ -127,55 +132,55 @@ function structOf(field: KafkaField, definition: KafkaMessage): readonly KafkaFi
  * What the field is when nothing is said: Kafka writes defaults as text, as numbers, and leaves most of them
  * out.
  */
-function defaultOf(field: KafkaField, type: string): string {
+function formatDefault(field: KafkaField, type: string): string {
   const value = field.default;
   // JSON's null says nothing to Kafka's generator, only the word does.
-  if (value === undefined || value === null) return zeroOf(type.startsWith('[]') ? 'array' : type);
+  if (value === undefined || value === null) return formatZeroValue(type.startsWith('[]') ? 'array' : type);
   if (value === 'null') return 'null';
-  if (type === 'string') return inWords(String(value));
-  if (type === 'boolean') return inWords(String(value) === 'true');
+  if (type === 'string') return formatValue(String(value));
+  if (type === 'boolean') return formatValue(String(value) === 'true');
   const number = Number(value);
-  return inWords(number >= 2 ** 63 ? Number.POSITIVE_INFINITY : number);
+  return formatValue(number >= 2 ** 63 ? Number.POSITIVE_INFINITY : number);
 }
 
-function zeroOf(type: string): string {
-  if (type === 'string') return inWords('');
-  if (type === 'boolean') return inWords(false);
-  if (type === 'array') return inWords([]);
-  return /^(int|uint|float)/.test(type) ? inWords(0) : `empty ${type}`;
+function formatZeroValue(type: string): string {
+  if (type === 'string') return formatValue('');
+  if (type === 'boolean') return formatValue(false);
+  if (type === 'array') return formatValue([]);
+  return /^(int|uint|float)/.test(type) ? formatValue(0) : `empty ${type}`;
 }
 
-function inWords(value: unknown): string {
+function formatValue(value: unknown): string {
   return value === Number.POSITIVE_INFINITY ? 'Long.MAX_VALUE' : JSON.stringify(value);
 }
 
-function expectSame(what: string, ours: unknown, kafkas: unknown): void {
-  if (ours !== kafkas) differences.push(`${what}: ours ${ours}, Kafka's ${kafkas}`);
+function expectSame(label: string, ours: unknown, expected: unknown): void {
+  if (ours !== expected) differences.push(`${label}: ours ${ours}, Kafka's ${expected}`);
 }
 
 /** "3-5", "3+", "3" or "none"; the last runs from infinity, so that nothing overlaps it. */
-function rangeOf(text = 'none'): Range {
+function parseRange(text = 'none'): VersionRange {
   const [, first, plus, last] = /^(\d+)(\+)?(?:-(\d+))?$/.exec(text) ?? [];
   if (first === undefined) return [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   return [Number(first), plus ? Number.POSITIVE_INFINITY : Number(last ?? first)];
 }
 
-function versionsOf(field: KafkaField): Range {
-  return rangeOf(field.versions ?? field.taggedVersions);
+function getFieldVersions(field: KafkaField): VersionRange {
+  return parseRange(field.versions ?? field.taggedVersions);
 }
 
-function intersection(one: Range, other: Range): Range {
-  return [Math.max(one[0], other[0]), Math.min(one[1], other[1])];
+function intersection(left: VersionRange, right: VersionRange): VersionRange {
+  return [Math.max(left[0], right[0]), Math.min(left[1], right[1])];
 }
 
-function overlaps(one: Range, other: Range): boolean {
-  return one[0] <= other[1] && other[0] <= one[1];
+function overlaps(left: VersionRange, right: VersionRange): boolean {
+  return left[0] <= right[1] && right[0] <= left[1];
 }
 
 function camelCase(name: string): string {
   return `${name.charAt(0).toLowerCase()}${name.slice(1)}`;
 }
 
-function namesOf(fields: Fields): string {
+function joinFieldNames(fields: Fields): string {
   return Object.keys(fields).join(' ');
 }

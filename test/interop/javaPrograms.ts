@@ -5,26 +5,26 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { type CommandOptions, run } from './clients/command.ts';
-import { digestOf, madeOnce, resolveJars } from './mavenJars.ts';
+import { ensureCachedFolder, hashContents, resolveJars } from './mavenJars.ts';
 
 /** For short programs beside the three JVMs of Apache Kafka. */
 export const javaFlags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
 
 /**
  * Compiles a folder here that has sources beside its pom.xml.
- * @param otherJars name another folder, whose pom.xml gives the jars to run with
+ * @param runtimeFolder name another folder, whose pom.xml gives the jars to run with
  * @returns the class path
  */
-export async function compileJava(folder: string, otherJars = folder): Promise<string> {
+export async function compileJava(folder: string, runtimeFolder = folder): Promise<string> {
   const path = join(import.meta.dirname, folder);
-  const jars = await jarsOf(folder);
+  const jars = await resolveFolderJars(folder);
   const files = (await readdir(path)).filter((name) => name.endsWith('.java')).sort();
   const sources = files.map((name) => join(path, name));
-  const digest = digestOf(jars, ...(await Promise.all(sources.map((source) => readFile(source)))));
-  const classes = await madeOnce(`${basename(folder)}-classes-${digest}`, (output) =>
+  const digest = hashContents(jars, ...(await Promise.all(sources.map((source) => readFile(source)))));
+  const classes = await ensureCachedFolder(`${basename(folder)}-classes-${digest}`, (output) =>
     run('javac', ['-nowarn', '-parameters', '-d', output, '-cp', jars, ...sources], { timeoutMs: 170_000 }),
   );
-  return [classes, await jarsOf(otherJars)].join(delimiter);
+  return [classes, await resolveFolderJars(runtimeFolder)].join(delimiter);
 }
 
 /** What a program has printed. */
@@ -38,7 +38,7 @@ export function runJava(
 }
 
 /** Of a jar on a class path that `compileJava` gave. */
-export async function versionOf(jar: string, classPath: string): Promise<string> {
+export async function findJarVersion(jar: string, classPath: string): Promise<string> {
   const folders = classPath.split(delimiter).filter((entry) => entry.endsWith('*'));
   const names = await Promise.all(folders.map((entry) => readdir(dirname(entry))));
   const [version = ''] = names
@@ -47,6 +47,6 @@ export async function versionOf(jar: string, classPath: string): Promise<string>
   return version;
 }
 
-function jarsOf(folder: string): Promise<string> {
+function resolveFolderJars(folder: string): Promise<string> {
   return resolveJars(join(import.meta.dirname, folder, 'pom.xml'));
 }

@@ -48,7 +48,7 @@ export async function readKafkaDefinitions(classPath: string): Promise<ReadonlyM
   if (jars.length !== 5) throw new Error(`expected five jars with definitions in ${folder}, found ${jars}`);
   const definitions = new Map<string, KafkaMessage>();
   for (const jar of jars) {
-    for (const text of filesIn(await readFile(join(folder, jar)), definitionNames)) {
+    for (const text of readZipFiles(await readFile(join(folder, jar)), definitionNames)) {
       const message = JSON.parse(text.replace(/^\s*\/\/.*$/gm, '')) as KafkaMessage;
       definitions.set(message.name, message);
     }
@@ -57,20 +57,20 @@ export async function readKafkaDefinitions(classPath: string): Promise<ReadonlyM
 }
 
 /** The text of each file in a zip archive whose name matches. Enough of the format for jars. */
-function* filesIn(zip: Buffer, names: RegExp): Generator<string> {
+function* readZipFiles(zip: Buffer, names: RegExp): Generator<string> {
   const end = zip.lastIndexOf('PK\x05\x06', undefined, 'latin1');
   const count = zip.readUInt16LE(end + 10);
-  let at = zip.readUInt32LE(end + 16);
+  let offset = zip.readUInt32LE(end + 16);
   for (let entry = 0; entry < count; entry++) {
-    const nameLength = zip.readUInt16LE(at + 28);
-    const name = zip.toString('utf8', at + 46, at + 46 + nameLength);
-    if (names.test(name)) yield fileAt(zip, at).toString('utf8');
-    at += 46 + nameLength + zip.readUInt16LE(at + 30) + zip.readUInt16LE(at + 32);
+    const nameLength = zip.readUInt16LE(offset + 28);
+    const name = zip.toString('utf8', offset + 46, offset + 46 + nameLength);
+    if (names.test(name)) yield readZipEntry(zip, offset).toString('utf8');
+    offset += 46 + nameLength + zip.readUInt16LE(offset + 30) + zip.readUInt16LE(offset + 32);
   }
 }
 
 /** The contents that an entry of the archive's directory points to. */
-function fileAt(zip: Buffer, entry: number): Buffer {
+function readZipEntry(zip: Buffer, entry: number): Buffer {
   const compressed = zip.readUInt16LE(entry + 10) !== 0;
   const size = zip.readUInt32LE(entry + 20);
   const header = zip.readUInt32LE(entry + 42);

@@ -30,7 +30,7 @@ export interface ClusterPlan {
 }
 
 /** Apart from the brokers' ids, as in most clusters. */
-const separateNode = 100;
+const coordinatorNodeId = 100;
 const localhost = '127.0.0.1';
 
 /** @param freePort another one each time */
@@ -38,47 +38,51 @@ export function planNodes(plan: ClusterPlan, freePort: () => number): readonly N
   const ids = Array.from({ length: plan.brokers }, (_, index) => index + 1);
   if (plan.release === '4.4') {
     const ports = new Map(ids.map((id) => [id, freePort()]));
-    const quorum = quorumOf(ports);
+    const quorum = quorumProperties(ports);
     return ids.map((id) => {
       const controller = `CONTROLLER://${localhost}:${ports.get(id)}`;
-      return broker(plan, id, freePort, { 'process.roles': 'broker,controller', ...quorum }, controller);
+      return planBroker(plan, id, freePort, { 'process.roles': 'broker,controller', ...quorum }, controller);
     });
   }
   const port = freePort();
   if (plan.release === '3.9') {
-    const quorum = quorumOf(new Map([[separateNode, port]]));
-    const roles = { 'process.roles': 'controller', 'node.id': `${separateNode}` };
+    const quorum = quorumProperties(new Map([[coordinatorNodeId, port]]));
+    const roles = { 'process.roles': 'controller', 'node.id': `${coordinatorNodeId}` };
     const listeners = `CONTROLLER://${localhost}:${port}`;
-    const properties = { ...roles, listeners, ...quorum, ...common(plan) };
+    const properties = { ...roles, listeners, ...quorum, ...commonProperties(plan) };
     return [
-      { id: separateNode, main: kafka, properties },
-      ...ids.map((id) => broker(plan, id, freePort, { 'process.roles': 'broker', ...quorum })),
+      { id: coordinatorNodeId, main: kafkaMainClass, properties },
+      ...ids.map((id) => planBroker(plan, id, freePort, { 'process.roles': 'broker', ...quorum })),
     ];
   }
   const zooKeeper = { clientPort: `${port}`, clientPortAddress: localhost, dataDir: 'data' };
   const connect = { 'zookeeper.connect': `${localhost}:${port}`, 'zookeeper.connection.timeout.ms': '60000' };
   return [
-    { id: separateNode, main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain', properties: zooKeeper },
-    ...ids.map((id) => broker(plan, id, freePort, { 'broker.id': `${id}`, ...connect })),
+    {
+      id: coordinatorNodeId,
+      main: 'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+      properties: zooKeeper,
+    },
+    ...ids.map((id) => planBroker(plan, id, freePort, { 'broker.id': `${id}`, ...connect })),
   ];
 }
 
-const kafka = 'kafka.Kafka';
+const kafkaMainClass = 'kafka.Kafka';
 
 /** @param ports of the controllers, by node id */
-function quorumOf(ports: ReadonlyMap<number, number>): Properties {
+function quorumProperties(ports: ReadonlyMap<number, number>): Properties {
   return {
     'controller.listener.names': 'CONTROLLER',
     'controller.quorum.voters': [...ports].map(([id, port]) => `${id}@${localhost}:${port}`).join(','),
   };
 }
 
-function broker(
+function planBroker(
   plan: ClusterPlan,
   id: number,
   freePort: () => number,
   role: Properties,
-  ...more: readonly string[]
+  ...extraListeners: readonly string[]
 ): NodePlan {
   const port = freePort();
   const loginPort = plan.logins ? freePort() : undefined;
@@ -86,17 +90,17 @@ function broker(
   const properties = {
     ...('process.roles' in role ? { 'node.id': `${id}` } : {}),
     ...role,
-    listeners: [`PLAINTEXT://${localhost}:${port}`, ...login, ...more].join(','),
+    listeners: [`PLAINTEXT://${localhost}:${port}`, ...login, ...extraListeners].join(','),
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,LOGIN:SASL_PLAINTEXT',
     'num.partitions': '3',
     'default.replication.factor': `${plan.brokers}`,
     'offsets.topic.replication.factor': `${plan.brokers}`,
     'transaction.state.log.replication.factor': `${plan.brokers}`,
-    ...common(plan),
+    ...commonProperties(plan),
   };
-  return { id, main: kafka, port, properties, ...(loginPort === undefined ? {} : { loginPort }) };
+  return { id, main: kafkaMainClass, port, properties, ...(loginPort === undefined ? {} : { loginPort }) };
 }
 
-function common({ settings }: ClusterPlan): Properties {
+function commonProperties({ settings }: ClusterPlan): Properties {
   return { 'log.dirs': 'logs', 'num.network.threads': '2', 'num.io.threads': '4', ...settings };
 }

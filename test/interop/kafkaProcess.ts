@@ -81,7 +81,7 @@ export class KafkaProcess {
   }
 
   /** Without waiting, for a process that ends itself. */
-  abandon(): void {
+  killWithoutWaiting(): void {
     this.#child?.kill('SIGKILL');
   }
 

@@ -13,20 +13,23 @@ const run = promisify(execFile);
 
 /** Absolute path of the pom.xml in → a class path (`folder/*`) with its run-time dependencies. */
 export async function resolveJars(pomFile: string): Promise<string> {
-  const name = `${basename(dirname(pomFile))}-${digestOf(await readFile(pomFile))}`;
-  return join(await madeOnce(name, (folder) => copyDependencies(pomFile, folder)), '*');
+  const name = `${basename(dirname(pomFile))}-${hashContents(await readFile(pomFile))}`;
+  return join(await ensureCachedFolder(name, (folder) => copyDependencies(pomFile, folder)), '*');
 }
 
 /** A folder of the cache, filled by `make` unless it is there already. */
-export async function madeOnce(name: string, make: (folder: string) => Promise<unknown>): Promise<string> {
+export async function ensureCachedFolder(
+  name: string,
+  populate: (folder: string) => Promise<unknown>,
+): Promise<string> {
   const cache = cacheFolder();
   const folder = join(cache, name);
   if (!(await exists(folder))) {
     await mkdir(cache, { recursive: true });
     const partial = await mkdtemp(`${folder}-partial-`);
     try {
-      await make(partial);
-      await renameUnlessThere(partial, folder);
+      await populate(partial);
+      await renameUnlessExists(partial, folder);
     } finally {
       await rm(partial, { recursive: true, force: true });
     }
@@ -35,7 +38,7 @@ export async function madeOnce(name: string, make: (folder: string) => Promise<u
 }
 
 /** Tells one content from another in the names of such folders. */
-export function digestOf(...contents: readonly (string | Buffer)[]): string {
+export function hashContents(...contents: readonly (string | Buffer)[]): string {
   const hash = createHash('sha256');
   for (const content of contents) hash.update(content);
   return hash.digest('hex').slice(0, 12);
@@ -57,7 +60,7 @@ async function copyDependencies(pomFile: string, folder: string): Promise<void> 
 }
 
 /** Two runs may resolve at the same time: whoever is second keeps the first one's folder. */
-async function renameUnlessThere(from: string, to: string): Promise<void> {
+async function renameUnlessExists(from: string, to: string): Promise<void> {
   try {
     await rename(from, to);
   } catch (error) {

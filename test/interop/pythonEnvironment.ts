@@ -1,32 +1,35 @@
 /** A Python with packages of a file in `python/`, in a virtual environment outside the checkout. */
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isThere, run } from './clients/command.ts';
-import { cacheFolder, digestOf } from './mavenJars.ts';
+import { isInstalled, run } from './clients/command.ts';
+import { cacheFolder, hashContents } from './mavenJars.ts';
 
 export const pythonFolder = join(import.meta.dirname, 'python');
 
 /** Path of an interpreter with the clients of Kafka. */
 export function pythonWithClients(): Promise<string> {
-  return pythonWith('requirements.txt', 'kafka, confluent_kafka, aiokafka');
+  return ensureEnvironment('requirements.txt', 'kafka, confluent_kafka, aiokafka');
 }
 
 /** Path of an interpreter with what others have written for schemas. */
 export function pythonForSchemas(): Promise<string> {
-  return pythonWith('requirements-schemas.txt', 'confluent_kafka, fastavro, grpc_tools, google.protobuf');
+  return ensureEnvironment(
+    'requirements-schemas.txt',
+    'confluent_kafka, fastavro, grpc_tools, google.protobuf',
+  );
 }
 
 /** Path of an interpreter with a reader of JUnit XML. */
 export function pythonForJunit(): Promise<string> {
-  return pythonWith('requirements-junit.txt', 'junitparser');
+  return ensureEnvironment('requirements-junit.txt', 'junitparser');
 }
 
 /** Made once per content of the file. @param modules that are there once it is complete */
-async function pythonWith(file: string, modules: string): Promise<string> {
+async function ensureEnvironment(file: string, modules: string): Promise<string> {
   const requirements = join(pythonFolder, file);
-  const environment = join(cacheFolder(), `python-${digestOf(await readFile(requirements))}`);
+  const environment = join(cacheFolder(), `python-${hashContents(await readFile(requirements))}`);
   const interpreter = join(environment, 'bin', 'python');
-  if (await isThere(interpreter, `-cimport ${modules}`)) return interpreter;
+  if (await isInstalled(interpreter, `-cimport ${modules}`)) return interpreter;
   await rm(environment, { recursive: true, force: true });
   await run('python3', ['-m', 'venv', environment]);
   await run(interpreter, ['-m', 'pip', 'install', '-q', '-r', requirements], { timeoutMs: 240_000 });

@@ -26,7 +26,7 @@ export async function reencodeWithKafka(
   classPath: string,
   report: (difference: string) => void,
 ): Promise<number> {
-  const encodings = messages.flatMap(encodingsOf);
+  const encodings = messages.flatMap(sampleEncodings);
   const java = spawn('java', ['-cp', classPath, join(import.meta.dirname, 'Reencode.java')], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
@@ -34,15 +34,15 @@ export async function reencodeWithKafka(
     encodings.map(({ message, version, hex }) => `${message.name} ${version} ${hex}\n`).join(''),
   );
   const [output] = await Promise.all([text(java.stdout), once(java, 'close')]);
-  const answers = output.trimEnd().split('\n');
+  const results = output.trimEnd().split('\n');
   encodings.forEach(({ message, version, hex }, index) => {
-    const answer = answers[index] ?? 'no output';
-    if (answer !== hex) report(`${message.name} v${version}: ours ${hex}, Kafka's ${answer}`);
+    const result = results[index] ?? 'no output';
+    if (result !== hex) report(`${message.name} v${version}: ours ${hex}, Kafka's ${result}`);
   });
   return encodings.length;
 }
 
-function encodingsOf(message: Message<AnyStruct>): readonly Encoding[] {
+function sampleEncodings(message: Message<AnyStruct>): readonly Encoding[] {
   const encodings: Encoding[] = [];
   for (let version = message.minVersion; version <= message.maxVersion; version++) {
     for (const value of fc.sample(arbitraryFields(message.struct.fields, version), samples)) {

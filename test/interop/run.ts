@@ -7,7 +7,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isThere } from './clients/command.ts';
+import { isInstalled } from './clients/command.ts';
 
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
@@ -21,7 +21,7 @@ const schemas = 'test/interop/schemas/*.test.ts';
 const explorer = 'test/interop/explorer/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
 /** What the explorer, the panel and `.kafka` files ask of any cluster. */
-const explorerElsewhere = [
+const externalClusterTests = [
   explorer,
   ...['clusterClient', 'clientAdmin', 'clientGroups', 'topicReader', 'cloneTopic'].map(
     (name) => `test/conformance/eddy/${name}.test.ts`,
@@ -30,30 +30,32 @@ const explorerElsewhere = [
 /** They wait for session timeouts: once is enough, with the oldest coordinator. */
 const practiceConsumers = 'test/conformance/eddy/practiceConsumer.test.ts';
 
-interface Outcome {
+interface TestCounts {
   readonly passed: number;
   readonly failed: number;
 }
 
 await requireCommands();
 const outcomes = [
-  await step('Eddy’s messages against the definitions of Kafka 4.4', protocol),
-  await step('SARIF and JUnit output against third-party tools', () => tests(ourCluster(), linter, runner)),
-  await step('Schemas against third-party libraries', () => tests(ourCluster(), schemas)),
-  await step('Examples of tests that start a cluster', () => tests(ourCluster(), examples)),
-  await step('Eddy’s metadata snapshots in Kafka 4.4', () => tests(ourCluster(), snapshots)),
-  await step('Apache Kafka 4.4: conformance tests and clients', () =>
-    tests('apache-kafka', conformance, clients, explorer),
+  await runStep('Eddy’s messages against the definitions of Kafka 4.4', checkProtocol),
+  await runStep('SARIF and JUnit output against third-party tools', () =>
+    runTests(eddyCluster(), linter, runner),
   ),
-  await step(`Eddy (${ourCluster()}): clients`, () => tests(ourCluster(), clients)),
-  await step('Apache Kafka 2.8 with ZooKeeper: the explorer', () =>
-    tests('apache-kafka-2.8', ...explorerElsewhere, practiceConsumers),
+  await runStep('Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)),
+  await runStep('Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)),
+  await runStep('Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)),
+  await runStep('Apache Kafka 4.4: conformance tests and clients', () =>
+    runTests('apache-kafka', conformance, clients, explorer),
   ),
-  await step('Apache Kafka 3.9 with a dedicated controller: the explorer', () =>
-    tests('apache-kafka-3.9', ...explorerElsewhere),
+  await runStep(`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)),
+  await runStep('Apache Kafka 2.8 with ZooKeeper: the explorer', () =>
+    runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
   ),
-  await step('Apache Kafka 4.4 with authentication and ACLs: the explorer', () =>
-    tests(ourCluster(), logins),
+  await runStep('Apache Kafka 3.9 with a dedicated controller: the explorer', () =>
+    runTests('apache-kafka-3.9', ...externalClusterTests),
+  ),
+  await runStep('Apache Kafka 4.4 with authentication and ACLs: the explorer', () =>
+    runTests(eddyCluster(), logins),
   ),
 ];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
@@ -61,18 +63,18 @@ const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-async function step(title: string, run: () => Promise<Outcome>): Promise<Outcome> {
-  const started = Date.now();
+async function runStep(title: string, run: () => Promise<TestCounts>): Promise<TestCounts> {
+  const startMs = Date.now();
   console.log(`\n=== ${title}`);
   const outcome = await run();
   console.log(
-    `=== ${outcome.passed} passed, ${outcome.failed} failed in ${Math.round((Date.now() - started) / 1000)} s`,
+    `=== ${outcome.passed} passed, ${outcome.failed} failed in ${Math.round((Date.now() - startMs) / 1000)} s`,
   );
   return outcome;
 }
 
-async function protocol(): Promise<Outcome> {
-  const { code } = await node(['test/interop/checkProtocol.ts']);
+async function checkProtocol(): Promise<TestCounts> {
+  const { code } = await runNode(['test/interop/checkProtocol.ts']);
   return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
 }
 
@@ -80,8 +82,8 @@ async function protocol(): Promise<Outcome> {
  * A test may be retried twice: other people's clients, and three JVMs on a small machine, set the pace. A run
  * that ends without its summary, or with an exit code that its summary does not explain, has failed.
  */
-async function tests(cluster: string, ...files: readonly string[]): Promise<Outcome> {
-  const { code, output } = await node([mocha, '--exit', '--retries', '2', ...files], {
+async function runTests(cluster: string, ...files: readonly string[]): Promise<TestCounts> {
+  const { code, output } = await runNode([mocha, '--exit', '--retries', '2', ...files], {
     EDDY_CLUSTER: cluster,
     EDDY_BOOTSTRAP: '',
   });
@@ -91,12 +93,12 @@ async function tests(cluster: string, ...files: readonly string[]): Promise<Outc
 }
 
 /** What is packaged, when it has been built; else the sources, which are the same. */
-function ourCluster(): 'dist' | 'eddy' {
+function eddyCluster(): 'dist' | 'eddy' {
   return existsSync(join(root, 'dist/cli.cjs')) ? 'dist' : 'eddy';
 }
 
 /** Passes on what the program prints, and keeps it. */
-async function node(
+async function runNode(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): Promise<{ readonly code: number | null; readonly output: string }> {
@@ -123,7 +125,7 @@ async function requireCommands(): Promise<void> {
     ['mvn', '-v', 'Maven'],
     ['kcat', '-V', 'kcat (apt-get install kcat)'],
   ] as const) {
-    if (!(await isThere(command, flag))) {
+    if (!(await isInstalled(command, flag))) {
       console.error(`${command} is missing: these tests need ${help}.`);
       process.exit(2);
     }

@@ -16,7 +16,7 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { updateFeaturesApi } from '../../src/protocol/messages/updateFeatures.ts';
 import { batchPositions, batchView } from '../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../src/protocol/records.ts';
-import { ask } from '../bench/ask.ts';
+import { requestOnce } from '../bench/ask.ts';
 
 const timeoutMs = 30_000;
 
@@ -43,24 +43,24 @@ export class RawClient {
   async createTopic(name: string, configs: Readonly<Record<string, string>>, partitions = 1): Promise<void> {
     const overrides = Object.entries(configs).map(([config, value]) => ({ name: config, value }));
     const topics = [{ name, numPartitions: partitions, replicationFactor: -1, configs: overrides }];
-    await ask(this.#bootstrap, createTopicsApi, 7, { topics });
+    await requestOnce(this.#bootstrap, createTopicsApi, 7, { topics });
   }
 
   async topics(): Promise<readonly string[]> {
-    const response = await ask(this.#bootstrap, metadataApi, 12, { topics: null });
+    const response = await requestOnce(this.#bootstrap, metadataApi, 12, { topics: null });
     return (response?.topics ?? []).map(({ name }) => name ?? '').sort();
   }
 
   /** Returns the finalized level of a feature, or 0 if it is disabled. */
   async feature(name: string): Promise<number> {
     const software = { clientSoftwareName: 'stored', clientSoftwareVersion: '1' };
-    const response = await until('features', () => ask(this.#bootstrap, apiVersionsApi, 4, software));
+    const response = await until('features', () => requestOnce(this.#bootstrap, apiVersionsApi, 4, software));
     return response.finalizedFeatures.find((feature) => feature.name === name)?.maxVersionLevel ?? 0;
   }
 
   async raiseFeature(feature: string, maxVersionLevel: number): Promise<void> {
     const featureUpdates = [{ feature, maxVersionLevel }];
-    await ask(this.#bootstrap, updateFeaturesApi, 2, { featureUpdates });
+    await requestOnce(this.#bootstrap, updateFeaturesApi, 2, { featureUpdates });
     await until(feature, async () => (await this.feature(feature)) === maxVersionLevel || undefined);
   }
 
@@ -68,7 +68,9 @@ export class RawClient {
   async configs(topic: string): Promise<Readonly<Record<string, string | null>>> {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: null }];
     const request = { resources, includeSynonyms: false, includeDocumentation: false };
-    const response = await until('configs', () => ask(this.#bootstrap, describeConfigsApi, 4, request));
+    const response = await until('configs', () =>
+      requestOnce(this.#bootstrap, describeConfigsApi, 4, request),
+    );
     const overrides = (response.results[0]?.configs ?? []).filter(({ configSource }) => configSource === 1);
     return Object.fromEntries(overrides.map(({ name, value }) => [name, value]));
   }
@@ -81,7 +83,7 @@ export class RawClient {
       const topicData = [{ name: topic, topicId: zeroUuid, partitionData: [{ index: partition, records }] }];
       await until(`an acknowledgement of ${value}`, async () => {
         const leader = await this.#leader(topic, partition);
-        const response = await ask(leader, produceApi, 9, { acks: -1, timeoutMs: 5_000, topicData });
+        const response = await requestOnce(leader, produceApi, 9, { acks: -1, timeoutMs: 5_000, topicData });
         return response?.responses[0]?.partitionResponses[0]?.errorCode === 0 || undefined;
       });
     }
@@ -108,7 +110,7 @@ export class RawClient {
     const topics = [{ name: topic, topicId: zeroUuid, partitions }];
     await until('a commit', async () => {
       const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
-      const response = await ask(await this.#coordinator(groupId), offsetCommitApi, 8, request);
+      const response = await requestOnce(await this.#coordinator(groupId), offsetCommitApi, 8, request);
       return response?.topics[0]?.partitions[0]?.errorCode === 0 || undefined;
     });
   }
@@ -116,7 +118,7 @@ export class RawClient {
   committed(groupId: string, topic: string): Promise<number> {
     return until('the committed offset', async () => {
       const request = { groupId, topics: [{ name: topic, partitionIndexes: [0] }] };
-      const response = await ask(await this.#coordinator(groupId), offsetFetchApi, 5, request);
+      const response = await requestOnce(await this.#coordinator(groupId), offsetFetchApi, 5, request);
       return response?.errorCode === 0 ? response.topics[0]?.partitions[0]?.committedOffset : undefined;
     });
   }
@@ -133,14 +135,14 @@ export class RawClient {
     ];
     const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: 10_000_000, sessionId: 0, sessionEpoch: -1 };
     const leader = await this.#leader(topic, partition);
-    const response = await ask(leader, fetchApi, 12, { ...limits, topics, forgottenTopicsData: [] });
+    const response = await requestOnce(leader, fetchApi, 12, { ...limits, topics, forgottenTopicsData: [] });
     const result = response?.responses[0]?.partitions[0];
     return result?.errorCode === 0 ? result : undefined;
   }
 
   #leader(topic: string, partition: number): Promise<string> {
     return until(`a leader of ${topic}`, async () => {
-      const response = await ask(this.#bootstrap, metadataApi, 12, {
+      const response = await requestOnce(this.#bootstrap, metadataApi, 12, {
         topics: [{ name: topic, topicId: zeroUuid }],
       });
       const partitionMetadata = response?.topics[0]?.partitions.find(
@@ -153,7 +155,9 @@ export class RawClient {
 
   #coordinator(groupId: string): Promise<string> {
     return until('a coordinator', async () => {
-      const response = await ask(this.#bootstrap, findCoordinatorApi, 4, { coordinatorKeys: [groupId] });
+      const response = await requestOnce(this.#bootstrap, findCoordinatorApi, 4, {
+        coordinatorKeys: [groupId],
+      });
       const result = response?.coordinators[0];
       return result?.errorCode === 0 ? `${result.host}:${result.port}` : undefined;
     });

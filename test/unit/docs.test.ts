@@ -9,11 +9,11 @@ import { buildExtensionPage, headingAnchor } from '../../scripts/extensionPage.t
 
 const root = join(import.meta.dirname, '..', '..');
 
-function anchorsIn(text: string): readonly string[] {
+function findAnchors(text: string): readonly string[] {
   return (text.replaceAll(/^```[\s\S]*?^```/gm, '').match(/^#+ .*$/gm) ?? []).map(headingAnchor);
 }
 
-function linksIn(text: string): readonly string[] {
+function findLinks(text: string): readonly string[] {
   return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
     .map(([, target = '']) => target)
     .filter((target) => !target.startsWith('https:'));
@@ -23,13 +23,13 @@ describe('docs', () => {
   for (const path of globSync(['*.md', 'docs/**/*.md', 'src/**/*.md'], { cwd: root })) {
     it(`links of ${path} lead to files and headings that exist`, () => {
       const text = readFileSync(join(root, path), 'utf8');
-      const dead = linksIn(text).filter((link) => {
+      const brokenLinks = findLinks(text).filter((link) => {
         const [file = '', anchor] = link.split('#');
         const target = file === '' ? join(root, path) : join(root, dirname(path), file);
         if (!existsSync(target)) return true;
-        return anchor !== undefined && !anchorsIn(readFileSync(target, 'utf8')).includes(anchor);
+        return anchor !== undefined && !findAnchors(readFileSync(target, 'utf8')).includes(anchor);
       });
-      assert.deepEqual(dead, []);
+      assert.deepEqual(brokenLinks, []);
     });
   }
 
@@ -53,7 +53,7 @@ describe('docs', () => {
   });
 
   it('the index of the manual leads to every page', () => {
-    const links = linksIn(readFileSync(join(root, 'docs/README.md'), 'utf8'));
+    const links = findLinks(readFileSync(join(root, 'docs/README.md'), 'utf8'));
     const pages = globSync('*.md', { cwd: join(root, 'docs') }).filter((name) => name !== 'README.md');
     assert.deepEqual(
       pages.filter((page) => !links.includes(page)),
@@ -63,9 +63,9 @@ describe('docs', () => {
 
   it("the extension's page holds all that it links to, each heading once", () => {
     const page = buildExtensionPage(root);
-    const anchors = anchorsIn(page);
+    const anchors = findAnchors(page);
     assert.deepEqual(
-      linksIn(page).filter((link) => !anchors.includes(link.replace('#', ''))),
+      findLinks(page).filter((link) => !anchors.includes(link.replace('#', ''))),
       [],
     );
     assert.deepEqual(

@@ -11,53 +11,56 @@ function readTable(path: string): Readonly<Record<string, string>> {
   return JSON.parse(readFileSync(join(root, path), 'utf8'));
 }
 
-function files(folder: string): readonly string[] {
+function readSources(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => readFileSync(join(folder, name), 'utf8'));
 }
 
 /** The text of a literal as it stands in the source. */
-function unquoted(literal: string): string {
+function unquote(literal: string): string {
   const inside = literal.slice(1, -1);
   return inside.replace(/\\(.)/g, (_, letter: string) => (letter === 'n' ? '\n' : letter));
 }
 
 /** What is asked of `t` with a text of its own. */
-function asked(): readonly string[] {
+function findLocalizedStrings(): readonly string[] {
   const call = /\b(?:l10n|words)\.t\(\s*('(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*")/g;
-  return files(source).flatMap((text) =>
-    [...text.matchAll(call)].map(([, literal = '']) => unquoted(literal)),
+  return readSources(source).flatMap((text) =>
+    [...text.matchAll(call)].map(([, literal = '']) => unquote(literal)),
   );
 }
 
 /** Sentences of the pure parts: they are handed to `t` as templates. */
-function templates(): readonly string[] {
+function findMessageTemplates(): readonly string[] {
   const sentence = /('(?:[^'\\\n]|\\.)*\{0\}(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*\{0\}(?:[^"\\\n]|\\.)*")/g;
   return ['naming', 'scan', 'kafkaFile', 'messages'].flatMap((folder) =>
-    files(join(source, folder)).flatMap((text) =>
+    readSources(join(source, folder)).flatMap((text) =>
       [...text.matchAll(sentence)]
-        .map(([literal]) => unquoted(literal))
+        .map(([literal]) => unquote(literal))
         .filter((text) => /[a-z]{2}/.test(text)),
     ),
   );
 }
 
-function places(text: string): string {
+function listPlaceholders(text: string): string {
   return [...new Set(text.match(/\{\d+\}/g) ?? [])].toSorted().join();
 }
 
 describe('Korean', () => {
   it('has every text of the code', () => {
-    assert.ok(asked().length > 500 && templates().length > 30, 'the search found too few strings');
+    assert.ok(
+      findLocalizedStrings().length > 500 && findMessageTemplates().length > 30,
+      'the search found too few strings',
+    );
     assert.deepEqual(
-      [...asked(), ...templates()].filter((text) => korean[text] === undefined),
+      [...findLocalizedStrings(), ...findMessageTemplates()].filter((text) => korean[text] === undefined),
       [],
     );
   });
 
   it('has no text that nobody asks for', () => {
-    const code = [...files(source)].join('\n').replaceAll("\\'", "'");
+    const code = [...readSources(source)].join('\n').replaceAll("\\'", "'");
     const unused = Object.keys(korean).filter(
       (text) => !code.includes(text.replaceAll('\n', '\\n').replaceAll('\\d', '\\\\d')),
     );
@@ -65,7 +68,9 @@ describe('Korean', () => {
   });
 
   it('keeps the places for values', () => {
-    const wrong = Object.entries(korean).filter(([text, translated]) => places(text) !== places(translated));
+    const wrong = Object.entries(korean).filter(
+      ([text, translated]) => listPlaceholders(text) !== listPlaceholders(translated),
+    );
     assert.deepEqual(wrong, []);
   });
 

@@ -21,10 +21,10 @@ interface Manifest {
 }
 
 /** Bold words that are VS Code's own, and not in our texts. */
-const textsOfVsCode = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window'];
+const vsCodeLabels = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window'];
 
-function all(text: string, pattern: RegExp): readonly string[] {
-  return [...text.matchAll(pattern)].map(([, found = '']) => found);
+function findAll(text: string, pattern: RegExp): readonly string[] {
+  return [...text.matchAll(pattern)].map(([, match = '']) => match);
 }
 
 describe('the manual', () => {
@@ -39,18 +39,18 @@ describe('the manual', () => {
       ),
     ];
     assert.deepEqual(
-      rows.map(([, name, byDefault = '']) => [name, all(byDefault, /`([^`]+)`/g)]).sort(),
+      rows.map(([, name, defaultValue = '']) => [name, findAll(defaultValue, /`([^`]+)`/g)]).sort(),
       settings
         .map(([name, setting]) => [
           name,
           [setting.default]
             .flat()
             .map(String)
-            .filter((one) => one !== ''),
+            .filter((value) => value !== ''),
         ])
         .sort(),
     );
-    const named = all(manual, /`(eddy\.(?:cluster|naming|code)(?:\.\w+)+)/g);
+    const named = findAll(manual, /`(eddy\.(?:cluster|naming|code)(?:\.\w+)+)/g);
     assert.deepEqual(
       named.filter((name) => !settings.some(([setting]) => setting === name)),
       [],
@@ -58,11 +58,13 @@ describe('the manual', () => {
   });
 
   it('has every option of the command line, and no other', () => {
-    const ours = ['docs/command-line.md', 'docs/lint.md'].map((path) => pages.get(path) ?? '').join('\n');
+    const commandPages = ['docs/command-line.md', 'docs/lint.md']
+      .map((path) => pages.get(path) ?? '')
+      .join('\n');
     const options = (text: string): ReadonlySet<string> =>
-      new Set(all(text, /(?<![\w-])(--[a-z][a-z-]+)/g).filter((option) => option !== '--help'));
+      new Set(findAll(text, /(?<![\w-])(--[a-z][a-z-]+)/g).filter((option) => option !== '--help'));
     // Options of Kafka's own tools stand in the same code as their names.
-    const named = options(ours.replaceAll(/`?kafka-[\w-]+\.sh[^`\n]*/g, ''));
+    const named = options(commandPages.replaceAll(/`?kafka-[\w-]+\.sh[^`\n]*/g, ''));
     assert.deepEqual(
       [...named].sort(),
       [...options(['', ...commandNames].map((name) => helpText(name)).join('\n'))].sort(),
@@ -71,11 +73,11 @@ describe('the manual', () => {
 
   it('has keys that the dashboard knows', () => {
     const code = globSync('webview/**/*.ts', { cwd: root }).map(read).join('\n');
-    const known = all(code, /(?:\.key === |case )'([^']+)'/g).map((key) =>
+    const known = findAll(code, /(?:\.key === |case )'([^']+)'/g).map((key) =>
       key === ' ' ? 'space' : key.toLowerCase(),
     );
-    const rows = all(pages.get('docs/settings.md')?.split('## Keys')[1] ?? '', /^\| (`.*?) \|/gm);
-    const keys = rows.flatMap((row) => all(row, /`(?:\w+\+)?([^`]+)`/g)).map((key) => key.toLowerCase());
+    const rows = findAll(pages.get('docs/settings.md')?.split('## Keys')[1] ?? '', /^\| (`.*?) \|/gm);
+    const keys = rows.flatMap((row) => findAll(row, /`(?:\w+\+)?([^`]+)`/g)).map((key) => key.toLowerCase());
     assert.ok(keys.length > 5);
     assert.deepEqual(
       keys.filter((key) => !known.includes(key)),
@@ -86,11 +88,11 @@ describe('the manual', () => {
   it('prints bold what the product shows in these words', () => {
     const texts = Object.keys(JSON.parse(read('l10n/bundle.l10n.ko.json')));
     const titles = Object.values(JSON.parse(read('package.nls.json')));
-    const shown = [...texts, ...titles, ...textsOfVsCode].join('\n');
+    const uiTexts = [...texts, ...titles, ...vsCodeLabels].join('\n');
     // At the beginning of an item, bold is the item's heading.
-    const bold = all(manual.replaceAll(/^- \*\*.*?\*\*/gm, ''), /\*\*([^*[]+)\*\*/g);
+    const bold = findAll(manual.replaceAll(/^- \*\*.*?\*\*/gm, ''), /\*\*([^*[]+)\*\*/g);
     assert.deepEqual(
-      bold.filter((words) => !shown.includes(words.replace('\n', ' ').replace(/^Eddy: /, ''))),
+      bold.filter((label) => !uiTexts.includes(label.replace('\n', ' ').replace(/^Eddy: /, ''))),
       [],
     );
   });

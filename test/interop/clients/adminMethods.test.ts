@@ -9,55 +9,57 @@ import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
-import { linesOf } from './command.ts';
-import { witness } from './witness.ts';
+import { splitLines } from './command.ts';
+import { createFeatureRecorder } from './witness.ts';
 
 /** By version, the folder whose pom.xml brings the client. */
 const clients = { '4.4': 'java-client', '3.9': 'apache-kafka-3.9', '2.8': 'apache-kafka-2.8' } as const;
 const file = join(import.meta.dirname, 'adminMethods.txt');
-const rewrites = process.env.EDDY_REWRITE === '1' && process.env.EDDY_CLUSTER === 'apache-kafka';
+const shouldRewrite = process.env.EDDY_REWRITE === '1' && process.env.EDDY_CLUSTER === 'apache-kafka';
 
 describe("every method of Java's Admin", function () {
   this.timeout(180_000);
-  const seen = new Map<string, readonly string[]>();
+  const callsByVersion = new Map<string, readonly string[]>();
   const releases = new Map<string, string>();
-  const shown = witness("Java's `Admin`", async () => [...releases.values()].join(', '));
+  const recorder = createFeatureRecorder("Java's `Admin`", async () => [...releases.values()].join(', '));
 
   for (const [version, folder] of Object.entries(clients)) {
     it(`ends as with Apache Kafka, called by the client ${version}`, async () => {
       const classPath = await compileJava('java-client', folder);
       const args = [bootstrapServers().join(','), unique('conformance.admin')];
-      const [release = '', ...calls] = linesOf(
+      const [release = '', ...calls] = splitLines(
         await runJava(classPath, 'AdminMethods', args, { timeoutMs: 170_000 }),
       );
-      seen.set(version, calls);
+      callsByVersion.set(version, calls);
       releases.set(version, release);
       assert.deepEqual(
         calls.filter((call) => call.endsWith(': uncalled')),
         [],
         'give these methods arguments in AdminCases.java',
       );
-      if (rewrites) return;
-      assert.deepEqual([...calls].sort(), [...expectedOf(version)].sort());
-      shown.works('Administration', 'every method');
+      if (shouldRewrite) return;
+      assert.deepEqual([...calls].sort(), [...readExpectedCalls(version)].sort());
+      recorder.record('Administration', 'every method');
     });
   }
 
   after(() => {
-    if (rewrites) writeFileSync(file, linesWithVersions(seen).join(''));
+    if (shouldRewrite) writeFileSync(file, linesWithVersions(callsByVersion).join(''));
   });
 });
 
 /** `listTopics(): ok [4.4 3.9]` → the call and its end, where the version is among them. */
-function expectedOf(version: string): readonly string[] {
-  return linesOf(readFileSync(file, 'utf8')).flatMap((line) => {
+function readExpectedCalls(version: string): readonly string[] {
+  return splitLines(readFileSync(file, 'utf8')).flatMap((line) => {
     const [, call = '', versions = ''] = /^(.*) \[(.*)\]$/.exec(line) ?? [];
     return versions.split(' ').includes(version) ? [call] : [];
   });
 }
 
-function linesWithVersions(seen: ReadonlyMap<string, readonly string[]>): readonly string[] {
-  const versionsOf = (call: string): readonly string[] =>
-    [...seen].filter(([, calls]) => calls.includes(call)).map(([version]) => version);
-  return [...new Set([...seen.values()].flat())].map((call) => `${call} [${versionsOf(call).join(' ')}]\n`);
+function linesWithVersions(callsByVersion: ReadonlyMap<string, readonly string[]>): readonly string[] {
+  const findVersions = (call: string): readonly string[] =>
+    [...callsByVersion].filter(([, calls]) => calls.includes(call)).map(([version]) => version);
+  return [...new Set([...callsByVersion.values()].flat())].map(
+    (call) => `${call} [${findVersions(call).join(' ')}]\n`,
+  );
 }

@@ -20,7 +20,7 @@ import { KeyStore } from '../../../src/ui/security/keyStore.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';
-import { linesOf, run } from './command.ts';
+import { run, splitLines } from './command.ts';
 
 const topic = 'shop.orders';
 const user = 'anna "ü"';
@@ -31,7 +31,7 @@ const fileNames = {
   python: 'config.py',
 };
 
-const securities = {
+const securityModes = {
   'no security': {},
   'TLS and client certificates': { protocol: 'SSL', clientCertificates: true },
   'TLS and PLAIN': { protocol: 'SASL_SSL', mechanisms: ['PLAIN'] },
@@ -54,8 +54,8 @@ describe('the lines for an application', function () {
     python = await pythonWithClients();
   });
 
-  for (const [what, given] of Object.entries(securities)) {
-    it(`let in every client: ${what}`, async () => {
+  for (const [mode, modeSettings] of Object.entries(securityModes)) {
+    it(`let in every client: ${mode}`, async () => {
       const directory = await mkdtemp(join(tmpdir(), 'eddy-setup-'));
       clean.defer(() => rm(directory, { recursive: true }));
       const secrets = new Map<string, string>();
@@ -68,7 +68,7 @@ describe('the lines for an application', function () {
         users: [user],
         authorizer: true,
         allowsWithoutAcl: true,
-        ...given,
+        ...modeSettings,
       });
       const security = createEmbeddedSecurity(settings, await keys.loadKeys(settings), Date.now());
       const server = await startCluster(
@@ -86,18 +86,19 @@ describe('the lines for an application', function () {
       const [name = '', mechanism = 'PLAIN'] = [settings.users[0], settings.mechanisms[0]];
       const files = { caFile: keys.caFile, clientFile: keys.clientFile(name) };
       const access = { bootstrapServers, ...createClientAccess(security, { user: name, mechanism }, files) };
-      const pathOf = (format: SetupFormat): string => join(directory, fileNames[format]);
-      for (const format of setupFormats) await writeFile(pathOf(format), generateClientSetup(format, access));
-      const seen = [`topics=${topic}`];
-      const [java, other] = await Promise.all([
-        runJava(classPath, 'Setups', [pathOf('java'), pathOf('spring')]),
-        run(python, [join(pythonFolder, 'setups.py'), pathOf('python')]),
+      const getPath = (format: SetupFormat): string => join(directory, fileNames[format]);
+      for (const format of setupFormats)
+        await writeFile(getPath(format), generateClientSetup(format, access));
+      const expected = [`topics=${topic}`];
+      const [java, pythonOutput] = await Promise.all([
+        runJava(classPath, 'Setups', [getPath('java'), getPath('spring')]),
+        run(python, [join(pythonFolder, 'setups.py'), getPath('python')]),
       ]);
       // Spring logs to standard output as well.
-      const printed = linesOf(java).filter((line) => line.startsWith('topics='));
-      assert.deepEqual(printed, [...seen, ...seen]);
-      assert.deepEqual(linesOf(other), seen);
-      assert.deepEqual(await topicsByNode(directory, pathOf('node')), [topic]);
+      const printed = splitLines(java).filter((line) => line.startsWith('topics='));
+      assert.deepEqual(printed, [...expected, ...expected]);
+      assert.deepEqual(splitLines(pythonOutput), expected);
+      assert.deepEqual(await listTopicsWithKafkaJs(directory, getPath('node')), [topic]);
     });
   }
 });
@@ -115,7 +116,7 @@ const oneBroker = {
 } as const;
 
 /** The module finds KafkaJS as in an application's folder. */
-async function topicsByNode(directory: string, file: string): Promise<readonly string[]> {
+async function listTopicsWithKafkaJs(directory: string, file: string): Promise<readonly string[]> {
   await mkdir(join(directory, 'node_modules'));
   const modules = join(import.meta.dirname, '../../../node_modules');
   await symlink(join(modules, 'kafkajs'), join(directory, 'node_modules', 'kafkajs'));

@@ -19,9 +19,9 @@ export interface ClientResult {
 type ClientResults = Readonly<Record<string, ClientResult>>;
 
 const resultsFile = join(import.meta.dirname, 'results.json');
-export const page = join(import.meta.dirname, '../../../docs/clients.md');
+export const clientsPagePath = join(import.meta.dirname, '../../../docs/clients.md');
 /** The whole table, and only tables have such lines. */
-const table = /(^\|.*\n)+/m;
+const tablePattern = /(^\|.*\n)+/m;
 
 export function readResults(): ClientResults {
   return JSON.parse(readFileSync(resultsFile, 'utf8')) as ClientResults;
@@ -31,25 +31,25 @@ export function writeResult(client: string, result: ClientResult): void {
   const all = Object.entries({ ...readResults(), [client]: result });
   all.sort(([left], [right]) => left.localeCompare(right, 'en'));
   writeFileSync(resultsFile, `${JSON.stringify(Object.fromEntries(all), undefined, 2)}\n`);
-  writeFileSync(page, pageWith(readResults()));
+  writeFileSync(clientsPagePath, renderClientsPage(readResults()));
 }
 
 /** The page as it is, with the table of these results. */
-export function pageWith(results: ClientResults): string {
-  return readFileSync(page, 'utf8').replace(table, () => tableOf(results));
+export function renderClientsPage(results: ClientResults): string {
+  return readFileSync(clientsPagePath, 'utf8').replace(tablePattern, () => formatTable(results));
 }
 
-function tableOf(results: ClientResults): string {
+function formatTable(results: ClientResults): string {
   const rows = Object.entries(results).map(([client, { version, works }]) => [
     client,
     version,
-    ...features.map((feature) => cell(works[feature])),
+    ...features.map((feature) => formatCell(works[feature])),
   ]);
   const header = ['client', 'version', ...features.map((feature) => feature.toLowerCase())];
   return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
 }
 
-function cell(ways: readonly string[] | undefined): string {
-  if (ways === undefined) return '';
-  return ways.length === 0 ? 'yes' : ways.join(', ');
+function formatCell(variants: readonly string[] | undefined): string {
+  if (variants === undefined) return '';
+  return variants.length === 0 ? 'yes' : variants.join(', ');
 }

@@ -32,15 +32,15 @@ export async function run(
     child.once('error', reject);
     child.once('close', (exitCode, signal) => resolve(signal ?? exitCode));
   }).finally(() => clearTimeout(timer));
-  const said = Buffer.concat(output).toString();
+  const stdout = Buffer.concat(output).toString();
   if (code !== 0) {
-    throw new Error(`${command} ended with ${code}\n${Buffer.concat(errors)}\n${said}`);
+    throw new Error(`${command} ended with ${code}\n${Buffer.concat(errors)}\n${stdout}`);
   }
-  return said;
+  return stdout;
 }
 
 /** Whether a command can be started at all, for clients that a machine may lack. */
-export async function isThere(command: string, versionFlag: string): Promise<boolean> {
+export async function isInstalled(command: string, versionFlag: string): Promise<boolean> {
   return execute(command, [versionFlag]).then(
     () => true,
     () => false,
@@ -48,6 +48,6 @@ export async function isThere(command: string, versionFlag: string): Promise<boo
 }
 
 /** The lines of a text, without the empty ones. */
-export function linesOf(text: string): readonly string[] {
+export function splitLines(text: string): readonly string[] {
   return text.split('\n').filter((line) => line !== '');
 }

@@ -18,7 +18,7 @@ describe("Kafka's DumpLogSegments on our files", function () {
   this.timeout(180_000);
   const clean = cleanUp();
 
-  before(function onlyOurs() {
+  before(function skipUnlessEddy() {
     if (!isEddy()) this.skip();
   });
 

@@ -7,8 +7,8 @@ import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { connectCoordinator } from '../../conformance/raw/topics.ts';
 import { type CleanUp, unique } from '../../conformance/support.ts';
-import { linesOf } from './command.ts';
-import { type Witness, witness } from './witness.ts';
+import { splitLines } from './command.ts';
+import { createFeatureRecorder, type FeatureRecorder } from './witness.ts';
 
 /**
  * - `version`
@@ -19,33 +19,39 @@ import { type Witness, witness } from './witness.ts';
  * - `transform FROM TO GROUP COUNT`: copies records in transactions, offsets included, some aborted at first;
  *   then another producer takes over
  */
-export type Action = 'version' | 'produce' | 'consume' | 'transform';
+export type ClientAction = 'version' | 'produce' | 'consume' | 'transform';
 
-export interface Client {
+export interface ScenarioClient {
   readonly name: string;
   readonly codecs: readonly string[];
   /** Of groups. */
   readonly protocols: readonly ('classic' | 'consumer')[];
   readonly transactions: boolean;
-  run(action: Action, ...args: readonly string[]): Promise<string>;
+  run(action: ClientAction, ...args: readonly string[]): Promise<string>;
 }
 
 const count = '500';
 
 /** Call it inside the client's `describe`. */
-export function everyClientDoes(client: Client, clean: CleanUp): Witness {
-  const ask = async (action: Action, ...args: readonly string[]): Promise<Record<string, string>> =>
-    Object.fromEntries(linesOf(await client.run(action, ...args)).map((line) => line.split('=')));
-  const shown = witness(client.name, async () => (await ask('version')).version ?? '');
-  const all = { read: count, ordered: 'true' };
+export function defineClientScenarios(client: ScenarioClient, clean: CleanUp): FeatureRecorder {
+  const runAction = async (
+    action: ClientAction,
+    ...args: readonly string[]
+  ): Promise<Record<string, string>> =>
+    Object.fromEntries(splitLines(await client.run(action, ...args)).map((line) => line.split('=')));
+  const recorder = createFeatureRecorder(client.name, async () => (await runAction('version')).version ?? '');
+  const expected = { read: count, ordered: 'true' };
 
   for (const codec of client.codecs) {
     it(`produces with ${codec} and consumes`, async () => {
       const topic = await createTopic(clean, 3);
-      assert.deepEqual(await ask('produce', topic, codec, count), { written: count });
-      assert.deepEqual(await ask('consume', topic, unique('conformance.client'), count, 'classic'), all);
-      shown.works('Messages', 'headers');
-      if (codec !== 'none') shown.works('Compression', codec);
+      assert.deepEqual(await runAction('produce', topic, codec, count), { written: count });
+      assert.deepEqual(
+        await runAction('consume', topic, unique('conformance.client'), count, 'classic'),
+        expected,
+      );
+      recorder.record('Messages', 'headers');
+      if (codec !== 'none') recorder.record('Compression', codec);
     });
   }
 
@@ -54,25 +60,32 @@ export function everyClientDoes(client: Client, clean: CleanUp): Witness {
       const topic = await createTopic(clean, 3);
       const group = unique('conformance.client');
       for (const round of [1, 2]) {
-        await ask('produce', topic, 'none', count);
-        assert.deepEqual(await ask('consume', topic, group, count, protocol), all, `round ${round}`);
+        await runAction('produce', topic, 'none', count);
+        assert.deepEqual(
+          await runAction('consume', topic, group, count, protocol),
+          expected,
+          `round ${round}`,
+        );
       }
       const coordinator = await connectCoordinator(clean, group);
       const { groups } = await coordinator.request(listGroupsApi, 5, { statesFilter: [], typesFilter: [] });
       assert.equal(groups.find(({ groupId }) => groupId === group)?.groupType, protocol);
-      shown.works('Groups', protocol);
+      recorder.record('Groups', protocol);
     });
   }
 
   if (client.transactions) {
     it('copies a topic in transactions, each record once, until another producer takes over', async () => {
       const [from, to] = [await createTopic(clean, 3), await createTopic(clean, 3)];
-      await ask('produce', from, 'none', count);
-      const outcome = await ask('transform', from, to, unique('conformance.client'), count);
+      await runAction('produce', from, 'none', count);
+      const outcome = await runAction('transform', from, to, unique('conformance.client'), count);
       assert.deepEqual(outcome, { aborted: 'true', fenced: 'true' });
-      assert.deepEqual(await ask('consume', to, unique('conformance.client'), count, 'classic'), all);
-      shown.works('Transactions');
+      assert.deepEqual(
+        await runAction('consume', to, unique('conformance.client'), count, 'classic'),
+        expected,
+      );
+      recorder.record('Transactions');
     });
   }
-  return shown;
+  return recorder;
 }

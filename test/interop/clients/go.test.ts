@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { cleanUp } from '../../conformance/support.ts';
-import { isThere, run } from './command.ts';
-import { type Client, everyClientDoes } from './everyClient.ts';
+import { isInstalled, run } from './command.ts';
+import { defineClientScenarios, type ScenarioClient } from './everyClient.ts';
 
 const folder = join(import.meta.dirname, '../go');
 
@@ -14,7 +14,7 @@ describe('Go clients', function () {
   let programs = '';
 
   before(async function build() {
-    if (!(await isThere('go', 'version'))) this.skip();
+    if (!(await isInstalled('go', 'version'))) this.skip();
     programs = await mkdtemp(join(tmpdir(), 'eddy-go-'));
     await run('go', ['build', '-o', `${programs}/`, './...'], { cwd: folder, timeoutMs: 290_000 });
   });
@@ -23,7 +23,7 @@ describe('Go clients', function () {
     if (programs !== '') await rm(programs, { recursive: true, force: true });
   });
 
-  const client = (name: string, program: string): Pick<Client, 'name' | 'codecs' | 'run'> => ({
+  const client = (name: string, program: string): Pick<ScenarioClient, 'name' | 'codecs' | 'run'> => ({
     name,
     codecs: ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
     run: (action, ...args) => run(join(programs, program), [action, bootstrapServers().join(','), ...args]),
@@ -31,11 +31,11 @@ describe('Go clients', function () {
 
   describe('franz-go', () => {
     const franz = client('franz-go', 'franz');
-    everyClientDoes({ ...franz, protocols: ['classic', 'consumer'], transactions: true }, cleanUp());
+    defineClientScenarios({ ...franz, protocols: ['classic', 'consumer'], transactions: true }, cleanUp());
   });
 
   describe('segmentio/kafka-go', () => {
     const segmentio = client('segmentio/kafka-go', 'segmentio');
-    everyClientDoes({ ...segmentio, protocols: ['classic'], transactions: false }, cleanUp());
+    defineClientScenarios({ ...segmentio, protocols: ['classic'], transactions: false }, cleanUp());
   });
 });

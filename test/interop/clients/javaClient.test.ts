@@ -4,8 +4,8 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
-import { linesOf } from './command.ts';
-import { witness } from './witness.ts';
+import { splitLines } from './command.ts';
+import { createFeatureRecorder } from './witness.ts';
 
 describe('Java client', function () {
   this.timeout(180_000);
@@ -24,10 +24,13 @@ describe('Java client', function () {
   ): Promise<Record<string, string>> => {
     const args = [action, bootstrapServers().join(','), topic, ...more];
     const printed = await runJava(classPath, 'JavaClient', args);
-    return Object.fromEntries(linesOf(printed).map((line) => line.split('=')));
+    return Object.fromEntries(splitLines(printed).map((line) => line.split('=')));
   };
 
-  const shown = witness('Java client', async () => (await java('version', '')).version ?? '');
+  const recorder = createFeatureRecorder(
+    'Java client',
+    async () => (await java('version', '')).version ?? '',
+  );
 
   for (const codec of ['none', 'gzip', 'snappy', 'lz4', 'zstd']) {
     it(`produces with ${codec} and consumes in a group, every record once and each key in order`, async () => {
@@ -35,8 +38,8 @@ describe('Java client', function () {
       assert.equal((await java('produce', topic, codec, '2000')).ends, '2000');
       const read = await java('consume', topic, unique('conformance.java'), '2000', '-');
       assert.deepEqual(read, { generation: '1', partitions: '3', read: '2000', first: '0', ordered: 'true' });
-      shown.works('Messages', 'headers');
-      if (codec !== 'none') shown.works('Compression', codec);
+      recorder.record('Messages', 'headers');
+      if (codec !== 'none') recorder.record('Compression', codec);
     });
   }
 
@@ -48,7 +51,7 @@ describe('Java client', function () {
       const { read, ordered } = await java('consume', topic, group, '100', instance);
       assert.deepEqual([read, ordered], ['100', 'true'], `round ${round}`);
     }
-    shown.works('Groups', 'classic');
+    recorder.record('Groups', 'classic');
   });
 
   for (const first of ['consumer', 'classic']) {
@@ -66,7 +69,7 @@ describe('Java client', function () {
         read: '200',
         twice: '0',
       });
-      shown.works('Groups', 'consumer');
+      recorder.record('Groups', 'consumer');
     });
   }
 
@@ -83,7 +86,7 @@ describe('Java client', function () {
       moved: '[7, 8, 9]',
       listed: '0',
     });
-    shown.works('Groups', 'share');
+    recorder.record('Groups', 'share');
   });
 
   it('writes in transactions, with offsets, until another one takes over', async () => {
@@ -95,7 +98,7 @@ describe('Java client', function () {
       offset: '5',
       seen: '{value1:3, value2:3, value4:3, value5:3}',
     });
-    shown.works('Transactions');
+    recorder.record('Transactions');
   });
 
   it('administers topics', async () => {
@@ -111,7 +114,7 @@ describe('Java client', function () {
       MaxTimestampSpec: '-1',
       deleted: 'true',
     });
-    shown.works('Administration', 'topics');
+    recorder.record('Administration', 'topics');
   });
 
   it('administers groups', async () => {
@@ -127,6 +130,6 @@ describe('Java client', function () {
       left: '2',
       deleted: 'true',
     });
-    shown.works('Administration', 'groups');
+    recorder.record('Administration', 'groups');
   });
 });

@@ -7,8 +7,8 @@ import { bootstrapServers, canStopBrokers, killBroker, startBroker } from '../..
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';
-import { linesOf } from './command.ts';
-import { witness } from './witness.ts';
+import { splitLines } from './command.ts';
+import { createFeatureRecorder } from './witness.ts';
 
 const pom = join(import.meta.dirname, '../java-tools/pom.xml');
 
@@ -26,7 +26,7 @@ describe("Kafka's command line tools", function () {
     return runJava(classPath, `org.apache.kafka.tools.${name}`, [...bootstrap, ...args], { input });
   };
 
-  const shown = witness("Kafka's command line tools", async () => {
+  const recorder = createFeatureRecorder("Kafka's command line tools", async () => {
     const [version = ''] = (await tool('TopicCommand', ['--version'])).split(/\s/);
     return version;
   });
@@ -42,10 +42,10 @@ describe("Kafka's command line tools", function () {
     assert.match(await tool('TopicCommand', ['--describe', '--topic', topic]), /PartitionCount: 5/);
     await tool('TopicCommand', ['--delete', '--topic', topic]);
     await eventually('the topic deletion', async () => {
-      const names = linesOf(await tool('TopicCommand', ['--list']));
+      const names = splitLines(await tool('TopicCommand', ['--list']));
       return names.includes(topic) ? undefined : true;
     });
-    shown.works('Administration', 'topics');
+    recorder.record('Administration', 'topics');
   });
 
   it('kafka-reassign-partitions moves a partition, and kafka-leader-election gives it to its preferred leader', async () => {
@@ -61,8 +61,8 @@ describe("Kafka's command line tools", function () {
       'the reassignment',
       async () => {
         const verify = [...reassign, '--verify', '--preserve-throttles'];
-        const said = await tool('reassign.ReassignPartitionsCommand', verify);
-        return said.includes(`Reassignment of partition ${topic}-0 is completed.`) ? true : undefined;
+        const output = await tool('reassign.ReassignPartitionsCommand', verify);
+        return output.includes(`Reassignment of partition ${topic}-0 is completed.`) ? true : undefined;
       },
       60_000,
     );
@@ -74,7 +74,7 @@ describe("Kafka's command line tools", function () {
     const elected = /Successfully completed leader election|Valid replica already elected/;
     assert.match(await tool('LeaderElectionCommand', election), elected);
     assert.match(await described(), /Leader: 3\s/);
-    shown.works('Administration', 'reassignments');
+    recorder.record('Administration', 'reassignments');
   });
 
   it('kafka-console-producer and -consumer, idempotent, in a group that kafka-consumer-groups knows', async () => {
@@ -96,10 +96,10 @@ describe("Kafka's command line tools", function () {
     const limits = ['--max-messages', '300', '--timeout-ms', '30000'];
     const formatter = ['--formatter-property', 'print.key=true', '--formatter-property', 'key.separator=:'];
     const consume = ['--topic', topic, '--from-beginning', '--group', group, ...limits, ...formatter];
-    const read = linesOf(await tool('consumer.ConsoleConsumer', consume));
+    const read = splitLines(await tool('consumer.ConsoleConsumer', consume));
     assert.deepEqual([...read].sort(), [...records].sort());
     const described = await tool('consumer.group.ConsumerGroupCommand', ['--describe', '--group', group]);
-    const rows = linesOf(described).map((line) => line.trim().split(/\s+/));
+    const rows = splitLines(described).map((line) => line.trim().split(/\s+/));
     const lags = rows
       .filter(([first]) => first === group)
       .map(([, , , current, end, lag]) => [current, end, lag]);
@@ -109,17 +109,17 @@ describe("Kafka's command line tools", function () {
       300,
     );
     for (const [current, end, lag] of lags) assert.deepEqual([end, lag], [current, '0']);
-    assert.ok(linesOf(await tool('consumer.group.ConsumerGroupCommand', ['--list'])).includes(group));
+    assert.ok(splitLines(await tool('consumer.group.ConsumerGroupCommand', ['--list'])).includes(group));
     const reset = ['--reset-offsets', '--to-earliest', '--execute', '--group', group, '--topic', topic];
     await tool('consumer.group.ConsumerGroupCommand', reset);
-    const again = linesOf(await tool('consumer.ConsoleConsumer', consume));
+    const again = splitLines(await tool('consumer.ConsoleConsumer', consume));
     assert.equal(again.length, 300, 'consumes from the beginning again');
     await tool('consumer.group.ConsumerGroupCommand', ['--delete', '--group', group]);
-    assert.ok(!linesOf(await tool('consumer.group.ConsumerGroupCommand', ['--list'])).includes(group));
-    shown.works('Messages');
-    shown.works('Compression', 'zstd');
-    shown.works('Groups', 'classic');
-    shown.works('Administration', 'groups');
+    assert.ok(!splitLines(await tool('consumer.group.ConsumerGroupCommand', ['--list'])).includes(group));
+    recorder.record('Messages');
+    recorder.record('Compression', 'zstd');
+    recorder.record('Groups', 'classic');
+    recorder.record('Administration', 'groups');
   });
 
   it('kafka-share-groups moves, describes and deletes a share group that reads', async () => {
@@ -127,7 +127,7 @@ describe("Kafka's command line tools", function () {
     const group = unique('conformance.tools');
     const groups = (...args: readonly string[]) => tool('consumer.group.ShareGroupCommand', args);
     const described = async () => {
-      const rows = linesOf(await groups('--describe', '--group', group)).map((line) =>
+      const rows = splitLines(await groups('--describe', '--group', group)).map((line) =>
         line.trim().split(/\s+/),
       );
       return rows.find(([first]) => first === group)?.slice(1);
@@ -139,12 +139,12 @@ describe("Kafka's command line tools", function () {
     assert.deepEqual(await described(), [topic, '0', '0', '3']);
     const limits = ['--max-messages', '3', '--timeout-ms', '30000'];
     const read = await tool('consumer.ConsoleShareConsumer', ['--topic', topic, '--group', group, ...limits]);
-    assert.deepEqual(linesOf(read), ['a', 'b', 'c']);
+    assert.deepEqual(splitLines(read), ['a', 'b', 'c']);
     assert.equal((await described())?.at(-1), '0');
     await groups('--delete-offsets', '--group', group, '--topic', topic);
     await groups('--delete', '--group', group);
-    assert.ok(!linesOf(await groups('--list')).includes(group));
-    shown.works('Groups', 'share');
+    assert.ok(!splitLines(await groups('--list')).includes(group));
+    recorder.record('Groups', 'share');
   });
 
   it('kafka-delete-records moves the beginning of a partition, and kafka-log-dirs knows every replica', async () => {
@@ -159,25 +159,28 @@ describe("Kafka's command line tools", function () {
     assert.match(deleted, new RegExp(`partition: ${topic}-0\\s+low_watermark: 2`));
     const limits = ['--from-beginning', '--max-messages', '1', '--timeout-ms', '30000'];
     assert.equal(await tool('consumer.ConsoleConsumer', ['--topic', topic, ...limits]), 'c\n');
-    const said = linesOf(await tool('LogDirsCommand', ['--describe', '--topic-list', topic]));
-    const { brokers } = JSON.parse(said.find((line) => line.startsWith('{')) ?? '{}') as LogDirs;
+    const output = splitLines(await tool('LogDirsCommand', ['--describe', '--topic-list', topic]));
+    const { brokers } = JSON.parse(output.find((line) => line.startsWith('{')) ?? '{}') as LogDirs;
     const replicas = brokers.flatMap(({ broker, logDirs }) =>
       logDirs.flatMap(({ partitions }) => partitions.map(({ partition }) => `${broker} ${partition}`)),
     );
     assert.deepEqual(replicas.sort(), [`1 ${topic}-0`, `2 ${topic}-0`, `3 ${topic}-0`]);
-    shown.works('Administration', 'records', 'log directories');
+    recorder.record('Administration', 'records', 'log directories');
   });
 
   it('kafka-topics names what is under-replicated while a broker is down, and kafka-metadata-quorum who leads', async function () {
     if (!canStopBrokers()) this.skip();
     const topic = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', ['--create', '--topic', topic, '--replica-assignment', '1:2:3']);
-    const lacking = async (): Promise<string> =>
+    const describeUnderReplicated = async (): Promise<string> =>
       tool('TopicCommand', ['--describe', '--under-replicated-partitions', '--topic', topic]);
-    assert.equal((await lacking()).trim(), '');
+    assert.equal((await describeUnderReplicated()).trim(), '');
     await killBroker(3);
     try {
-      assert.match(await lacking(), /Partition: 0\s+Leader: 1\s+Replicas: 1,2,3\s+Isr: 1,2\s/);
+      assert.match(
+        await describeUnderReplicated(),
+        /Partition: 0\s+Leader: 1\s+Replicas: 1,2,3\s+Isr: 1,2\s/,
+      );
       const status = await tool('MetadataQuorumCommand', ['describe', '--status']);
       assert.match(status, /LeaderId:\s+[12]\n/);
       const replication = await tool('MetadataQuorumCommand', ['describe', '--replication']);
@@ -186,8 +189,12 @@ describe("Kafka's command line tools", function () {
     } finally {
       await startBroker(3);
     }
-    await eventually('a full ISR', async () => ((await lacking()).trim() === '' ? true : undefined), 60_000);
-    shown.works('Administration', 'quorum');
+    await eventually(
+      'a full ISR',
+      async () => ((await describeUnderReplicated()).trim() === '' ? true : undefined),
+      60_000,
+    );
+    recorder.record('Administration', 'quorum');
   });
 });
 

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import kafkajs, { type EachBatchPayload, type Message } from 'kafkajs';
 import { connectConsumer, connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { type CleanUp, cleanUp } from '../../conformance/support.ts';
-import { type Action, everyClientDoes } from './everyClient.ts';
+import { type ClientAction, defineClientScenarios } from './everyClient.ts';
 
 const codecs = {
   none: kafkajs.CompressionTypes.None,
@@ -19,15 +19,15 @@ const codecs = {
 describe('KafkaJS', function () {
   this.timeout(120_000);
   const clean = cleanUp();
-  everyClientDoes(
+  defineClientScenarios(
     {
       name: 'KafkaJS',
       codecs: Object.keys(codecs),
       protocols: ['classic'],
       transactions: true,
       run: async (action, ...args) => {
-        const seen = await actions[action](clean, ...args);
-        return Object.entries(seen)
+        const result = await actions[action](clean, ...args);
+        return Object.entries(result)
           .map(([name, value]) => `${name}=${value}`)
           .join('\n');
       },
@@ -36,10 +36,12 @@ describe('KafkaJS', function () {
   );
 });
 
-type Seen = Readonly<Record<string, unknown>>;
+type ActionResult = Readonly<Record<string, unknown>>;
 
-const actions: Readonly<Record<Action, (clean: CleanUp, ...args: readonly string[]) => Promise<Seen>>> = {
-  version: async () => createRequire(import.meta.url)('kafkajs/package.json') as Seen,
+const actions: Readonly<
+  Record<ClientAction, (clean: CleanUp, ...args: readonly string[]) => Promise<ActionResult>>
+> = {
+  version: async () => createRequire(import.meta.url)('kafkajs/package.json') as ActionResult,
 
   async produce(clean, topic = '', codec = '', count = '') {
     const producer = await connectProducer(clean, { idempotent: true });
@@ -101,7 +103,7 @@ async function eachBatch(
   topic: string,
   groupId: string,
   count: number,
-  take: (payload: EachBatchPayload) => Promise<void>,
+  onBatch: (payload: EachBatchPayload) => Promise<void>,
 ): Promise<number> {
   const consumer = await connectConsumer(clean, { groupId });
   await consumer.subscribe({ topics: [topic], fromBeginning: true });
@@ -110,7 +112,7 @@ async function eachBatch(
     const run = consumer.run({
       eachBatchAutoResolve: false,
       eachBatch: async (payload) => {
-        await take(payload).catch(reject);
+        await onBatch(payload).catch(reject);
         read += payload.batch.messages.length;
         if (read >= count) resolve();
       },

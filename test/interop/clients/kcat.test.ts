@@ -3,15 +3,15 @@ import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
-import { isThere, linesOf, run } from './command.ts';
-import { witness } from './witness.ts';
+import { isInstalled, run, splitLines } from './command.ts';
+import { createFeatureRecorder } from './witness.ts';
 
 describe('kcat', function () {
   this.timeout(120_000);
   const clean = cleanUp();
 
-  before(async function onlyWithKcat() {
-    if (!(await isThere('kcat', '-V'))) throw new Error('kcat is missing: apt-get install kcat');
+  before(async function requireKcat() {
+    if (!(await isInstalled('kcat', '-V'))) throw new Error('kcat is missing: apt-get install kcat');
   });
 
   const kcat = (args: readonly string[], input = ''): Promise<string> =>
@@ -19,9 +19,9 @@ describe('kcat', function () {
 
   /** `key=value` of every record, from the beginning of a topic to its end. */
   const readAll = async (topic: string): Promise<readonly string[]> =>
-    linesOf(await kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, '-f', '%k=%s\\n']));
+    splitLines(await kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, '-f', '%k=%s\\n']));
 
-  const shown = witness(
+  const recorder = createFeatureRecorder(
     'kcat',
     async () =>
       /Version (\S+) .*librdkafka (\S+)/
@@ -44,7 +44,7 @@ describe('kcat', function () {
       const records = Array.from({ length: 200 }, (_, index) => `key${index}=${'value '.repeat(10)}${index}`);
       await kcat(['-P', '-t', topic, '-K', '=', '-z', codec, '-X', 'acks=all'], `${records.join('\n')}\n`);
       assert.deepEqual([...(await readAll(topic))].sort(), [...records].sort());
-      if (codec !== 'none') shown.works('Compression', codec);
+      if (codec !== 'none') recorder.record('Compression', codec);
     });
   }
 
@@ -72,8 +72,8 @@ describe('kcat', function () {
     );
     const format = '%p %o %k %S %h\\n';
     const read = await kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, '-f', format]);
-    assert.deepEqual(linesOf(read), ['2 0 gone -1 trace=abc,again=def']);
-    shown.works('Messages', 'headers');
+    assert.deepEqual(splitLines(read), ['2 0 gone -1 trace=abc,again=def']);
+    recorder.record('Messages', 'headers');
   });
 
   it('finds offsets by time, and both ends', async () => {
@@ -84,8 +84,8 @@ describe('kcat', function () {
       ['-1', 3],
       ['1', 0],
     ] as const) {
-      const answer = await kcat(['-Q', '-t', `${topic}:0:${timestamp}`]);
-      assert.ok(answer.includes(`offset ${offset}`), answer);
+      const output = await kcat(['-Q', '-t', `${topic}:0:${timestamp}`]);
+      assert.ok(output.includes(`offset ${offset}`), output);
     }
   });
 
@@ -98,9 +98,9 @@ describe('kcat', function () {
     const values = (from: number, count: number) =>
       Array.from({ length: count }, (_, index) => `${from + index}`);
     await kcat(['-P', '-t', topic, '-p', '1'], `${values(0, 30).join('\n')}\n`);
-    assert.deepEqual(linesOf(await consume(30)), values(0, 30));
+    assert.deepEqual(splitLines(await consume(30)), values(0, 30));
     await kcat(['-P', '-t', topic, '-p', '1'], `${values(30, 10).join('\n')}\n`);
-    assert.deepEqual(linesOf(await consume(10)), values(30, 10));
-    shown.works('Groups', 'classic');
+    assert.deepEqual(splitLines(await consume(10)), values(30, 10));
+    recorder.record('Groups', 'classic');
   });
 });

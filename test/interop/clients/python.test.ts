@@ -5,8 +5,8 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';
-import { isThere, linesOf, run } from './command.ts';
-import { everyClientDoes } from './everyClient.ts';
+import { isInstalled, run, splitLines } from './command.ts';
+import { defineClientScenarios } from './everyClient.ts';
 
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
@@ -15,7 +15,7 @@ describe('Python clients', function () {
   let interpreter = '';
 
   before(async function prepare() {
-    if (!(await isThere('python3', '--version'))) this.skip();
+    if (!(await isInstalled('python3', '--version'))) this.skip();
     interpreter = await pythonWithClients();
   });
 
@@ -26,26 +26,32 @@ describe('Python clients', function () {
 
   describe('confluent-kafka', () => {
     const clean = cleanUp();
-    const ask = python('confluent.py');
-    const shown = everyClientDoes(
-      { name: 'confluent-kafka', codecs, protocols: ['classic', 'consumer'], transactions: true, run: ask },
+    const runAction = python('confluent.py');
+    const recorder = defineClientScenarios(
+      {
+        name: 'confluent-kafka',
+        codecs,
+        protocols: ['classic', 'consumer'],
+        transactions: true,
+        run: runAction,
+      },
       clean,
     );
 
     it('administers groups', async () => {
       const topic = await createTopic(clean, 3);
       const group = unique('conformance.python');
-      await ask('produce', topic, 'none', '100');
-      await ask('consume', topic, group, '100', 'classic');
-      const printed = linesOf(await ask('groups', topic, group));
+      await runAction('produce', topic, 'none', '100');
+      await runAction('consume', topic, group, '100', 'classic');
+      const printed = splitLines(await runAction('groups', topic, group));
       assert.deepEqual(printed, ['listed=EMPTY', 'described=EMPTY 0', 'deleted=True']);
-      shown.works('Administration', 'groups');
+      recorder.record('Administration', 'groups');
     });
 
     it('administers topics', async () => {
-      const printed = linesOf(await ask('admin', unique('conformance.python')));
+      const printed = splitLines(await runAction('admin', unique('conformance.python')));
       assert.deepEqual(printed, ['nodes=3', 'retention=60000', 'partitions=3', 'deleted=True']);
-      shown.works('Administration', 'topics');
+      recorder.record('Administration', 'topics');
     });
   });
 
@@ -55,14 +61,14 @@ describe('Python clients', function () {
   ]) {
     describe(name, () => {
       const clean = cleanUp();
-      const ask = python(program);
-      const client = { name, ...rest, protocols: ['classic'], transactions: true, run: ask } as const;
-      const shown = everyClientDoes(client, clean);
+      const runAction = python(program);
+      const client = { name, ...rest, protocols: ['classic'], transactions: true, run: runAction } as const;
+      const recorder = defineClientScenarios(client, clean);
 
       it('administers topics', async () => {
-        const printed = linesOf(await ask('admin', unique('conformance.python')));
+        const printed = splitLines(await runAction('admin', unique('conformance.python')));
         assert.deepEqual(printed, ['listed=True', 'deleted=True']);
-        shown.works('Administration', 'topics');
+        recorder.record('Administration', 'topics');
       });
     });
   }

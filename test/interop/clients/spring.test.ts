@@ -7,14 +7,14 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { connectProducer, createTopic, readAll, texts } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
-import { linesOf } from './command.ts';
-import { witness } from './witness.ts';
+import { splitLines } from './command.ts';
+import { createFeatureRecorder } from './witness.ts';
 
 describe('Spring Boot', function () {
   this.timeout(300_000);
   const clean = cleanUp();
   let version = '';
-  const shown = witness('Spring Boot', async () => version);
+  const recorder = createFeatureRecorder('Spring Boot', async () => version);
 
   it('listens, buries what it cannot take after three attempts, and copies in transactions', async () => {
     const classPath = await compileJava('java-spring');
@@ -36,10 +36,10 @@ describe('Spring Boot', function () {
       'logging.level.org.springframework.boot': 'error',
     };
     const args = Object.entries(settings).map((pair) => `--${pair.join('=')}`);
-    const printed = linesOf(await runJava(classPath, 'orders.Application', args, { timeoutMs: 290_000 }));
-    const seen = Object.fromEntries(printed.map((line) => line.split('=')));
-    version = seen.version;
-    assert.deepEqual(seen, {
+    const printed = splitLines(await runJava(classPath, 'orders.Application', args, { timeoutMs: 290_000 }));
+    const result = Object.fromEntries(printed.map((line) => line.split('=')));
+    version = result.version;
+    assert.deepEqual(result, {
       version,
       dead: 'broken',
       received: `${values.length}`,
@@ -50,7 +50,7 @@ describe('Spring Boot', function () {
     });
     const copied = texts(await readAll(clean, copies, messages.length));
     assert.deepEqual([...copied].sort(), [...values, 'broken'].sort());
-    shown.works('Groups', '`@KafkaListener`', '`@RetryableTopic`');
-    shown.works('Transactions', '`KafkaTransactionManager`');
+    recorder.record('Groups', '`@KafkaListener`', '`@RetryableTopic`');
+    recorder.record('Transactions', '`KafkaTransactionManager`');
   });
 });

@@ -11,8 +11,8 @@ import {
   type KafkaJsRecord,
 } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
-import { compileJava, versionOf } from '../javaPrograms.ts';
-import { witness } from './witness.ts';
+import { compileJava, findJarVersion } from '../javaPrograms.ts';
+import { createFeatureRecorder } from './witness.ts';
 import { WordCount } from './wordCount.ts';
 
 const words = ['red', 'green', 'blue', 'white'];
@@ -21,13 +21,13 @@ const rounds = 50;
  * The coordinator misses a killed instance after `group.streams.session.timeout.ms`, and hears of another
  * every 5 s.
  */
-const takeOverMs = 240_000;
+const failoverTimeoutMs = 240_000;
 
 describe('Kafka Streams', function () {
   this.timeout(600_000);
   const clean = cleanUp();
   let classPath = '';
-  const shown = witness('Kafka Streams', () => versionOf('kafka-streams', classPath));
+  const recorder = createFeatureRecorder('Kafka Streams', () => findJarVersion('kafka-streams', classPath));
 
   before(async () => {
     classPath = await compileJava('java-word-count');
@@ -55,56 +55,57 @@ describe('Kafka Streams', function () {
     const counts = await collect(await connectConsumer(clean, { groupId: unique('reader') }), output);
 
     const first = await WordCount.start(clean, 'first', options);
-    await first.has(4);
+    await first.waitForTasks(4);
     const second = await WordCount.start(clean, 'second', options);
-    await second.has(2);
-    await first.has(2);
+    await second.waitForTasks(2);
+    await first.waitForTasks(2);
     await produce();
-    await reaches(counts, rounds);
+    await waitForCounts(counts, rounds);
     // An instance gets the partitions of the others with a later heartbeat.
-    const knowsBoth = async (): Promise<true> => {
-      const owners = new Set(await Promise.all(words.map((word) => first.ownerOf(word))));
+    const assertBothOwnWords = async (): Promise<true> => {
+      const owners = new Set(await Promise.all(words.map((word) => first.findOwner(word))));
       assert.deepEqual([...owners].sort(), [first.address, second.address]);
       return true;
     };
-    await eventually('both instances own words', knowsBoth, 40_000);
+    await eventually('both instances own words', assertBothOwnWords, 40_000);
 
     await second.kill();
     await produce();
-    await reaches(counts, 2 * rounds, takeOverMs);
-    await first.has(4);
+    await waitForCounts(counts, 2 * rounds, failoverTimeoutMs);
+    await first.waitForTasks(4);
 
-    await second.startAgain().has(2);
+    await second.restart().waitForTasks(2);
     await produce();
-    await reaches(counts, 3 * rounds);
+    await waitForCounts(counts, 3 * rounds);
     if (guarantee !== 'exactly_once_v2') return;
-    const each = Array.from({ length: 3 * rounds }, (_, index) => String(index + 1));
-    for (const word of words) assert.deepEqual(countsOf(counts, word), each, `every count of ${word}, once`);
+    const expectedCounts = Array.from({ length: 3 * rounds }, (_, index) => String(index + 1));
+    for (const word of words)
+      assert.deepEqual(getCounts(counts, word), expectedCounts, `every count of ${word}, once`);
   }
 
   it('counts on when an instance is killed and starts again, exactly once where that is asked for', async () => {
     await Promise.all(
       ['at_least_once', 'exactly_once_v2'].map((guarantee) => countWords('streams', guarantee)),
     );
-    shown.works('Groups', 'streams');
+    recorder.record('Groups', 'streams');
   });
 
   it('does so in a classic group', async () => {
     await countWords('classic', 'exactly_once_v2');
-    shown.works('Groups', 'classic');
-    shown.works('Transactions', '`exactly_once_v2`');
+    recorder.record('Groups', 'classic');
+    recorder.record('Transactions', '`exactly_once_v2`');
   });
 });
 
-function countsOf(received: readonly KafkaJsRecord[], word: string): readonly (string | undefined)[] {
+function getCounts(received: readonly KafkaJsRecord[], word: string): readonly (string | undefined)[] {
   return received.filter(({ key }) => key?.toString() === word).map(({ value }) => value?.toString());
 }
 
-async function reaches(
+async function waitForCounts(
   received: readonly KafkaJsRecord[],
   count: number,
   timeoutMs = 120_000,
 ): Promise<void> {
-  const isThere = (word: string): boolean => Number(countsOf(received, word).at(-1) ?? 0) >= count;
-  await eventually(`${count} of each word`, () => words.every(isThere) || undefined, timeoutMs);
+  const hasReachedCount = (word: string): boolean => Number(getCounts(received, word).at(-1) ?? 0) >= count;
+  await eventually(`${count} of each word`, () => words.every(hasReachedCount) || undefined, timeoutMs);
 }

@@ -8,7 +8,7 @@ import { batchOf, connectLeader, describeTopic, produce } from '../../conformanc
 import { cleanUp, eventually } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';
-import { linesOf } from './command.ts';
+import { splitLines } from './command.ts';
 
 describe('kafka-streams-groups', function () {
   this.timeout(180_000);
@@ -21,7 +21,7 @@ describe('kafka-streams-groups', function () {
 
   const tool = async (...args: readonly string[]): Promise<readonly string[]> => {
     const main = 'org.apache.kafka.tools.streams.StreamsGroupCommand';
-    return linesOf(
+    return splitLines(
       await runJava(classPath, main, ['--bootstrap-server', bootstrapServers().join(','), ...args]),
     );
   };
@@ -42,23 +42,23 @@ describe('kafka-streams-groups', function () {
     });
 
     // The tools may take longer than a session lasts.
-    const beating = setInterval(() => void member.heartbeat(), 5_000);
-    clean.defer(async () => clearInterval(beating));
+    const heartbeatTimer = setInterval(() => void member.heartbeat(), 5_000);
+    clean.defer(async () => clearInterval(heartbeatTimer));
     assert.ok((await tool('--list')).includes(groupId));
-    assert.match(rowOf(await tool('--describe', '--state', '--group', groupId), groupId), /Stable +1$/);
+    assert.match(findRow(await tool('--describe', '--state', '--group', groupId), groupId), /Stable +1$/);
     assert.match(
-      rowOf(await tool('--describe', '--members', '--group', groupId), groupId),
+      findRow(await tool('--describe', '--members', '--group', groupId), groupId),
       new RegExp(memberId),
     );
-    const last = (lines: readonly string[]) =>
-      rowOf(lines, `${groupId} +${words.name} +0`).trim().split(/ +/).at(-1);
-    assert.equal(last(await tool('--describe', '--group', groupId)), '1');
+    const lastColumn = (lines: readonly string[]) =>
+      findRow(lines, `${groupId} +${words.name} +0`).trim().split(/ +/).at(-1);
+    assert.equal(lastColumn(await tool('--describe', '--group', groupId)), '1');
 
-    clearInterval(beating);
+    clearInterval(heartbeatTimer);
     await member.heartbeat({ memberEpoch: -1 });
     const reset = ['--reset-offsets', '--group', groupId, '--all-input-topics'];
     await tool(...reset, '--to-earliest', '--delete-all-internal-topics', '--execute');
-    assert.equal(last(await tool(...reset, '--to-current', '--dry-run')), '0');
+    assert.equal(lastColumn(await tool(...reset, '--to-current', '--dry-run')), '0');
     const changelog = `${groupId}-counts-changelog`;
     await eventually(`the deletion of ${changelog}`, async () =>
       (await describeTopic(connection, changelog, 2)) === undefined ? true : undefined,
@@ -68,7 +68,7 @@ describe('kafka-streams-groups', function () {
   });
 });
 
-function rowOf(lines: readonly string[], start: string): string {
+function findRow(lines: readonly string[], start: string): string {
   const row = lines.find((line) => new RegExp(`^${start}`).test(line));
   assert.ok(row !== undefined, `${start} in\n${lines.join('\n')}`);
   return row;

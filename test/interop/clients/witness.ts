@@ -7,30 +7,30 @@ import type { Suite } from 'mocha';
 import { isEddy } from '../../conformance/cluster.ts';
 import { type ClientResult, type Feature, features, readResults, writeResult } from './clientTable.ts';
 
-export interface Witness {
+export interface FeatureRecorder {
   /** Call it at the end of a test, which has then shown this. */
-  works(feature: Feature, ...ways: readonly string[]): void;
+  record(feature: Feature, ...variants: readonly string[]): void;
 }
 
 /** Call it inside the `describe` of a client: its results count when all of its tests have passed. */
-export function witness(client: string, version: () => Promise<string>): Witness {
-  const seen = new Map<Feature, Set<string>>();
+export function createFeatureRecorder(client: string, version: () => Promise<string>): FeatureRecorder {
+  const testedFeatures = new Map<Feature, Set<string>>();
   after(async function compare() {
     const suite = this.test?.parent;
     if (suite === undefined || !isEddy() || !hasPassed(suite)) return;
-    const ways = features.flatMap((feature) => {
-      const found = seen.get(feature);
-      return found === undefined ? [] : [[feature, [...found]]];
+    const entries = features.flatMap((feature) => {
+      const tested = testedFeatures.get(feature);
+      return tested === undefined ? [] : [[feature, [...tested]]];
     });
-    const result: ClientResult = { version: await version(), works: Object.fromEntries(ways) };
+    const result: ClientResult = { version: await version(), works: Object.fromEntries(entries) };
     if (process.env.EDDY_REWRITE === '1') writeResult(client, result);
     else assert.deepEqual(readResults()[client], result, 'regenerate the client table with EDDY_REWRITE=1');
   });
   return {
-    works(feature, ...ways) {
-      const known = seen.get(feature) ?? new Set<string>();
-      seen.set(feature, known);
-      for (const way of ways) known.add(way);
+    record(feature, ...variants) {
+      const known = testedFeatures.get(feature) ?? new Set<string>();
+      testedFeatures.set(feature, known);
+      for (const variant of variants) known.add(variant);
     },
   };
 }

@@ -52,18 +52,18 @@ export class WordCount {
   }
 
   /** Another process, once this one is dead, with the state that it had. */
-  startAgain(): WordCount {
+  restart(): WordCount {
     return new WordCount(this.#clean, this.address, this.#args);
   }
 
   /** Waits until it runs with as many active tasks, and copies of others. */
-  async has(active: number, standby = 0, timeoutMs = 180_000): Promise<void> {
-    const wanted = `RUNNING ${active} ${standby}`;
+  async waitForTasks(active: number, standby = 0, timeoutMs = 180_000): Promise<void> {
+    const expected = `RUNNING ${active} ${standby}`;
     await eventually(
-      `${this.address}: ${wanted}`,
+      `${this.address}: ${expected}`,
       () => {
         if (this.#child.exitCode !== null) throw new Error(this.#errors);
-        return this.#lines.findLast((line) => !line.includes(' at ')) === wanted || undefined;
+        return this.#lines.findLast((line) => !line.includes(' at ')) === expected || undefined;
       },
       timeoutMs,
     ).catch((error: unknown) => {
@@ -72,15 +72,15 @@ export class WordCount {
   }
 
   /** The address of the instance that has the count of a word, as this one knows it. */
-  async ownerOf(word: string): Promise<string> {
+  async findOwner(word: string): Promise<string> {
     const before = this.#lines.length;
     this.#child.stdin?.write(`${word}\n`);
-    const answer = `${word} at `;
+    const prefix = `${word} at `;
     return eventually(`the owner of ${word}`, () =>
       this.#lines
         .slice(before)
-        .find((line) => line.startsWith(answer))
-        ?.slice(answer.length),
+        .find((line) => line.startsWith(prefix))
+        ?.slice(prefix.length),
     );
   }
 

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isThere, run } from '../clients/command.ts';
+import { isInstalled, run } from '../clients/command.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
 const timeoutMs = 280_000;
@@ -19,7 +19,7 @@ describe('examples', function () {
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  const inFolder = (command: string, ...args: readonly string[]): Promise<string> =>
+  const runInFolder = (command: string, ...args: readonly string[]): Promise<string> =>
     run(command, args, { cwd: folder, timeoutMs });
 
   async function install(name: string): Promise<void> {
@@ -27,35 +27,35 @@ describe('examples', function () {
     const manifest = join(folder, 'package.json');
     writeFileSync(manifest, readFileSync(manifest, 'utf8').replace('file:../..', `file:${root}`));
     // It is built already.
-    await inFolder('npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent');
+    await runInFolder('npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent');
   }
 
   for (const name of ['node-test', 'mocha', 'vitest', 'jest']) {
     it(name, async () => {
       await install(name);
-      await inFolder('npm', 'test');
+      await runInFolder('npm', 'test');
     });
   }
 
   it('pytest', async function () {
-    if (!(await isThere('python3', '--version'))) this.skip();
+    if (!(await isInstalled('python3', '--version'))) this.skip();
     await install('pytest');
-    await inFolder('python3', '-m', 'venv', 'environment');
+    await runInFolder('python3', '-m', 'venv', 'environment');
     const python = join(folder, 'environment', 'bin', 'python');
-    await inFolder(python, '-m', 'pip', 'install', '-q', '-r', 'requirements.txt');
-    await inFolder(python, '-m', 'pytest', '-q', 'test_orders.py');
+    await runInFolder(python, '-m', 'pip', 'install', '-q', '-r', 'requirements.txt');
+    await runInFolder(python, '-m', 'pytest', '-q', 'test_orders.py');
   });
 
   it('an empty folder, with Eddy from its repository', async () => {
     writeFileSync(join(folder, 'package.json'), '{}');
-    await inFolder('npm', 'install', '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
-    assert.match(await inFolder('npx', 'eddy', '--version'), /^\d+\.\d+\.\d+/);
+    await runInFolder('npm', 'install', '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
+    assert.match(await runInFolder('npx', 'eddy', '--version'), /^\d+\.\d+\.\d+/);
     writeFileSync(join(folder, 'orders.kafka'), 'PRODUCER\ntopic: orders.v1\n\nthree apples\n');
-    assert.match(await inFolder('npx', 'eddy', 'lint', '--all', '--fail-on', 'error', '.'), /orders\.v1/);
+    assert.match(await runInFolder('npx', 'eddy', 'lint', '--all', '--fail-on', 'error', '.'), /orders\.v1/);
   });
 
   it('spring-boot', async () => {
     await install('spring-boot');
-    await inFolder('mvn', '-q', '-B', 'test');
+    await runInFolder('mvn', '-q', '-B', 'test');
   });
 });

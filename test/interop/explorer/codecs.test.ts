@@ -28,11 +28,11 @@ describe('what the Java producer compresses', function () {
     await received(codecs.length * count);
     assert.deepEqual(errors, []);
     for (const [index, codec] of codecs.entries()) {
-      const own = records.slice(index * count, (index + 1) * count);
-      assert.deepEqual([...new Set(own.map(({ batch }) => batch.compression))], [codec]);
+      const codecRecords = records.slice(index * count, (index + 1) * count);
+      assert.deepEqual([...new Set(codecRecords.map(({ batch }) => batch.compression))], [codec]);
       assert.deepEqual(
-        own.map(({ value, headers }) => [text(value), text(headers[0]?.value ?? null)]),
-        own.map((_, at) => [`value${at}`, `${at}`]),
+        codecRecords.map(({ value, headers }) => [text(value), text(headers[0]?.value ?? null)]),
+        codecRecords.map((_, position) => [`value${position}`, `${position}`]),
       );
     }
   });

@@ -38,26 +38,26 @@ describe('a topic with transactions', function () {
     const show = async (uncommitted: boolean): Promise<() => readonly string[]> => {
       const store = new RecordStore({ records: 100, bytes: 1_000_000 }, undefined);
       const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted } as const;
-      const reading = new MessagesReader({
+      const reader = new MessagesReader({
         service,
         query,
         partitions: [0],
         store,
         onChange: () => undefined,
       });
-      clean.defer(() => reading.cancel());
-      await reading.run();
-      await eventually('the end of the topic', () => reading.phase === 'live' || undefined);
-      return () => store.list.all.map(words);
+      clean.defer(() => reader.cancel());
+      await reader.run();
+      await eventually('the end of the topic', () => reader.phase === 'live' || undefined);
+      return () => store.list.all.map(formatRecord);
     };
     const committed = await show(false);
     const all = await show(true);
     const consumer = await read(clean, service, { topics: [topic], from: 'earliest' });
     await consumer.waitForCount(2);
-    const seen = ['committed 1', 'committed 2'];
-    assert.deepEqual(committed(), seen);
+    const committedValues = ['committed 1', 'committed 2'];
+    assert.deepEqual(committed(), committedValues);
     assert.deepEqual(all(), [
-      ...seen,
+      ...committedValues,
       'aborted 1: aborted',
       'aborted 2: aborted',
       'open 1: open',
@@ -66,7 +66,7 @@ describe('a topic with transactions', function () {
     ]);
 
     await open.commit();
-    const later = [...seen, 'open 1', 'open 2', 'plain'];
+    const later = [...committedValues, 'open 1', 'open 2', 'plain'];
     await eventually('the remaining messages', () => committed().length === later.length || undefined);
     await eventually('the end of the transaction', () => all().includes('open 1: committed') || undefined);
     await consumer.waitForCount(later.length);
@@ -78,6 +78,6 @@ describe('a topic with transactions', function () {
   });
 });
 
-function words({ value, transaction }: StoredRecord): string {
+function formatRecord({ value, transaction }: StoredRecord): string {
   return transaction === undefined ? `${text(value)}` : `${text(value)}: ${transaction.outcome}`;
 }

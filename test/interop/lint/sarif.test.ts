@@ -19,12 +19,12 @@ describe('SARIF of the linter', function () {
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   before('the validator can be had', async function () {
-    const asked = run('npx', [...validator, 'version'], { timeoutMs: 200_000 });
-    const isThere = await asked.then(
+    const versionCheck = run('npx', [...validator, 'version'], { timeoutMs: 200_000 });
+    const isAvailable = await versionCheck.then(
       () => true,
       () => false,
     );
-    if (!isThere) this.skip();
+    if (!isAvailable) this.skip();
   });
 
   it('is valid for the whole corpus', async () => {
@@ -42,8 +42,8 @@ describe('SARIF of the linter', function () {
     );
     const file = join(folder, 'corpus.sarif');
     writeFileSync(file, stdout);
-    const said = await run('npx', [...validator, 'validate', file], { timeoutMs: 200_000 });
-    assert.match(said, /Analysis completed successfully/);
-    assert.doesNotMatch(said, /: error /);
+    const output = await run('npx', [...validator, 'validate', file], { timeoutMs: 200_000 });
+    assert.match(output, /Analysis completed successfully/);
+    assert.doesNotMatch(output, /: error /);
   });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, expectFailure, unique } from '../../conformance/support.ts';
-import { allow, clientOf, plain } from './guardedKafka.ts';
+import { allow, createClient, plainLogin } from './guardedKafka.ts';
 
 describe('the ACLs of Apache Kafka', function () {
   this.timeout(60_000);
@@ -12,11 +12,14 @@ describe('the ACLs of Apache Kafka', function () {
     const topic = unique('guarded');
     await allow('alice', 'READ', { topic });
     await allow('bob', 'DESCRIBE_CONFIGS', { topic });
-    const listed = await clientOf(clean).admin.describeAcls();
-    const own = listed?.find(({ name }) => name === topic);
+    const listed = await createClient(clean).admin.describeAcls();
+    const topicAcls = listed?.find(({ name }) => name === topic);
     const rule = { host: '*', isDenied: false };
     assert.deepEqual(
-      { ...own, rules: own?.rules.toSorted((one, other) => (one.principal < other.principal ? -1 : 1)) },
+      {
+        ...topicAcls,
+        rules: topicAcls?.rules.toSorted((left, right) => (left.principal < right.principal ? -1 : 1)),
+      },
       {
         type: 'topic',
         name: topic,
@@ -27,23 +30,23 @@ describe('the ACLs of Apache Kafka', function () {
         ],
       },
     );
-    const refused = (await expectFailure(
-      clientOf(clean, plain('nobody')).admin.describeAcls(),
+    const error = (await expectFailure(
+      createClient(clean, plainLogin('nobody')).admin.describeAcls(),
     )) as KafkaError;
-    assert.match(refused.message, /^No Describe permission on the cluster/);
+    assert.match(error.message, /^No Describe permission on the cluster/);
   });
 
   it('are given and taken back by the product’s client', async () => {
-    const { admin } = clientOf(clean);
+    const { admin } = createClient(clean);
     const name = unique('guarded');
-    const holding = { name, isPrefix: true, principal: 'User:alice', host: '*' } as const;
-    const rulesOf = async () =>
+    const binding = { name, isPrefix: true, principal: 'User:alice', host: '*' } as const;
+    const listRules = async () =>
       (await admin.describeAcls())?.find((resource) => resource.name === name)?.rules;
-    await admin.createAcls({ ...holding, type: 'group', isDenied: false }, ['Read', 'Describe']);
-    await admin.createAcls({ ...holding, type: 'group', isDenied: true }, ['Delete']);
-    assert.equal((await rulesOf())?.length, 3);
-    await admin.deleteAcls({ ...holding, type: 'group', isDenied: false });
+    await admin.createAcls({ ...binding, type: 'group', isDenied: false }, ['Read', 'Describe']);
+    await admin.createAcls({ ...binding, type: 'group', isDenied: true }, ['Delete']);
+    assert.equal((await listRules())?.length, 3);
+    await admin.deleteAcls({ ...binding, type: 'group', isDenied: false });
     const denied = { principal: 'User:alice', host: '*', operation: 'Delete', isDenied: true };
-    assert.deepEqual(await rulesOf(), [denied]);
+    assert.deepEqual(await listRules(), [denied]);
   });
 });

@@ -19,23 +19,23 @@ import type { CleanUp } from '../../conformance/support.ts';
 import { type ApacheKafka, startApacheKafka } from '../apacheKafka.ts';
 
 /** Milliseconds after which a broker wants another login. */
-export const loginLifetime = 3_000;
+export const sessionLifetimeMs = 3_000;
 
 /** Who logs in by PLAIN, with the name as password. */
 const plainUsers = ['master', 'reader', 'writer', 'observer', 'nobody'];
 
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
 const security = 'org.apache.kafka.common.security';
-const ofLogins = 'listener.name.login';
+const listenerPrefix = 'listener.name.login';
 
 const settings = {
   'sasl.enabled.mechanisms': mechanisms.join(','),
-  'connections.max.reauth.ms': `${loginLifetime}`,
-  [`${ofLogins}.plain.sasl.jaas.config`]: `${security}.plain.PlainLoginModule required ${plainUsers.map((name) => `user_${name}="${name}"`).join(' ')};`,
-  [`${ofLogins}.scram-sha-256.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
-  [`${ofLogins}.scram-sha-512.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
+  'connections.max.reauth.ms': `${sessionLifetimeMs}`,
+  [`${listenerPrefix}.plain.sasl.jaas.config`]: `${security}.plain.PlainLoginModule required ${plainUsers.map((name) => `user_${name}="${name}"`).join(' ')};`,
+  [`${listenerPrefix}.scram-sha-256.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
+  [`${listenerPrefix}.scram-sha-512.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
   // Kafka's own tokens without signature, which is what it takes unless told otherwise.
-  [`${ofLogins}.oauthbearer.sasl.jaas.config`]: `${security}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker";`,
+  [`${listenerPrefix}.oauthbearer.sasl.jaas.config`]: `${security}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker";`,
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS;User:master',
   'group.initial.rebalance.delay.ms': '0',
@@ -55,13 +55,13 @@ after(async function stopKafka() {
 });
 
 /** The product's client. @param sasl without it everything is allowed */
-export function clientOf(clean: CleanUp, sasl?: SaslOptions): ClusterClient {
-  const client = new ClusterClient({ profile: profileOf(sasl) });
+export function createClient(clean: CleanUp, sasl?: SaslOptions): ClusterClient {
+  const client = new ClusterClient({ profile: createProfile(sasl) });
   clean.defer(() => client.close());
   return client;
 }
 
-export function plain(username: string, password = username): SaslOptions {
+export function plainLogin(username: string, password = username): SaslOptions {
   return { mechanism: 'PLAIN', username, password };
 }
 
@@ -76,7 +76,7 @@ export async function allow(
       : 'topic' in resource
         ? ([ResourceTypes.TOPIC, resource.topic] as const)
         : ([ResourceTypes.GROUP, resource.group] as const);
-  const admin = new Admin({ clientId: 'rights', bootstrapBrokers: [...profileOf().bootstrapServers] });
+  const admin = new Admin({ clientId: 'rights', bootstrapBrokers: [...createProfile().bootstrapServers] });
   try {
     await admin.createAcls({
       creations: [
@@ -97,18 +97,18 @@ export async function allow(
 }
 
 /** Gives a user a password for SCRAM. */
-export async function enrol(
+export async function createScramUser(
   mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512',
   name: string,
   password: string,
 ): Promise<void> {
-  const [number, digest, length] =
+  const [mechanismType, digest, length] =
     mechanism === 'SCRAM-SHA-256' ? ([1, 'sha256', 32] as const) : ([2, 'sha512', 64] as const);
   const salt = randomBytes(16);
   const iterations = 4_096;
   const saltedPassword = pbkdf2Sync(password, salt, iterations, length, digest);
-  const wire = new Wire(profileOf(), { clientId: 'logins' });
-  const upsertions = [{ name, mechanism: number, iterations, salt, saltedPassword }];
+  const wire = new Wire(createProfile(), { clientId: 'logins' });
+  const upsertions = [{ name, mechanism: mechanismType, iterations, salt, saltedPassword }];
   const { results } = await wire.request(alterUserScramCredentialsApi, 'any', { deletions: [], upsertions });
   wire.check(results[0]?.errorCode ?? -1, results[0]?.errorMessage);
   await wire.close();
@@ -119,7 +119,7 @@ export function loginAddress(): string {
   return kafka?.loginServers.split(',')[0] ?? '';
 }
 
-function profileOf(sasl?: SaslOptions) {
+function createProfile(sasl?: SaslOptions) {
   if (kafka === undefined) throw new Error('Kafka has not been started yet');
   const servers = sasl === undefined ? kafka.bootstrapServers : kafka.loginServers;
   return {

@@ -5,18 +5,25 @@ import type { KafkaError } from '../../../src/client/errors.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
 import { checkBearerLogin, unsecuredToken } from '../../conformance/raw/bearerLogin.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
-import { allow, clientOf, enrol, loginAddress, loginLifetime, plain } from './guardedKafka.ts';
+import {
+  allow,
+  createClient,
+  createScramUser,
+  loginAddress,
+  plainLogin,
+  sessionLifetimeMs,
+} from './guardedKafka.ts';
 
 describe('logins of the product’s client at Apache Kafka', function () {
   this.timeout(60_000);
   const clean = cleanUp();
 
-  const failure = async (sasl: SaslOptions): Promise<KafkaError> =>
-    (await expectFailure(clientOf(clean, sasl).metadata())) as KafkaError;
+  const getLoginError = async (sasl: SaslOptions): Promise<KafkaError> =>
+    (await expectFailure(createClient(clean, sasl).metadata())) as KafkaError;
 
   it('PLAIN lets in who has the password, and says why it refuses another', async () => {
-    assert.equal((await clientOf(clean, plain('master')).metadata()).brokers.length, 1);
-    const { name, message } = await failure(plain('master', 'wrong'));
+    assert.equal((await createClient(clean, plainLogin('master')).metadata()).brokers.length, 1);
+    const { name, message } = await getLoginError(plainLogin('master', 'wrong'));
     assert.equal(name, 'SASL_AUTHENTICATION_FAILED');
     assert.match(message, /Invalid username or password/);
   });
@@ -24,9 +31,9 @@ describe('logins of the product’s client at Apache Kafka', function () {
   for (const mechanism of ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const) {
     it(`${mechanism} lets in a user whose name holds a comma and an equals sign`, async () => {
       const user = { username: 'a,b=c', password: 'secret,with=signs' };
-      await enrol(mechanism, user.username, user.password);
-      assert.equal((await clientOf(clean, { mechanism, ...user }).metadata()).brokers.length, 1);
-      const { name, message } = await failure({ mechanism, ...user, password: 'wrong' });
+      await createScramUser(mechanism, user.username, user.password);
+      assert.equal((await createClient(clean, { mechanism, ...user }).metadata()).brokers.length, 1);
+      const { name, message } = await getLoginError({ mechanism, ...user, password: 'wrong' });
       assert.equal(name, 'SASL_AUTHENTICATION_FAILED');
       assert.match(message, /invalid credentials/);
     });
@@ -37,8 +44,8 @@ describe('logins of the product’s client at Apache Kafka', function () {
       mechanism: 'OAUTHBEARER',
       token: unsecuredToken('me', lifetime),
     });
-    assert.equal((await clientOf(clean, bearer(600_000)).metadata()).brokers.length, 1);
-    const { name, message } = await failure(bearer(-600_000));
+    assert.equal((await createClient(clean, bearer(600_000)).metadata()).brokers.length, 1);
+    const { name, message } = await getLoginError(bearer(-600_000));
     assert.equal(name, 'AUTHENTICATION');
     assert.equal(message, 'The broker rejected the token: invalid_token.');
   });
@@ -50,11 +57,11 @@ describe('logins of the product’s client at Apache Kafka', function () {
     const groupId = unique('logins');
     await allow('reader', 'READ', { topic });
     await allow('reader', 'READ', { group: groupId });
-    const master = clientOf(clean, plain('master'));
+    const master = createClient(clean, plainLogin('master'));
     await master.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
     const errors: KafkaError[] = [];
     const onError = (error: KafkaError): void => void errors.push(error);
-    const reader = clientOf(clean, plain('reader'));
+    const reader = createClient(clean, plainLogin('reader'));
     const read = { tail: 0, member: 0 };
     await reader.consume(
       { topics: [topic], from: 'earliest' },
@@ -66,7 +73,7 @@ describe('logins of the product’s client at Apache Kafka', function () {
     await eventually('the member', () => read.member > 0 || undefined, 30_000);
     // The broker has made the groups' topic for it, and found its coordinator.
     errors.length = 0;
-    const end = Date.now() + 2.5 * loginLifetime;
+    const end = Date.now() + 2.5 * sessionLifetimeMs;
     let sent = 1;
     for (; Date.now() < end; sent++) {
       await master.produce([{ topic, value: Buffer.from(`${sent}`) }]);

@@ -5,7 +5,7 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { TopicPartition } from '../../../src/client/model.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
-import { allow, clientOf, plain } from './guardedKafka.ts';
+import { allow, createClient, plainLogin } from './guardedKafka.ts';
 
 describe('a user with few rights at Apache Kafka', function () {
   this.timeout(60_000);
@@ -15,36 +15,36 @@ describe('a user with few rights at Apache Kafka', function () {
   const record = { topic, value: Buffer.from('x') };
 
   before('make a topic', async () => {
-    const master = clientOf(clean);
+    const master = createClient(clean);
     await master.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
     await master.produce([record]);
     await allow('reader', 'READ', { topic });
     await allow('writer', 'WRITE', { topic });
   });
 
-  const lacks = async (action: Promise<unknown>, permission: string): Promise<void> => {
+  const assertDenied = async (action: Promise<unknown>, permission: string): Promise<void> => {
     const { name, message } = (await expectFailure(action)) as KafkaError;
-    const sentence = `No ${permission}. Ask an administrator of the cluster for it.`;
-    assert.deepEqual([name.endsWith('_AUTHORIZATION_FAILED'), message], [true, sentence]);
+    const expected = `No ${permission}. Ask an administrator of the cluster for it.`;
+    assert.deepEqual([name.endsWith('_AUTHORIZATION_FAILED'), message], [true, expected]);
   };
 
   it('sees the topics that are open to it, and no controller', async () => {
-    const cluster = await clientOf(clean, plain('writer')).metadata();
+    const cluster = await createClient(clean, plainLogin('writer')).metadata();
     assert.deepEqual(
       cluster.topics.map(({ name }) => name),
       [topic],
     );
     assert.deepEqual([cluster.controllerId, cluster.isControllerAccessDenied], [-1, true]);
-    assert.deepEqual((await clientOf(clean, plain('nobody')).metadata()).topics, []);
+    assert.deepEqual((await createClient(clean, plainLogin('nobody')).metadata()).topics, []);
   });
 
   it('publishes with the right to write to the topic alone, and is told when that is missing', async () => {
-    const writer = clientOf(clean, plain('writer'));
+    const writer = createClient(clean, plainLogin('writer'));
     assert.equal((await writer.produce([record]))[0]?.offset, 1);
     for (const acks of ['all', '1'] as const) {
       for (const user of ['reader', 'nobody']) {
-        const client = clientOf(clean, plain(user));
-        await lacks(client.produce([record], { acks }), `Write permission on topic "${topic}"`);
+        const client = createClient(clean, plainLogin(user));
+        await assertDenied(client.produce([record], { acks }), `Write permission on topic "${topic}"`);
       }
     }
   });
@@ -54,64 +54,79 @@ describe('a user with few rights at Apache Kafka', function () {
     const handlers = { onRecord: () => undefined, onError: (error: KafkaError) => void errors.push(error) };
     const reading = { topics: [topic], from: 'earliest' } as const;
     // A writer may see where the topic begins and ends, and nothing in between.
-    await clientOf(clean, plain('writer')).consume(reading, handlers);
-    await lacks(
+    await createClient(clean, plainLogin('writer')).consume(reading, handlers);
+    await assertDenied(
       eventually('an error', () => errors[0]).then((error) => Promise.reject(error)),
       `Read permission on topic "${topic}"`,
     );
-    const nobody = clientOf(clean, plain('nobody'));
-    await lacks(nobody.consume(reading, handlers), `Read permission on topic "${topic}"`);
+    const nobody = createClient(clean, plainLogin('nobody'));
+    await assertDenied(nobody.consume(reading, handlers), `Read permission on topic "${topic}"`);
   });
 
   it('sees every group with the right to describe the cluster, and which it may not describe', async () => {
     const hidden = unique('hidden');
     await allow('observer', 'DESCRIBE', 'cluster');
-    const master = clientOf(clean);
+    const master = createClient(clean);
     await master.admin.alterGroupOffsets(hidden, [{ topic, partition: 0, offset: 0 }]);
-    const groups = await clientOf(clean, plain('observer')).describeGroups();
-    const found = groups.find((group) => group.groupId === hidden);
-    assert.deepEqual([found?.state, found?.failure?.name], ['Empty', 'GROUP_AUTHORIZATION_FAILED']);
-    assert.deepEqual(await clientOf(clean, plain('nobody')).describeGroups(), []);
+    const groups = await createClient(clean, plainLogin('observer')).describeGroups();
+    const hiddenGroup = groups.find((group) => group.groupId === hidden);
+    assert.deepEqual(
+      [hiddenGroup?.state, hiddenGroup?.failure?.name],
+      ['Empty', 'GROUP_AUTHORIZATION_FAILED'],
+    );
+    assert.deepEqual(await createClient(clean, plainLogin('nobody')).describeGroups(), []);
   });
 
-  const place = { topic, partition: 0, offset: 0 };
+  const partitionOffset = { topic, partition: 0, offset: 0 };
   const newTopic = { name: topic, partitions: 1, replicationFactor: 1 };
   const retention = { set: { 'retention.ms': '1000' } };
-  for (const [permission, ask] of [
+  for (const [permission, sendRequest] of [
     [`Create permission on topic "${topic}"`, (client) => client.createTopic(newTopic)],
     [`Delete permission on topic "${topic}"`, (client) => client.deleteTopics([topic])],
     [`Alter permission on topic "${topic}"`, ({ admin }) => admin.createPartitions(topic, 2)],
-    [`Delete permission on topic "${topic}"`, ({ admin }) => onlyFailure(admin.deleteRecords([place]))],
+    [
+      `Delete permission on topic "${topic}"`,
+      ({ admin }) => throwFirstFailure(admin.deleteRecords([partitionOffset])),
+    ],
     [
       `DescribeConfigs permission on topic "${topic}"`,
-      ({ admin }) => onlyError(admin.describeTopicConfigs([topic])),
+      ({ admin }) => throwFirstError(admin.describeTopicConfigs([topic])),
     ],
     [`AlterConfigs permission on topic "${topic}"`, ({ admin }) => admin.alterTopicConfigs(topic, retention)],
-    ['DescribeConfigs permission on the cluster', ({ admin }) => onlyError(admin.describeBrokerConfigs([1]))],
+    [
+      'DescribeConfigs permission on the cluster',
+      ({ admin }) => throwFirstError(admin.describeBrokerConfigs([1])),
+    ],
     [
       'AlterConfigs permission on the cluster',
       ({ admin }) => admin.alterBrokerConfigs(1, { delete: ['log.retention.ms'] }),
     ],
     ['Describe permission on the cluster', ({ admin }) => admin.describeQuorum()],
-    ['Describe permission on the cluster', ({ admin }) => onlyError(admin.describeLogDirs())],
+    ['Describe permission on the cluster', ({ admin }) => throwFirstError(admin.describeLogDirs())],
     [`Describe permission on group "${groupId}"`, (client) => client.describeGroup(groupId)],
-    [`Read permission on group "${groupId}"`, ({ admin }) => admin.alterGroupOffsets(groupId, [place])],
-    [`Delete permission on group "${groupId}"`, ({ admin }) => admin.deleteGroupOffsets(groupId, [place])],
+    [
+      `Read permission on group "${groupId}"`,
+      ({ admin }) => admin.alterGroupOffsets(groupId, [partitionOffset]),
+    ],
+    [
+      `Delete permission on group "${groupId}"`,
+      ({ admin }) => admin.deleteGroupOffsets(groupId, [partitionOffset]),
+    ],
     [
       `Delete permission on group "${groupId}"`,
       async ({ admin }) => fail([...(await admin.deleteGroups([groupId])).values()]),
     ],
   ] as readonly (readonly [string, (client: ClusterService) => Promise<unknown>])[]) {
     it(`is told of the missing ${permission.replaceAll(/ ".*"/g, '')}`, () =>
-      lacks(ask(clientOf(clean, plain('reader'))), permission));
+      assertDenied(sendRequest(createClient(clean, plainLogin('reader'))), permission));
   }
 });
 
-async function onlyError(parts: Promise<PartialResult<unknown, unknown>>): Promise<void> {
+async function throwFirstError(parts: Promise<PartialResult<unknown, unknown>>): Promise<void> {
   fail([...(await parts).errors.values()]);
 }
 
-async function onlyFailure(parts: Promise<PartitionResults<TopicPartition>>): Promise<void> {
+async function throwFirstFailure(parts: Promise<PartitionResults<TopicPartition>>): Promise<void> {
   fail((await parts).failures.map(({ error }) => error));
 }
 

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cli } from '../../conformance/eddy/terminal.ts';
-import { isThere, run } from '../clients/command.ts';
+import { isInstalled, run } from '../clients/command.ts';
 import { pythonFolder, pythonForJunit } from '../pythonEnvironment.ts';
 
 const blocks = [
@@ -22,7 +22,7 @@ describe('JUnit XML of a run', function () {
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   it('has every kind of result, with any characters', async function () {
-    if (!(await isThere('python3', '--version'))) this.skip();
+    if (!(await isInstalled('python3', '--version'))) this.skip();
     writeFileSync(join(folder, 'a.kafka'), blocks.join('\n###\n'));
     spawnSync(process.execPath, [cli, 'run', 'a.kafka', '--junit', 'a.xml'], {
       cwd: folder,

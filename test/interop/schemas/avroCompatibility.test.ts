@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { findAvroIncompatibilities } from '../../../src/schema/avro/compatibility.ts';
 import { parseAvroSchema } from '../../../src/schema/avro/parseSchema.ts';
-import { linesOf } from '../clients/command.ts';
+import { splitLines } from '../clients/command.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { randomPair } from './randomSchemas.ts';
 
@@ -24,20 +24,24 @@ describe('compatibility of Avro schemas', function () {
     try {
       const file = join(folder, 'pairs');
       await writeFile(file, pairs.map((pair) => pair.join('\t')).join('\n'));
-      const answers = linesOf(await runJava(await compileJava('java-avro'), 'AvroCompatibility', [file]));
-      assert.equal(answers.length, pairs.length);
-      const counts = { compatible: 0, incompatible: 0, refused: 0 };
+      const results = splitLines(await runJava(await compileJava('java-avro'), 'AvroCompatibility', [file]));
+      assert.equal(results.length, pairs.length);
+      const counts = { compatible: 0, incompatible: 0, rejected: 0 };
       const differences: string[] = [];
-      answers.forEach((answer, index) => {
+      results.forEach((result, index) => {
         const [reader, writer] = pairs[index] ?? ['', ''];
-        if (answer.startsWith('refused: ')) {
-          counts.refused++;
+        if (result.startsWith('refused: ')) {
+          counts.rejected++;
           return;
         }
-        const found = findAvroIncompatibilities(parseAvroSchema(reader, []), parseAvroSchema(writer, []));
-        const shown = found.map(({ type, location }) => `${type}@${location}`).join(' ');
-        if (`found: ${shown}` !== answer) differences.push(`${reader}\n${writer}\n${shown}\n${answer}`);
-        counts[found.length === 0 ? 'compatible' : 'incompatible']++;
+        const incompatibilities = findAvroIncompatibilities(
+          parseAvroSchema(reader, []),
+          parseAvroSchema(writer, []),
+        );
+        const formatted = incompatibilities.map(({ type, location }) => `${type}@${location}`).join(' ');
+        if (`found: ${formatted}` !== result)
+          differences.push(`${reader}\n${writer}\n${formatted}\n${result}`);
+        counts[incompatibilities.length === 0 ? 'compatible' : 'incompatible']++;
       });
       assert.equal(differences.length, 0, differences.slice(0, 3).join('\n\n'));
       assert.ok(counts.compatible > 500 && counts.incompatible > 500, JSON.stringify(counts));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
 import { parseJson, toPlainValue } from '../../../src/schema/exactJson.ts';
 import type { Schema } from '../../../src/schema/schema.ts';
-import { linesOf, run } from '../clients/command.ts';
+import { run, splitLines } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
 interface Sample {
@@ -23,23 +23,23 @@ describe('Avro values of fastavro', function () {
 
   it('are shown with every digit, and written with the same bytes', async () => {
     const output = await run(await pythonForSchemas(), [join(pythonFolder, 'avro_values.py'), String(count)]);
-    const samples = linesOf(output).map((line): Sample => JSON.parse(line));
+    const samples = splitLines(output).map((line): Sample => JSON.parse(line));
     assert.equal(samples.length, count);
     for (const { schema: text, bytes, json, hasWrappers } of samples) {
       const schema = readAvro(text, []);
-      const shown = schema.decode(Buffer.from(bytes, 'hex'));
-      if (!hasWrappers) assert.deepEqual(plain(shown), plain(json), text);
-      for (const form of [json, shown]) assert.equal(encoded(schema, form), bytes, `${text}\n${form}`);
+      const decoded = schema.decode(Buffer.from(bytes, 'hex'));
+      if (!hasWrappers) assert.deepEqual(parseToPlainValue(decoded), parseToPlainValue(json), text);
+      for (const form of [json, decoded]) assert.equal(encodeToHex(schema, form), bytes, `${text}\n${form}`);
     }
   });
 });
 
-function plain(json: string): unknown {
+function parseToPlainValue(json: string): unknown {
   const { node } = parseJson(json);
   return node && toPlainValue(node);
 }
 
-function encoded(schema: Schema, json: string): string {
+function encodeToHex(schema: Schema, json: string): string {
   const result = schema.encode(json);
   assert.ok('bytes' in result, JSON.stringify(result.problems));
   return Buffer.from(result.bytes).toString('hex');

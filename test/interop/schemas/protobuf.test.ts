@@ -19,7 +19,7 @@ import { registryFiles } from '../../../src/schema/protobuf/registryFiles.ts';
 import { validateProtoFile } from '../../../src/schema/protobuf/validate.ts';
 import { seededRandom } from '../../simulation/seededRandom.ts';
 import { allFieldTypesProto, randomBytes } from '../../unit/schema/protobuf/randomMessage.ts';
-import { linesOf, run } from '../clients/command.ts';
+import { run, splitLines } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
 describe("Protobuf before Google's own", function () {
@@ -36,8 +36,8 @@ describe("Protobuf before Google's own", function () {
     const program = join(pythonFolder, 'protobuf_schemas.py');
     python = (input = '', ...args) => run(interpreter, [program, ...args], { input });
     writeFileSync(join(folder, 'everything.proto'), allFieldTypesProto);
-    const said = await python('', 'describe', descriptors, folder);
-    paths = linesOf(said).map((line) => line.split('\t') as [string, string]);
+    const output = await python('', 'describe', descriptors, folder);
+    paths = splitLines(output).map((line) => line.split('\t') as [string, string]);
     for (const file of fromBinary(FileDescriptorSetSchema, readFileSync(descriptors)).file) {
       files.set(file.name, file);
     }
@@ -69,24 +69,24 @@ describe("Protobuf before Google's own", function () {
     const random = seededRandom(11);
     const messages = Array.from({ length: 200 }, () => randomBytes(desc, random));
     const ours = messages.map((bytes) => schema.decode(bytes));
-    const asked = messages.map(
-      (bytes, at) => `${name}\t${Buffer.from(bytes).toString('hex')}\t${ours[at]}\n`,
+    const inputLines = messages.map(
+      (bytes, index) => `${name}\t${Buffer.from(bytes).toString('hex')}\t${ours[index]}\n`,
     );
-    const answers = linesOf(await python(asked.join(''), 'json', descriptors));
-    assert.equal(answers.length, messages.length);
-    for (const [at, answer] of answers.entries()) {
-      const [verdict, theirs = ''] = answer.split('\t');
-      assert.deepEqual(JSON.parse(ours[at] ?? ''), JSON.parse(theirs));
-      assert.equal(verdict, 'same', ours[at]);
+    const results = splitLines(await python(inputLines.join(''), 'json', descriptors));
+    assert.equal(results.length, messages.length);
+    for (const [index, result] of results.entries()) {
+      const [verdict, theirs = ''] = result.split('\t');
+      assert.deepEqual(JSON.parse(ours[index] ?? ''), JSON.parse(theirs));
+      assert.equal(verdict, 'same', ours[index]);
     }
   });
 
-  function assertSame(text: string, name: string, without: readonly string[] = []): void {
+  function assertSame(text: string, name: string, ignoredKeys: readonly string[] = []): void {
     const file = readProtoFile(text, name);
     assert.deepEqual([...linkTypes(file, files), ...validateProtoFile(file)], [], name);
     const theirs = files.get(name);
     assert.ok(theirs);
-    assert.deepEqual(comparable(file.descriptor, without), comparable(theirs, without), name);
+    assert.deepEqual(normalize(file.descriptor, ignoredKeys), normalize(theirs, ignoredKeys), name);
   }
 });
 
@@ -94,18 +94,21 @@ describe("Protobuf before Google's own", function () {
  * Without what is known to differ: options of one's own, which protoc turns into fields; two options in
  * braces, which only Protobuf's own files have; and the order of messages, which printing changes.
  */
-function comparable(file: FileDescriptorProto, without: readonly string[]): unknown {
-  const ignored = ['uninterpretedOption', 'editionDefaults', 'featureSupport', ...without];
+function normalize(file: FileDescriptorProto, ignoredKeys: readonly string[]): unknown {
+  const ignored = ['uninterpretedOption', 'editionDefaults', 'featureSupport', ...ignoredKeys];
   const strip = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(strip);
     if (typeof value !== 'object' || value === null) return value;
     const entries = Object.entries(value)
       .filter(([name]) => !ignored.includes(name))
-      .map(([name, one]): [string, unknown] => [name, name === 'nestedType' ? byName(one) : strip(one)])
-      .filter(([name, one]) => !/options$/i.test(name) || Object.keys(one as object).length > 0);
+      .map(([name, child]): [string, unknown] => [
+        name,
+        name === 'nestedType' ? sortByName(child) : strip(child),
+      ])
+      .filter(([name, child]) => !/options$/i.test(name) || Object.keys(child as object).length > 0);
     return Object.fromEntries(entries);
   };
-  const byName = (messages: readonly { readonly name: string }[]): unknown =>
+  const sortByName = (messages: readonly { readonly name: string }[]): unknown =>
     messages.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(strip);
   return strip(toJson(FileDescriptorProtoSchema, file));
 }

@@ -10,21 +10,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
-import { linesOf, run } from '../clients/command.ts';
+import { run, splitLines } from '../clients/command.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
-import { digestOf, madeOnce } from '../mavenJars.ts';
+import { ensureCachedFolder, hashContents } from '../mavenJars.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
 /** `header` is Avro with the schema's GUID in a header, `nested` a Protobuf message inside another. */
-type Form = 'avro' | 'header' | 'json' | 'protobuf' | 'nested';
+type MessageFormat = 'avro' | 'header' | 'json' | 'protobuf' | 'nested';
 
 interface Client {
-  readonly forms: readonly Form[];
+  readonly forms: readonly MessageFormat[];
   command(): Promise<readonly string[]>;
 }
 
 interface Line {
-  readonly form: Form;
+  readonly form: MessageFormat;
   readonly topic: string;
   readonly text: string;
 }
@@ -46,7 +46,7 @@ const clients: Readonly<Record<string, Client>> = {
  * What the other clients cannot read, with any registry. KafkaJS writes no message indexes, and Confluent's
  * JavaScript client does not count the entries of maps in them.
  */
-const deviant = new Set(['kafkajs-protobuf', 'confluentjs-nested']);
+const incompatibleTopics = new Set(['kafkajs-protobuf', 'confluentjs-nested']);
 
 const cli = join(
   import.meta.dirname,
@@ -80,7 +80,7 @@ describe('clients of the embedded schema registry', function () {
         topic: `${name}-${form}`,
         text: JSON.stringify(order),
       }));
-      written.set(name, await ask(client, 'write', lines));
+      written.set(name, await runClient(client, 'write', lines));
       await server.createTopics(lines.map(({ topic }) => ({ name: topic, partitions: 1 })));
     }
   });
@@ -90,19 +90,19 @@ describe('clients of the embedded schema registry', function () {
     await rm(folder, { recursive: true });
   });
 
-  async function ask(
+  async function runClient(
     client: Client,
     mode: 'write' | 'read',
     lines: readonly Line[],
   ): Promise<readonly Line[]> {
     const [program = '', ...args] = await client.command();
     const input = lines.map(({ form, topic, text }) => `${form}\t${topic}\t${text}\n`).join('');
-    const texts = linesOf(await run(program, [...args, mode, url, folder], { input }));
+    const texts = splitLines(await run(program, [...args, mode, url, folder], { input }));
     return lines.map((line, index) => ({ ...line, text: texts[index] ?? '' }));
   }
 
   async function assertReads(client: Client, lines: readonly Line[]): Promise<void> {
-    const read = await ask(client, 'read', lines);
+    const read = await runClient(client, 'read', lines);
     assert.deepEqual(
       read.map(({ topic, text }) => [topic, JSON.parse(text)]),
       lines.map(({ topic }) => [topic, order]),
@@ -110,15 +110,20 @@ describe('clients of the embedded schema registry', function () {
   }
 
   function eddy(args: readonly string[], input?: object): Promise<string> {
-    const where = ['--bootstrap-servers', `127.0.0.1:${server.listening[0]?.port}`, '--schema-registry', url];
-    return run(process.execPath, [cli, ...args, ...where], { input: JSON.stringify(input) ?? '' });
+    const connectionArgs = [
+      '--bootstrap-servers',
+      `127.0.0.1:${server.listening[0]?.port}`,
+      '--schema-registry',
+      url,
+    ];
+    return run(process.execPath, [cli, ...args, ...connectionArgs], { input: JSON.stringify(input) ?? '' });
   }
 
   /**
    * Eddy shows the client's message, and publishes the same value with the client's schema.
    * @returns Eddy's message
    */
-  async function throughEddy({ form, topic, text }: Line): Promise<Line> {
+  async function roundTripThroughEddy({ form, topic, text }: Line): Promise<Line> {
     const [value, ...headers] = text
       .split(' ')
       .map((hex) => ({ base64: Buffer.from(hex, 'hex').toString('base64') }));
@@ -128,7 +133,7 @@ describe('clients of the embedded schema registry', function () {
     });
     const message = form === 'nested' ? ['--value-message', 'shop.Order.Copy'] : [];
     await eddy(['publish', topic, '--value-schema', `${topic}-value`, ...message], order);
-    const [theirs, ours] = linesOf(await eddy(['read', topic, '--format', 'json']))
+    const [theirs, ours] = splitLines(await eddy(['read', topic, '--format', 'json']))
       .slice(-2)
       .map((line) => JSON.parse(line));
     assert.deepEqual([topic, theirs.value, ours.value], [topic, order, order]);
@@ -142,7 +147,7 @@ describe('clients of the embedded schema registry', function () {
     it(`gives all clients the same id for ${form}`, () => {
       const lines = [...written.values()]
         .flat()
-        .filter((line) => line.form === form && !deviant.has(line.topic));
+        .filter((line) => line.form === form && !incompatibleTopics.has(line.topic));
       assert.equal(new Set(lines.map(({ text }) => text.slice(0, 10))).size, 1, JSON.stringify(lines));
     });
   }
@@ -150,14 +155,14 @@ describe('clients of the embedded schema registry', function () {
   for (const [name, client] of Object.entries(clients)) {
     it(`${name} reads what all clients write`, async () => {
       const isReadable = ({ form, topic }: Line): boolean =>
-        deviant.has(`${name}-${form}`)
+        incompatibleTopics.has(`${name}-${form}`)
           ? topic === `${name}-${form}`
-          : client.forms.includes(form) && !deviant.has(topic);
+          : client.forms.includes(form) && !incompatibleTopics.has(topic);
       await assertReads(client, [...written.values()].flat().filter(isReadable));
     });
 
     it(`${name} and Eddy read each other's messages`, async () => {
-      const published = await Promise.all((written.get(name) ?? []).map(throughEddy));
+      const published = await Promise.all((written.get(name) ?? []).map(roundTripThroughEddy));
       // Eddy counts as Python does.
       await assertReads(
         client,
@@ -170,12 +175,15 @@ describe('clients of the embedded schema registry', function () {
 async function nodeClient(name: string): Promise<readonly string[]> {
   const source = join(import.meta.dirname, '..', 'node-registry');
   const manifest = join(source, 'package.json');
-  const installed = await madeOnce(`node-registry-${digestOf(await readFile(manifest))}`, async (cwd) => {
-    await copyFile(manifest, join(cwd, 'package.json'));
-    await run('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent'], {
-      cwd,
-      timeoutMs: 240_000,
-    });
-  });
+  const installed = await ensureCachedFolder(
+    `node-registry-${hashContents(await readFile(manifest))}`,
+    async (cwd) => {
+      await copyFile(manifest, join(cwd, 'package.json'));
+      await run('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent'], {
+        cwd,
+        timeoutMs: 240_000,
+      });
+    },
+  );
   return [process.execPath, join(source, 'clients.mjs'), installed, name];
 }

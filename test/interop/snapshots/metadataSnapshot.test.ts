@@ -7,7 +7,7 @@ import { MetadataImage, topicResource } from '../../../src/broker/controller/met
 import { decodeMetadataRecord } from '../../../src/broker/controller/metadataRecord.ts';
 import { decodeSnapshot, snapshotTimestamp } from '../../../src/broker/quorum/snapshot.ts';
 import { TestCluster } from '../../unit/broker/testCluster.ts';
-import { linesOf, run } from '../clients/command.ts';
+import { run, splitLines } from '../clients/command.ts';
 import { resolveJars } from '../mavenJars.ts';
 
 /** Kafka's names of checkpoint files: the offset in 20 digits, the epoch in 10. */
@@ -49,7 +49,7 @@ describe('a metadata snapshot in Apache Kafka', function () {
       const program = join(import.meta.dirname, 'MetadataSnapshot.java');
       const end = [String(snapshot.offset), String(snapshot.epoch)];
       const printed = await run('java', ['-cp', classPath, program, folder, ...end]);
-      const pairs = linesOf(printed).map((line) => [
+      const pairs = splitLines(printed).map((line) => [
         line.slice(0, line.indexOf('=')),
         line.slice(line.indexOf('=') + 1),
       ]);
