@@ -1,7 +1,4 @@
-/**
- * Property tests try the same cases in every run, so that nobody's change fails by chance. `EDDY_SEED=N`
- * tries others.
- */
+/** Fixes the seed of property tests, so that they never fail by chance. `EDDY_SEED=N` selects other cases. */
 import fc from 'fast-check';
 
 fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(process.env.EDDY_SEED ?? 1) });

@@ -1,4 +1,4 @@
-/** Applies the house rules to the sources, and shows that each rule reports a violation. */
+/** Applies the project's code rules to the sources, and checks that each rule detects a violation. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ const sources = globSync('{src,webview,test}/**/*.ts', { cwd: root }).map((path)
 );
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-describe('tidy', () => {
+describe('project code rules', () => {
   const rules = [
     {
       name: 'folders import only their allowed dependencies',
@@ -48,13 +48,13 @@ describe('tidy', () => {
     });
   }
 
-  it('sibling folders have no import cycles', () => {
+  it('finds no import cycles between sibling folders', () => {
     const paths = sources.filter((path) => /^(src|webview)\//.test(path));
     assert.deepEqual(findFolderCycles(new Map(paths.map((path) => [path, read(path)]))), []);
   });
 });
 
-describe('tidy rules bite', () => {
+describe('violations of the code rules', () => {
   const itReports = (name: string, violations: readonly string[]): void => {
     it(name, () => assert.notEqual(violations.length, 0));
   };

@@ -1,6 +1,6 @@
 /**
- * The house rules that Biome cannot express. The others, such as the packages that each folder may import,
- * are in `.config/lint.json`. `tidy.test.ts` shows that each rule of both kinds reports a violation.
+ * The project's code rules that Biome cannot express. The others, such as the packages that each folder may
+ * import, are in `.config/lint.json`. `tidy.test.ts` checks that each rule of both kinds detects a violation.
  */
 import { posix } from 'node:path';
 import lintConfig from '../.config/lint.json' with { type: 'json' };

@@ -1,4 +1,7 @@
-/** Requests by raw frames, for figures that must not contain a client library's patience. */
+/**
+ * Sends requests as raw frames, so that measurements do not include the retries and backoff of a client
+ * library.
+ */
 import { connect } from 'node:net';
 import { Reader } from '../../src/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/protocol/frames.ts';
@@ -6,9 +9,9 @@ import { type Api, type Decoded, decodeResponse, type Encodable } from '../../sr
 
 const maxFrameBytes = 64 * 1024 * 1024;
 
-/** One connection, which asks one thing after the other. */
+/** A connection that sends one request at a time. */
 export interface RawConnection {
-  /** @returns undefined when the broker does not answer */
+  /** Sends a request. Returns undefined if the connection closes before the response arrives. */
   request<A extends Api>(
     api: A,
     version: number,
@@ -17,7 +20,7 @@ export interface RawConnection {
   close(): void;
 }
 
-/** @param address `host:port` */
+/** Connects to the broker at `host:port`. */
 export function connectRaw(address: string): RawConnection {
   const [host = '', port] = address.split(':');
   const socket = connect({ host, port: Number(port), noDelay: true });
@@ -51,11 +54,7 @@ export function connectRaw(address: string): RawConnection {
   };
 }
 
-/**
- * One request on a connection of its own.
- * @returns undefined when the broker does not answer.
- * @param address `host:port`
- */
+/** Sends one request to `host:port` on a new connection. Returns undefined if the broker does not respond. */
 export async function requestOnce<A extends Api>(
   address: string,
   api: A,

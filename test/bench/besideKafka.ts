@@ -1,8 +1,8 @@
 /**
- * Eddy beside Apache Kafka 4.4 on the same machine: three brokers each, topics of three partitions on three
- * replicas, acks=all, and Kafka's own performance tools as the client of both in turn. Kafka runs with the
- * memory and the collector of its start script, its logs in memory where the system offers that. Each figure
- * is a median; the first round only warms up.
+ * Compares Eddy with Apache Kafka 4.4 on the same machine. Each has three brokers, and topics with three
+ * partitions and three replicas. Kafka's performance tools are the client of both, with acks=all. Kafka runs
+ * with the heap and garbage collector of its start script, and keeps its logs in memory if the system
+ * supports that. Each result is a median. The first round is a warm-up.
  */
 import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
 import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
@@ -16,7 +16,7 @@ interface MeasuredCluster {
   /** `host:port,…` */
   readonly servers: string;
   readonly processIds: readonly number[];
-  /** Figures by row. */
+  /** The measured values, by table row. */
   readonly samples: Map<string, number[]>;
   end(): Promise<void>;
 }
@@ -28,16 +28,16 @@ const payloads = [
   { label: '1 KB', bytes: 1_000, messages: 200_000 },
   { label: '10 KB', bytes: 10_000, messages: 20_000 },
 ];
-/** Each message goes out at once: the client's usual 5 ms of waiting for more would hide the brokers. */
+/** Sets `linger.ms` to 0, because the default of 5 ms would hide the latency of the brokers. */
 const latencyOptions = { pace: 500, messages: 3_000, warmUp: 500, bytes: 1_000, linger: 0 };
-/** Of `kafka-server-start.sh`. */
+/** The JVM flags of `kafka-server-start.sh`. */
 const javaFlags = [
   ...['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
   ...['-XX:InitiatingHeapOccupancyPercent=35', '-XX:+ExplicitGCInvokesConcurrent'],
 ];
 /**
- * The defaults, where the conformance tests ask for less; what is deleted shall not fill the memory for a
- * minute.
+ * Restores Kafka's default thread counts, which the conformance tests lower. The short delete delay keeps
+ * deleted logs from filling the memory for a minute.
  */
 const settings = { 'num.network.threads': '3', 'num.io.threads': '8', 'file.delete.delay.ms': '1000' };
 
@@ -55,7 +55,7 @@ print();
 for (const cluster of clusters) await cluster.end();
 tools.end();
 
-/** Starts both some times, one after the other, and keeps the last. */
+/** Starts both clusters several times to measure their startup, and leaves the last pair running. */
 async function start(): Promise<readonly [MeasuredCluster, MeasuredCluster]> {
   const samples = [new Map<string, number[]>(), new Map<string, number[]>()] as const;
   for (let remaining = startCount; ; remaining -= 1) {
@@ -146,7 +146,7 @@ function print(): void {
   printRow('startup until all brokers are ready', 'start', milliseconds, -1);
 }
 
-/** @param direction 1 where more is better, -1 where less is */
+/** @param direction 1 if a higher value is better, -1 if a lower value is better */
 function printRow(label: string, row: string, unit: (value: number) => string, direction: 1 | -1): void {
   const [eddy, kafka] = clusters.map(({ samples }) => median(samples.get(row) ?? [])) as [number, number];
   say(label, unit(eddy), unit(kafka), `${((eddy / kafka) ** direction).toFixed(1)} times`);

@@ -1,7 +1,7 @@
 /**
- * What an editor pays for the cluster: the extension's size, the worker thread's start, memory at rest and
- * with 100 MB of records on three replicas, and what a producer of the editor's own kind (KafkaJS, acks=all)
- * gets through.
+ * Measures the cost of the cluster in the editor: the extension's size, the startup of the worker thread,
+ * memory when idle and with 100 MB of records on three replicas, and the throughput of a KafkaJS producer
+ * with acks=all.
  */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -70,7 +70,7 @@ say('memory, including the producer', mebibytes(full.memory.residentBytes));
 await producer.disconnect();
 await cluster.close();
 
-/** Messages of 100 bytes in requests of `perRequest`, acks=all, replication factor 3. */
+/** Measures the throughput for 100-byte messages, with acks=all and replication factor 3. */
 async function measureRate(perRequest: number, requests: number): Promise<void> {
   const messages = Array.from({ length: perRequest }, (_, index) => ({
     key: `${index}`,

@@ -1,6 +1,6 @@
 /**
- * How long the cluster does without a leader: from the kill of a partition's leader until another one takes a
- * record at acks=all, and from the kill of the controller until the others name a new one.
+ * Measures failover: the time from killing a partition leader until another leader accepts a record with
+ * acks=all, and the time from killing the controller until a new one is elected.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
@@ -14,9 +14,9 @@ import { requestOnce } from './ask.ts';
 import { medianAndSpread, printHeading, say } from './say.ts';
 import { startInProcessCluster } from './startForBench.ts';
 
-/** What is killed here: our cluster or Apache Kafka's, which is the peer. */
+/** The cluster under test: Eddy, or Apache Kafka for comparison. */
 interface KillableCluster {
-  /** `host:port` of each broker, in order of node id; node ids start at 1. */
+  /** The `host:port` of each broker, ordered by node ID. Node IDs start at 1. */
   readonly addresses: readonly string[];
   kill(nodeId: number): unknown;
   start(nodeId: number): Promise<void>;
@@ -62,7 +62,10 @@ async function measureFailover(cluster: KillableCluster, runs: number): Promise<
   say('controller killed, until a new one is elected', medianAndSpread(controllerTimes));
 }
 
-/** Kills a node, waits for `recovered`, and puts the node back. @returns milliseconds from the kill */
+/**
+ * Kills a node, waits for recovery, and restarts the node. Returns the milliseconds from the kill to the
+ * recovery.
+ */
 async function timeToRecover(
   { addresses, kill, start }: KillableCluster,
   nodeId: number,
@@ -103,7 +106,7 @@ async function findLeader(addresses: readonly string[]): Promise<number | undefi
   return leaderId > 0 ? leaderId : undefined;
 }
 
-/** @returns whether whoever is known to lead took a record */
+/** Returns whether the current leader accepted a record. */
 async function produce(addresses: readonly string[]): Promise<boolean> {
   const address = addresses[((await findLeader(addresses)) ?? 0) - 1];
   if (address === undefined) return false;
@@ -114,7 +117,10 @@ async function produce(addresses: readonly string[]): Promise<boolean> {
   return response?.responses[0]?.partitionResponses[0]?.errorCode === 0;
 }
 
-/** Who leads the quorum, other than `gone`; Apache Kafka's Metadata names any broker. */
+/**
+ * Returns the quorum leader, unless it is `killedId`. Uses DescribeQuorum, because Apache Kafka's Metadata
+ * response names an arbitrary broker as the controller.
+ */
 async function findController(addresses: readonly string[], killedId?: number): Promise<number | undefined> {
   const request = { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] };
   for (const [index, address] of addresses.entries()) {

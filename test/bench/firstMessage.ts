@@ -1,8 +1,8 @@
 /**
- * What a test waits for: from nothing until the first message is acknowledged, with a cluster that is new
- * each time. One cluster alone, and four that start at the same time, as parallel tests do; then the last of
- * them counts. Beside Eddy stand the broker that Spring for Apache Kafka brings to tests, and Apache Kafka
- * 4.4, whose start has its folder formatted first. Needs Java 17 and Maven.
+ * Measures how long a test waits from starting a new cluster until its first message is acknowledged. Runs
+ * one cluster, and then four in parallel, as parallel tests do. Compares Eddy with the embedded broker of
+ * Spring for Apache Kafka and with Apache Kafka 4.4, whose startup includes formatting its storage. Requires
+ * Java 17 and Maven.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
@@ -58,7 +58,7 @@ async function startEddyCluster(brokers: number): Promise<Cluster> {
   return { servers: ready, end };
 }
 
-/** Of the slowest. */
+/** Starts `count` clusters in parallel, and returns the time of the slowest in milliseconds. */
 async function timeToFirstMessage(start: () => Promise<Cluster>, count: number): Promise<number> {
   const startMs = performance.now();
   const clusters = await Promise.all(
@@ -73,7 +73,7 @@ async function timeToFirstMessage(start: () => Promise<Cluster>, count: number):
   return elapsedMs;
 }
 
-/** Makes a topic and sends one message at acks=all, as soon as somebody takes it. */
+/** Creates a topic and sends one message with acks=all, retrying until a leader accepts it. */
 async function publish(address: string): Promise<void> {
   const deadline = performance.now() + timeoutMs;
   const record = { key: null, value: Buffer.from('first'), timestamp: Date.now() };

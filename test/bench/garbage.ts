@@ -1,6 +1,7 @@
 /**
- * How long the collector holds a cluster up that has 200,000 live batches: one batch of 1 KB a request,
- * acks=all, three replicas. The product as built, in a process of its own; V8 itself tells its pauses.
+ * Measures garbage collection pauses in a cluster with 200,000 live batches: one 1 KB batch per request,
+ * acks=all, three replicas. The built product runs in its own process, and V8 reports the pauses with
+ * `--trace-gc`.
  */
 import { startEddy } from './processes.ts';
 import { replay } from './replay.ts';
@@ -10,7 +11,7 @@ import { median, milliseconds, printHeading, say } from './say.ts';
 const batches = 200_000;
 const requestsInFlight = 64;
 
-// What is measured is all that is held, not what a user would allow.
+// The memory limit is high, so that the cluster retains every batch.
 const eddy = await startEddy(['--topic', `${topic}:1`, '--memory-limit', '16384'], ['--trace-gc']);
 const port = await findLeaderPort(eddy.ready);
 const startupLineCount = eddy.printed.length;

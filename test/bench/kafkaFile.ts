@@ -1,7 +1,7 @@
 /**
- * What a large `.kafka` file costs at a keystroke: its first reading, and an edit in its middle. Each kind of
- * file is measured at 0.5 and at 5 MB, so that time which grows with the square shows as a factor of a
- * hundred where ten is honest.
+ * Measures the cost of a keystroke in a large `.kafka` file: the first parse, and an edit in the middle. Each
+ * kind of file is measured at 0.5 MB and at 5 MB, so linear growth shows as a factor of 10 and quadratic
+ * growth as 100.
  */
 import { diagnoseFile } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
@@ -17,7 +17,7 @@ const rounds = 5;
 const head = 'PRODUCER\ntopic: orders\n';
 const json = '{ "id": "{{string.uuid}}", "customer": { "name": "Kim", "at": { "x": 1 } } }';
 
-/** Files of a kind: what they begin with, and what is repeated until they are long enough. */
+/** Each kind of file has a start, and a part that is repeated until the file is long enough. */
 const kinds: Readonly<Record<string, readonly [start: string, repeated: string]>> = {
   'many small blocks': ['', `${head}key: a\n${json}\n\n###\n\n`],
   'many consumers without ###': ['', 'CONSUMER billing\ntopic: orders\nfrom: earliest\n'],
@@ -84,7 +84,7 @@ function measureCpuTime<Result>(run: () => Result): {
   return { result, milliseconds: threadCpuTimeMs() - startMs };
 }
 
-/** Of this thread alone: others may be busy, too. */
+/** Returns the CPU time of this thread only, because other threads may be busy. */
 function threadCpuTimeMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;

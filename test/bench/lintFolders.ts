@@ -1,13 +1,11 @@
-/**
- * Generated folders of the kinds that the linter meets: without Kafka, with a little, and with nothing else.
- */
+/** Generates typical folders for the linter: without Kafka, with some Kafka, and with Kafka in every file. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface GeneratedFolder {
   readonly description: string;
   readonly files: number;
-  /** One file in so many names a topic; 0 for none. */
+  /** Every nth file contains a topic name. 0 means that no file does. */
   readonly topicInterval: number;
   readonly kinds: readonly ((id: string, topic: string | undefined) => SourceFile)[];
 }
@@ -97,7 +95,7 @@ function text(id: string): SourceFile {
   return { name: `notes${id}.txt`, text: 'Nothing in here is a program.\n'.repeat(60) };
 }
 
-/** 10 KB of a program that is all about Kafka. */
+/** Generates a 10 KB Java class that imports the Kafka client. */
 function kafkaTool(id: string, topic: string | undefined): SourceFile {
   const methods = Array.from(
     { length: 30 },

@@ -1,7 +1,6 @@
 /**
- * `cli.cjs lint` on one long file of each sort, at a length and at ten times that: a cost that grows with the
- * square of the length shows as a factor of a hundred. Time and memory are those of the process, above what
- * it takes for an empty file.
+ * Measures `cli.cjs lint` on one long file of each kind, at a base length and at ten times that length.
+ * Quadratic growth shows as a factor of 100. The time and memory for an empty file are subtracted.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +11,7 @@ import { say } from './say.ts';
 interface LongFile {
   readonly description: string;
   readonly name: string;
-  /** Lines, or names, at the smaller length. */
+  /** The number of lines or names at the base length. */
   readonly count: number;
   readonly text: (count: number) => string;
 }
@@ -81,13 +80,13 @@ export function measureLongFiles(cli: string): void {
 }
 
 interface ProcessUsage {
-  /** Of the processor, so that it does not depend on what else the machine does. */
+  /** CPU time, which does not depend on other load on the machine. */
   readonly milliseconds: number;
-  /** The most that the process had at once. */
+  /** Peak resident memory. */
   readonly mebibytes: number;
 }
 
-/** Says at the end of a process what it took, as the last line of its standard error. */
+/** A module that prints the resource usage of the process on exit, as the last line of standard error. */
 const usageReporter = `import { writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 if (isMainThread) process.on('exit', () => {
@@ -98,7 +97,7 @@ if (isMainThread) process.on('exit', () => {
 export function measureLint(cli: string, path: string, env = process.env): ProcessUsage {
   const args = ['--import', `data:text/javascript,${encodeURIComponent(usageReporter)}`, cli, 'lint', path];
   const { status, stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8', env });
-  // 1 is what it says of its findings, not of itself.
+  // Exit code 1 means that there are findings, not that the command failed.
   if (status !== 0 && status !== 1) throw new Error(`lint: ${stderr}`);
   const [microseconds = Number.NaN, kibibytes = Number.NaN] = (stderr.split('\n').at(-1) ?? '')
     .split(' ')

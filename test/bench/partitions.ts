@@ -1,7 +1,7 @@
 /**
- * What partitions cost while nothing happens in them, for a number of them and for ten times as many, so that
- * a square shows: memory, a record at acks=all beside them, topics made with KafkaJS, and the processor at
- * rest. Each figure comes out of a process of its own.
+ * Measures the cost of 1,000 and of 10,000 idle partitions, to reveal quadratic growth: memory, produce
+ * latency with acks=all, topic creation with KafkaJS, and idle CPU load. Each measurement runs in its own
+ * process.
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,10 +19,7 @@ import { startInProcessCluster } from './startForBench.ts';
 type Measurements = Readonly<Record<string, number>>;
 
 const sizes = [1_000, 10_000] as const;
-/**
- * As large a part of the heap for new objects as the extension gives its cluster: 48 MiB, which V8 divides by
- * three.
- */
+/** The young generation size that the extension gives its cluster: 48 MiB, which V8 divides by three. */
 const nodeFlags = ['--max-semi-space-size=16'];
 const rows: readonly (readonly [part: string, what: string, figure: string, unit: string])[] = [
   ['partitions', 'partitions on 3 replicas: live memory above the empty cluster', 'live', 'MiB'],
@@ -67,9 +64,9 @@ async function measurePartitions(count: number): Promise<Measurements> {
   setFlagsFromString('--expose_gc');
   const collectGarbage = runInNewContext('gc') as () => void;
   const server = await startInProcessCluster([{ name: 'probe', partitions: 1 }]);
-  /** Live: what the collector keeps, buffers included. */
+  /** Live memory is what survives garbage collection, including buffers. */
   const measureMemory = (): { readonly live: number; readonly resident: number } => {
-    // The first time lets go of buffers, the second waits until they are gone.
+    // The first collection releases buffers, and the second waits until they are freed.
     collectGarbage();
     collectGarbage();
     const { heapUsed, arrayBuffers, rss } = process.memoryUsage();
@@ -85,7 +82,7 @@ async function measurePartitions(count: number): Promise<Measurements> {
   return { live: after.live - before.live, resident: after.resident - before.resident, latency };
 }
 
-/** Milliseconds, the median of some hundred records sent one after the other. */
+/** Returns the median latency in milliseconds of 500 records that are sent one at a time. */
 async function measureProduceLatency(addresses: readonly string[]): Promise<number> {
   const bootstrap = connectRaw(addresses[0] ?? '');
   const metadata = await bootstrap.request(metadataApi, 12, {

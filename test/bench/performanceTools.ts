@@ -1,6 +1,6 @@
 /**
- * Kafka's own performance tools, as functions; `PerformanceTools.java` keeps them warm. Needs Java 17 and
- * Maven.
+ * Wraps Kafka's performance tools. `PerformanceTools.java` runs them all in one warmed-up JVM. Requires Java
+ * 17 and Maven.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -12,9 +12,7 @@ const source = join(import.meta.dirname, 'PerformanceTools.java');
 
 export interface ProduceMeasurement {
   readonly messagesPerSecond: number;
-  /**
-   * Milliseconds from send to acknowledgement, once the connections stand; NaN when nothing was to warm up.
-   */
+  /** The milliseconds from send to acknowledgement, after the warm-up. NaN if the run had no warm-up. */
   readonly latency: { readonly average: number; readonly p99: number };
 }
 
@@ -22,11 +20,11 @@ export interface ProduceOptions {
   readonly topic: string;
   readonly messages: number;
   readonly bytes: number;
-  /** Messages a second; as many as go through when left out. */
+  /** The send rate. Unlimited by default. */
   readonly messagesPerSecond?: number;
-  /** Of the messages, the first that do not count for latencies. */
+  /** The number of initial messages that are excluded from the latencies. */
   readonly warmUpMessages?: number;
-  /** Milliseconds that the client waits for more messages before it sends (`lingerMs.ms`). */
+  /** The producer's `linger.ms`. */
   readonly lingerMs?: number;
 }
 
@@ -46,7 +44,10 @@ export class PerformanceTools {
     return new PerformanceTools(child);
   }
 
-  /** At acks=all. @param servers `host:port,…` */
+  /**
+   * Produces with acks=all.
+   * @param servers `host:port,…`
+   */
   async produce(servers: string, options: ProduceOptions): Promise<ProduceMeasurement> {
     const { topic, messages, bytes, messagesPerSecond = -1, warmUpMessages = 0, lingerMs = 5 } = options;
     const size = `--num-records ${messages} --record-size ${bytes} --warmup-records ${warmUpMessages}`;
@@ -64,7 +65,7 @@ export class PerformanceTools {
     };
   }
 
-  /** From the first message on. @returns messages a second, without the time to join the group */
+  /** Consumes from the earliest offset. Returns messages per second, excluding the time to join the group. */
   async consume(servers: string, topic: string, messages: number): Promise<number> {
     const printed = await this.#run(
       `consume --topic ${topic} --num-records ${messages} --hide-header --bootstrap-server ${servers}`,

@@ -1,6 +1,6 @@
 /**
- * Servers as processes of their own, and what they cost: in the client's process nobody could tell whose time
- * it was.
+ * Runs servers as separate processes, so that their CPU time and memory can be measured apart from the
+ * client's.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,27 +9,27 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
-/** In which Linux counts a process's time for others to read. */
+/** The unit of the CPU times in Linux's `/proc`. */
 const ticksPerSecond = 100;
 
 export interface ServerProcess {
   readonly processIds: readonly number[];
-  /** What follows `ready` in the line that says so. */
+  /** The text after `ready` in the server's ready line. */
   readonly ready: string;
-  /** All that it has printed otherwise. */
+  /** All other lines of standard output. */
   readonly printed: readonly string[];
   end(): Promise<void>;
 }
 
-// Whoever interrupts a measurement does not want to keep its servers.
+// Runs the exit handlers, which kill the servers, when a measurement is interrupted.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
 
-/** Runs a script with the Node of this process, until it prints `ready …`. */
+/** Starts a script with the current Node.js executable, and waits until it prints `ready …`. */
 export function startProcess(...args: readonly string[]): Promise<ServerProcess> {
   return startServer(process.execPath, args);
 }
 
-/** Runs a program until it prints `ready …`. */
+/** Starts a program, and waits until it prints `ready …`. */
 export async function startServer(program: string, args: readonly string[]): Promise<ServerProcess> {
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'ignore'] });
   const kill = (): boolean => child.kill('SIGKILL');
@@ -51,19 +51,16 @@ export async function startServer(program: string, args: readonly string[]): Pro
   return { processIds: child.pid === undefined ? [] : [child.pid], ready, printed, end };
 }
 
-/**
- * Eddy's command line as `npm run build` left it: three brokers on free ports, whose addresses follow
- * `ready`.
- */
+/** Starts the built command line with three brokers on free ports. `ready` contains their addresses. */
 export function startEddy(options: readonly string[] = [], nodeFlags: readonly string[] = []) {
   return startProcess(...nodeFlags, cli, 'broker', '--port', '0', ...options);
 }
 
-/** Processor time that the processes have taken so far, in seconds. Linux only. */
+/** Returns the total CPU time of the processes in seconds. Linux only. */
 export function cpuSeconds(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
-    // The name, in brackets, may hold spaces. Time in user and system mode are the twelfth and thirteenth
-    // field after it.
+    // The process name in parentheses may contain spaces. User and system time are the 12th and 13th fields
+    // after it.
     const fields = readFileSync(`/proc/${processId}/stat`, 'utf8')
       .replace(/^.*\) /, '')
       .split(' ');
@@ -71,7 +68,7 @@ export function cpuSeconds(processIds: readonly number[]): number {
   });
 }
 
-/** The most memory that the processes have ever had, each for itself. Linux only. */
+/** Returns the sum of the peak resident memory of each process. Linux only. */
 export function peakResidentBytes(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
     const status = readFileSync(`/proc/${processId}/status`, 'utf8');

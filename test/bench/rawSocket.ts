@@ -1,6 +1,6 @@
 /**
- * The least that a server in Node can do: cut a stream into frames and answer each with as many bytes as it
- * is told. What Eddy costs beyond this is Kafka. A process of its own: `rawSocket.ts BYTES`.
+ * A minimal Node.js server, as a baseline for the cost of Kafka's protocol. It splits the stream into frames
+ * and responds to each with a fixed number of bytes. Usage: `rawSocket.ts BYTES`.
  */
 import { createServer } from 'node:net';
 import { FrameReader } from '../../src/protocol/frames.ts';

@@ -1,6 +1,4 @@
-/**
- * A client that costs next to nothing: it sends one frame again and again, and only counts what comes back.
- */
+/** A client with minimal overhead. It sends the same frame repeatedly and only counts the responses. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 
@@ -8,11 +6,11 @@ interface ReplayOptions {
   readonly port: number;
   readonly frame: Buffer;
   readonly requests: number;
-  /** How many may be unanswered at a time. */
+  /** The maximum number of requests without a response. */
   readonly maxInFlight: number;
 }
 
-/** Resolves with the last answer. */
+/** Resolves when the last response has arrived. */
 export async function replay({ port, frame, requests, maxInFlight }: ReplayOptions): Promise<void> {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   await once(socket, 'connect');
@@ -37,7 +35,10 @@ export async function replay({ port, frame, requests, maxInFlight }: ReplayOptio
   socket.destroy();
 }
 
-/** Of the frames in a stream, how many end in each chunk. Looks at nothing but their lengths. */
+/**
+ * Returns a function that counts the frames that end in each chunk of a stream. It reads only the length
+ * prefixes.
+ */
 function createFrameCounter(): (chunk: Buffer) => number {
   let length = 0;
   let lengthBytes = 0;

@@ -1,4 +1,4 @@
-/** Requests as bytes, for `replay.ts` to send again and again, and the port of the broker to send them to. */
+/** Encodes the requests that `replay.ts` sends, and finds the broker to send them to. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { encodeRequestFrame } from '../../src/protocol/frames.ts';
@@ -8,11 +8,11 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { requestOnce } from './ask.ts';
 
-/** One partition, which `startEddy('--topic', …)` makes. */
+/** A topic with one partition. Benchmarks create it with the `--topic` option. */
 export const topic = 'bench';
 const header = { correlationId: 1, clientId: 'bench' };
 
-/** Records of 1 KB in one batch, at acks=all. */
+/** Encodes a Produce request with acks=all and one batch of 1 KB records. */
 export function produceRequest(records: number): Buffer {
   const record = { key: null, value: Buffer.alloc(1_000, 'x'), timestamp: Date.now() };
   const batch = encodeBatch({ records: Array.from({ length: records }, () => record) });
@@ -21,7 +21,7 @@ export function produceRequest(records: number): Buffer {
   return Buffer.concat(encodeRequestFrame(produceApi, 9, header, request));
 }
 
-/** The first records of the partition, whole batches of at most `bytes`. */
+/** Encodes a Fetch request for at most `bytes` of whole batches from offset 0. */
 export function fetchRequest(bytes: number): Buffer {
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: bytes }];
   const topics = [{ topic, topicId: zeroUuid, partitions }];
@@ -29,7 +29,7 @@ export function fetchRequest(bytes: number): Buffer {
   return Buffer.concat(encodeRequestFrame(fetchApi, 12, header, request));
 }
 
-/** @param servers `host:port,…` in order of node id */
+/** @param servers `host:port,…`, ordered by node ID */
 export async function findLeaderPort(servers: string): Promise<number> {
   const addresses = servers.split(',');
   for (let attempt = 0; attempt < 1_000; attempt += 1) {

@@ -1,8 +1,8 @@
 /**
- * `npm run bench`: what Eddy costs on this machine, in one table: in the editor, beside a bare Node socket,
- * without a leader, with many partitions and topics, in the collector, in the simulation, in the linter, in
- * large `.kafka` files, and in the terminal. `-- --kafka` sets Apache Kafka 4.4 beside it where that takes
- * Java only. Each script is a process of its own and runs alone as well. Never a test.
+ * `npm run bench`: runs the benchmarks and prints one table. It covers the editor, a bare Node.js socket,
+ * failover, many partitions and topics, GC pauses, the simulation, the linter, large `.kafka` files and the
+ * command line. `-- --kafka` adds comparisons with Apache Kafka 4.4, which need Java. Each script runs in its
+ * own process and can also be run alone. Benchmarks are not part of the tests.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -25,9 +25,9 @@ const scripts = [
 
 for (const script of scripts) {
   const path = join(import.meta.dirname, `${script}.ts`);
-  // KafkaJS sets timers for times that have passed.
+  // KafkaJS sets timers with negative delays.
   const quiet = '--disable-warning=TimeoutNegativeWarning';
   const { status } = spawnSync(process.execPath, [quiet, path, ...options], { stdio: 'inherit' });
-  // A figure that is missing must not look like one that nobody asked for.
+  // A failed benchmark must not look like one that was skipped.
   if (status !== 0) process.exitCode = 1;
 }

@@ -1,6 +1,6 @@
 /**
- * What a reload of the window costs a cluster in memory: writing it when the window closes, and the start
- * that goes on with it.
+ * Measures the cost of a window reload for an in-memory cluster: saving its data when the window closes, and
+ * starting with the saved data.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -58,7 +58,7 @@ async function start() {
   return { server, place: store, elapsedMs: performance.now() - startMs };
 }
 
-/** Messages of 1 kB, a thousand in each batch. */
+/** Fills the topic with 1 KB messages, 1,000 per batch. */
 async function fill(port: number, mebibytes: number): Promise<void> {
   const bootstrap = `127.0.0.1:${port}`;
   const record = { key: null, value: Buffer.alloc(1_000, 'x'), timestamp: Date.now() };

@@ -1,6 +1,6 @@
 /**
- * How much faster than life the simulation is: seconds of three brokers and their clients in one second of a
- * core.
+ * Measures the speed of the simulation: simulated seconds of three brokers and their clients per real second
+ * on one core.
  */
 import { simulate } from '../simulation/clusterSimulator.ts';
 import { printHeading, say } from './say.ts';

@@ -1,7 +1,7 @@
 /**
- * How much of what a Node socket can do is left once it speaks Kafka: requests at acks=all on three replicas
- * beside a server that only cuts its stream into frames. Both have one thread, so what counts is its
- * processor time a request; a clock would also measure the client, and whatever else the machine does.
+ * Compares Eddy, with acks=all and three replicas, with a bare Node.js server that only splits its stream
+ * into frames. Both are single-threaded, so the measure is CPU time per request. Elapsed time would also
+ * include the client and other load on the machine.
  */
 import { join } from 'node:path';
 import { cpuSeconds, startEddy, startProcess } from './processes.ts';
@@ -11,7 +11,7 @@ import { median, printHeading, say } from './say.ts';
 
 const rounds = 5;
 const kibibyte = 1_024;
-/** As many as a Java producer has on the way. */
+/** The default of the Java producer. */
 const maxInFlight = 5;
 const produceResponseBytes = 56;
 const cases = [
@@ -61,7 +61,7 @@ async function compare({ label, frame, responseBytes, requests }: (typeof cases)
         maxInFlight,
       }),
     ];
-    // The first round only warms up.
+    // The first round is a warm-up.
     if (round === 0) continue;
     costs.eddy.push(eddySeconds);
     costs.socket.push(socketSeconds);
@@ -77,7 +77,7 @@ async function compare({ label, frame, responseBytes, requests }: (typeof cases)
   await socket.end();
 }
 
-/** @returns seconds a request */
+/** Returns the CPU seconds per request. */
 async function measureCpuPerRequest(
   processIds: readonly number[],
   requests: Parameters<typeof replay>[0],

@@ -1,9 +1,9 @@
-/** Our cluster in this process, on free ports: three brokers, as the product starts them. */
+/** Starts Eddy's three brokers in this process, on free ports. */
 
 import type { KafkaServer } from '../../src/server/server.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
 
-/** @param topics made before it resolves */
+/** Resolves after the topics have been created. */
 export function startInProcessCluster(
   topics: readonly { readonly name: string; readonly partitions: number }[] = [],
 ): Promise<KafkaServer> {
@@ -12,7 +12,7 @@ export function startInProcessCluster(
     autoCreateTopics: true,
     defaultPartitions: 3,
     defaultReplicationFactor: 3,
-    // What is measured is all that is held, not what a user would allow.
+    // The limit is high, so that the cluster retains every record.
     memoryLimitMebibytes: 16_384,
     topics,
   };

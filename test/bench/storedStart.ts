@@ -1,7 +1,4 @@
-/**
- * How long a cluster takes to start with 1 GB of stored messages, three replicas each, and how much memory
- * its process takes.
- */
+/** Measures the startup time and peak memory of a cluster with 1 GB of stored messages on three replicas. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -60,7 +57,7 @@ async function start() {
   return {
     elapsedMs: performance.now() - startMs,
     address: line.split(' ')[1]?.split(',')[0] ?? '',
-    /** Linux tells it; elsewhere it is 0. */
+    /** Returns 0 on systems other than Linux. */
     peakBytes: (): number => {
       const status = process.platform === 'linux' ? readFileSync(`/proc/${child.pid}/status`, 'utf8') : '';
       return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;

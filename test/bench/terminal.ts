@@ -1,6 +1,7 @@
 /**
- * What it costs to read, publish and copy 100,000 messages in the terminal, beside kcat on the same cluster.
- * kcat is written in C and publishes lines as they are; Eddy reads each as a message with headers and a time.
+ * Compares the command line with kcat for reading, publishing and copying 100,000 messages on the same
+ * cluster. kcat is written in C and publishes lines unchanged, while Eddy parses each line as a message with
+ * headers and a timestamp.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -54,7 +55,7 @@ function measure(servers: string, file: string): void {
   );
 }
 
-/** In turn, so that both have the machine at its best and at its worst. */
+/** Alternates between the two commands, so that changes in machine load affect both. */
 function compare(label: string, eddy: string, kcat: string): void {
   const times = Array.from({ length: rounds }, () => [measureMs(eddy), measureMs(kcat)] as const);
   const [eddyMs, kcatMs] = [median(times.map(([time]) => time)), median(times.map(([, time]) => time))];

@@ -1,7 +1,7 @@
 /**
- * Apache Kafka itself on 127.0.0.1, each node its own Java process, with logs in memory where the system
- * offers that: three nodes of 4.4 unless told. What it answers is the expectation of the conformance tests.
- * Run as a script it obeys the same lines on standard input as our own `broker`.
+ * Runs Apache Kafka on 127.0.0.1, by default three nodes of 4.4. Each node is a Java process, and keeps its
+ * logs in memory if the system supports that. Its responses are the reference for the conformance tests. As a
+ * script, it accepts the same control commands on standard input as `eddy broker`.
  */
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
@@ -17,50 +17,53 @@ import { type KafkaRelease, planNodes } from './kafkaNodes.ts';
 import { KafkaProcess } from './kafkaProcess.ts';
 import { resolveJars } from './mavenJars.ts';
 
-/** The folder whose pom.xml names a release's jars. */
+/** For each release, the folder whose pom.xml lists its jars. */
 const folders: Readonly<Record<KafkaRelease, string>> = {
   '4.4': 'apache-kafka',
   '3.9': 'apache-kafka-3.9',
   '2.8': 'apache-kafka-2.8',
 };
-/** So much because three JVMs that start together may share the machine with a whole test run. */
+/** The timeout is long, because three starting JVMs may share the machine with a whole test run. */
 const startTimeoutMs = 300_000;
-/** Fast start and small footprint matter more here than throughput: three JVMs share a small machine. */
+/** Favours fast startup and low memory use over throughput, because three JVMs share a small machine. */
 const javaFlags = ['-Xms64m', '-Xmx384m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
 
 export interface ApacheKafkaOptions {
-  /** `4.4` unless told. */
+  /** Defaults to `4.4`. */
   readonly release?: KafkaRelease;
-  /** Three unless told. */
+  /** Defaults to 3. */
   readonly brokers?: number;
-  /** Added to server.properties of every node; wins over what is set otherwise. */
+  /** Added to the server.properties of every node. Overrides the default properties. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Whether each broker has a second listener, on which clients log in (SASL_PLAINTEXT). */
+  /** Whether each broker has a second listener that requires authentication (SASL_PLAINTEXT). */
   readonly logins?: boolean;
-  /** In place of what makes a small machine carry three JVMs. */
+  /** Replaces the default JVM flags, which are tuned for a small machine. */
   readonly javaFlags?: readonly string[];
 }
 
 export interface ApacheKafka {
-  /** `127.0.0.1:p1,127.0.0.1:p2,127.0.0.1:p3`, in order of node id. */
+  /** `127.0.0.1:p1,127.0.0.1:p2,127.0.0.1:p3`, ordered by node ID. */
   readonly bootstrapServers: string;
-  /** The same, of clients that log in; empty without `logins`. */
+  /** The addresses of the SASL listeners. Empty without `logins`. */
   readonly loginServers: string;
-  /** From the start of the formatted nodes until all serve. */
+  /** The time from starting the formatted nodes until all brokers are ready. */
   readonly startedInMs: number;
-  /** Of the nodes that run. */
+  /** The process IDs of the running nodes. */
   readonly processIds: readonly number[];
-  /** Ends every node and removes its data. */
+  /** Kills every node and deletes its data. */
   stop(): Promise<void>;
-  /** A crash: the process gets no chance to say goodbye. */
+  /** Simulates a crash with SIGKILL. */
   killBroker(nodeId: number): Promise<void>;
-  /** A controlled shutdown. */
+  /** Performs a controlled shutdown. */
   stopBroker(nodeId: number): Promise<void>;
-  /** Starts a node that was stopped or killed, on its old port and data. */
+  /** Restarts a stopped or killed node with its previous port and data. */
   startBroker(nodeId: number): Promise<void>;
 }
 
-/** Resolves once all brokers are registered and serve. Needs Java 17 and, the first time, Maven. */
+/**
+ * Starts a cluster, and resolves when all brokers are registered and ready. Requires Java 17, and Maven on
+ * the first run.
+ */
 export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promise<ApacheKafka> {
   const { release = '4.4', brokers = 3, settings = {}, logins = false } = options;
   const classPath = await resolveJars(join(import.meta.dirname, folders[release], 'pom.xml'));
@@ -121,7 +124,7 @@ function formatServers(ports: readonly (number | undefined)[]): string {
   return ports.flatMap((port) => (port === undefined ? [] : [`127.0.0.1:${port}`])).join(',');
 }
 
-/** A broker counts from the moment the controller lists it as alive, which Metadata shows. */
+/** Waits until the Metadata response lists every running broker. */
 async function waitUntilReady(nodes: readonly KafkaProcess[], bootstrapServers: string): Promise<void> {
   const deadline = Date.now() + startTimeoutMs;
   const running = (): readonly KafkaProcess[] => nodes.filter((node) => node.processId !== undefined);
@@ -154,7 +157,7 @@ async function waitUntilReady(nodes: readonly KafkaProcess[], bootstrapServers: 
   }
 }
 
-/** All ports are held open together before they are given back, so that they differ. */
+/** Holds all ports open before releasing any, so that they are distinct. */
 async function findFreePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
@@ -174,8 +177,8 @@ async function findMemoryFolder(): Promise<string> {
 }
 
 /**
- * Arguments: release, then `name=value` of settings. Lines: `kill 1`, `stop 1`, `start 1`, each answered by
- * `done`; the end of input stops everything.
+ * Takes a release and `name=value` settings as arguments. Reads the commands `kill 1`, `stop 1` and
+ * `start 1`, and prints `done` after each. Stops the cluster at the end of the input.
  */
 async function main(): Promise<void> {
   process.once('SIGTERM', () => process.exit(0));
@@ -188,7 +191,8 @@ async function main(): Promise<void> {
   const kafka = await startApacheKafka({ release: release as KafkaRelease, settings });
   console.log(`ready ${kafka.bootstrapServers}`);
   const actions = { kill: kafka.killBroker, stop: kafka.stopBroker, start: kafka.startBroker };
-  // Of one node in their order; of several at once, for it may take two to have a controller again.
+  // Commands for one node run in order. Commands for different nodes run concurrently, because electing a
+  // controller may need two nodes to start.
   const pendingByNode = new Map<string, Promise<void>>();
   for await (const line of createInterface({ input: process.stdin })) {
     const [command, nodeId = ''] = line.trim().split(/\s+/);

@@ -1,6 +1,7 @@
 /**
- * Compares every message we declare with Kafka's own definitions: versions, order, type, nullability, tags,
- * defaults and the rest of each field. Prints every difference and ends with 1 when there is one.
+ * Compares every message that Eddy declares with Kafka's definition: versions, field order, types,
+ * nullability, tags, defaults and other attributes. Prints the differences, and exits with 1 if there are
+ * any.
  */
 import { allApis, allRecords } from '../../src/protocol/messages/all.ts';
 import type { AnyField, AnyStruct, Fields, Message } from '../../src/protocol/schema.ts';
@@ -13,7 +14,7 @@ import {
 import { reencodeWithKafka } from './reencode.ts';
 
 type VersionRange = readonly [first: number, last: number];
-/** What there is to know of one field, in words that can be compared. */
+/** The attributes of a field, in a comparable form. */
 type FieldAttributes = Readonly<Record<string, unknown>>;
 
 const differences: string[] = [];
@@ -41,7 +42,7 @@ process.exitCode = differences.length > 0 ? 1 : 0;
 function compareMessage(message: Message<AnyStruct>, definition: KafkaMessage): void {
   const { name, minVersion, maxVersion } = message;
   const [first, last] = parseRange(definition.validVersions);
-  // A version that is marked as unstable is not advertised by Kafka either. Only requests carry the mark.
+  // Kafka does not advertise a version that is marked as unstable. Only request definitions have the mark.
   const request = definitions.get(name.replace(/Response$/, 'Request'));
   const lastStable = request?.latestVersionUnstable ? last - 1 : last;
   expectSame(`${name} versions`, `${minVersion}-${maxVersion}`, `${first}-${lastStable}`);
@@ -128,13 +129,10 @@ function getStructFields(field: KafkaField, definition: KafkaMessage): readonly 
   return field.fields ?? definition.commonStructs?.find((struct) => struct.name === name)?.fields;
 }
 
-/**
- * What the field is when nothing is said: Kafka writes defaults as text, as numbers, and leaves most of them
- * out.
- */
+/** Formats the default value of a field. Kafka's definitions give it as a string or a number, or omit it. */
 function formatDefault(field: KafkaField, type: string): string {
   const value = field.default;
-  // JSON's null says nothing to Kafka's generator, only the word does.
+  // Kafka's generator treats JSON's null as no default. Only the string "null" means null.
   if (value === undefined || value === null) return formatZeroValue(type.startsWith('[]') ? 'array' : type);
   if (value === 'null') return 'null';
   if (type === 'string') return formatValue(String(value));
@@ -158,7 +156,9 @@ function expectSame(label: string, ours: unknown, expected: unknown): void {
   if (ours !== expected) differences.push(`${label}: ours ${ours}, Kafka's ${expected}`);
 }
 
-/** "3-5", "3+", "3" or "none"; the last runs from infinity, so that nothing overlaps it. */
+/**
+ * Parses "3-5", "3+", "3" or "none". The range for "none" starts at infinity, so it overlaps no real range.
+ */
 function parseRange(text = 'none'): VersionRange {
   const [, first, plus, last] = /^(\d+)(\+)?(?:-(\d+))?$/.exec(text) ?? [];
   if (first === undefined) return [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];

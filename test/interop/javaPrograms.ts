@@ -1,19 +1,17 @@
 /**
- * The Java programs of this folder: compiled once per content into the cache folder, and run with small
- * heaps.
+ * Compiles the Java programs in this folder into a cache, keyed by content, and runs them with small heaps.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { type CommandOptions, run } from './clients/command.ts';
 import { ensureCachedFolder, hashContents, resolveJars } from './mavenJars.ts';
 
-/** For short programs beside the three JVMs of Apache Kafka. */
+/** JVM flags for short programs that share the machine with three Apache Kafka nodes. */
 export const javaFlags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
 
 /**
- * Compiles a folder here that has sources beside its pom.xml.
- * @param runtimeFolder name another folder, whose pom.xml gives the jars to run with
- * @returns the class path
+ * Compiles a subfolder with Java sources and a pom.xml, and returns the class path.
+ * @param runtimeFolder the subfolder whose pom.xml lists the jars to run with
  */
 export async function compileJava(folder: string, runtimeFolder = folder): Promise<string> {
   const path = join(import.meta.dirname, folder);
@@ -27,7 +25,7 @@ export async function compileJava(folder: string, runtimeFolder = folder): Promi
   return [classes, await resolveFolderJars(runtimeFolder)].join(delimiter);
 }
 
-/** What a program has printed. */
+/** Runs a Java program, and returns its standard output. */
 export function runJava(
   classPath: string,
   main: string,
@@ -37,7 +35,7 @@ export function runJava(
   return run('java', [...javaFlags, '-cp', classPath, main, ...args], options);
 }
 
-/** Of a jar on a class path that `compileJava` gave. */
+/** Returns the version of a jar on a class path from `compileJava`. */
 export async function findJarVersion(jar: string, classPath: string): Promise<string> {
   const folders = classPath.split(delimiter).filter((entry) => entry.endsWith('*'));
   const names = await Promise.all(folders.map((entry) => readdir(dirname(entry))));

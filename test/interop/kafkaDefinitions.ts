@@ -1,6 +1,6 @@
 /**
- * Kafka's own message definitions, read out of its released jars. They are looked at and never copied:
- * nothing of them is committed.
+ * Reads Kafka's message definitions from its released jars. The definitions are never copied into this
+ * repository.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -36,12 +36,12 @@ const jarNames =
   /^kafka-(clients|group-coordinator|metadata|share-coordinator|transaction-coordinator)-[\d.]+\.jar$/;
 const definitionNames = /^common\/(message|metadata)\/\w+\.json$/;
 
-/** The class path of Kafka's jars, which are fetched by Maven the first time. */
+/** Returns the class path of Kafka's jars. Maven downloads them on first use. */
 export function kafkaClassPath(): Promise<string> {
   return resolveJars(join(import.meta.dirname, 'apache-kafka', 'pom.xml'));
 }
 
-/** By name of the message. */
+/** Returns the definitions by message name. */
 export async function readKafkaDefinitions(classPath: string): Promise<ReadonlyMap<string, KafkaMessage>> {
   const folder = dirname(classPath);
   const jars = (await readdir(folder)).filter((name) => jarNames.test(name));
@@ -56,7 +56,9 @@ export async function readKafkaDefinitions(classPath: string): Promise<ReadonlyM
   return definitions;
 }
 
-/** The text of each file in a zip archive whose name matches. Enough of the format for jars. */
+/**
+ * Yields the text of each matching file in a zip archive. Supports only as much of the format as jars need.
+ */
 function* readZipFiles(zip: Buffer, names: RegExp): Generator<string> {
   const end = zip.lastIndexOf('PK\x05\x06', undefined, 'latin1');
   const count = zip.readUInt16LE(end + 10);
@@ -69,7 +71,7 @@ function* readZipFiles(zip: Buffer, names: RegExp): Generator<string> {
   }
 }
 
-/** The contents that an entry of the archive's directory points to. */
+/** Returns the contents of the file whose central directory entry is at the given offset. */
 function readZipEntry(zip: Buffer, entry: number): Buffer {
   const compressed = zip.readUInt16LE(entry + 10) !== 0;
   const size = zip.readUInt32LE(entry + 20);

@@ -1,7 +1,6 @@
 /**
- * Which nodes a cluster of Apache Kafka consists of, by its release, and how each is configured: 4.4 in KRaft
- * combined mode, 3.9 with a controller on a node of its own, 2.8 with ZooKeeper. All on 127.0.0.1. It starts
- * nothing.
+ * Plans the nodes of an Apache Kafka cluster on 127.0.0.1 and their properties: 4.4 in KRaft combined mode,
+ * 3.9 with a dedicated controller, and 2.8 with ZooKeeper. It does not start them.
  */
 
 export type KafkaRelease = '4.4' | '3.9' | '2.8';
@@ -10,30 +9,33 @@ type Properties = Readonly<Record<string, string>>;
 
 export interface NodePlan {
   readonly id: number;
-  /** The Java class that runs it. */
+  /** The Java main class. */
   readonly main: string;
   readonly properties: Properties;
-  /** Where clients find it; undefined for a node that is no broker. */
+  /** The client port. Undefined if the node is not a broker. */
   readonly port?: number;
-  /** The same, of clients that log in. */
+  /** The port of the SASL listener. */
   readonly loginPort?: number;
 }
 
 export interface ClusterPlan {
   readonly release: KafkaRelease;
-  /** How many; their ids begin with 1. */
+  /** The number of brokers. Their IDs start at 1. */
   readonly brokers: number;
-  /** Added to the properties of every Kafka node; wins over those here. */
+  /** Added to the properties of every Kafka node. Overrides the defaults in this file. */
   readonly settings: Properties;
-  /** Whether brokers have a second listener, on which clients log in (SASL_PLAINTEXT). */
+  /** Whether brokers have a second listener that requires authentication (SASL_PLAINTEXT). */
   readonly logins: boolean;
 }
 
-/** Apart from the brokers' ids, as in most clusters. */
+/**
+ * The ID of the dedicated controller or ZooKeeper node. It is outside the range of broker IDs, as in most
+ * clusters.
+ */
 const coordinatorNodeId = 100;
 const localhost = '127.0.0.1';
 
-/** @param freePort another one each time */
+/** @param freePort returns a different port on each call */
 export function planNodes(plan: ClusterPlan, freePort: () => number): readonly NodePlan[] {
   const ids = Array.from({ length: plan.brokers }, (_, index) => index + 1);
   if (plan.release === '4.4') {
@@ -69,7 +71,7 @@ export function planNodes(plan: ClusterPlan, freePort: () => number): readonly N
 
 const kafkaMainClass = 'kafka.Kafka';
 
-/** @param ports of the controllers, by node id */
+/** @param ports the controller ports by node ID */
 function quorumProperties(ports: ReadonlyMap<number, number>): Properties {
   return {
     'controller.listener.names': 'CONTROLLER',

@@ -1,6 +1,4 @@
-/**
- * One node of Apache Kafka (or its ZooKeeper) as a Java process, with a folder of its own that outlives it.
- */
+/** Runs one Apache Kafka or ZooKeeper node as a Java process. Its folder is preserved across restarts. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, open, readFile, writeFile } from 'node:fs/promises';
@@ -10,7 +8,7 @@ import type { NodePlan } from './kafkaNodes.ts';
 
 const run = promisify(execFile);
 const logging = join(import.meta.dirname, 'apache-kafka');
-/** Either of them is passed by where the other is read. */
+/** Each Log4j version ignores the flag of the other. */
 const loggingFlags = [
   `-Dlog4j2.configurationFile=${join(logging, 'log4j2.properties')}`,
   `-Dlog4j.configuration=file:${join(logging, 'log4j.properties')}`,
@@ -22,19 +20,19 @@ export class KafkaProcess {
   readonly #java: readonly string[];
   #child: ChildProcess | undefined;
 
-  /** @param java flags and class path */
+  /** @param java the JVM flags and class path */
   constructor(plan: NodePlan, folder: string, java: readonly string[]) {
     this.plan = plan;
     this.#folder = folder;
     this.#java = [...java, ...loggingFlags];
   }
 
-  /** Of the process while it runs. */
+  /** Undefined while the node is not running. */
   get processId(): number | undefined {
     return this.#child?.pid;
   }
 
-  /** Writes its properties, and formats its storage where there is a quorum. */
+  /** Writes the node's properties, and formats its storage in KRaft mode. */
   async prepare(clusterId: string): Promise<void> {
     const { properties } = this.plan;
     await mkdir(this.#folder);
@@ -80,12 +78,12 @@ export class KafkaProcess {
     await exited;
   }
 
-  /** Without waiting, for a process that ends itself. */
+  /** Kills the node synchronously, for use in an exit handler. */
   killWithoutWaiting(): void {
     this.#child?.kill('SIGKILL');
   }
 
-  /** The last of what it wrote. */
+  /** Returns the last lines of the node's output. */
   async lastOutput(): Promise<string> {
     const text = await readFile(join(this.#folder, 'output.log'), 'utf8').catch(() => '');
     return `node ${this.plan.id}:\n${text.split('\n').slice(-25).join('\n')}`;

@@ -1,6 +1,6 @@
 /**
- * Resolves a pom.xml of this folder into a cache folder outside the checkout, once per content of the
- * pom, and gives the Java class path. It runs Maven and nothing else: no jar is ever committed.
+ * Uses Maven to download the dependencies of a pom.xml into a cache outside the checkout, keyed by the
+ * content of the pom. No jar is ever committed.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -11,13 +11,15 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Absolute path of the pom.xml in → a class path (`folder/*`) with its run-time dependencies. */
+/**
+ * Takes the absolute path of a pom.xml, and returns a class path (`folder/*`) with its runtime dependencies.
+ */
 export async function resolveJars(pomFile: string): Promise<string> {
   const name = `${basename(dirname(pomFile))}-${hashContents(await readFile(pomFile))}`;
   return join(await ensureCachedFolder(name, (folder) => copyDependencies(pomFile, folder)), '*');
 }
 
-/** A folder of the cache, filled by `make` unless it is there already. */
+/** Returns a folder in the cache. If it does not exist yet, `populate` fills it first. */
 export async function ensureCachedFolder(
   name: string,
   populate: (folder: string) => Promise<unknown>,
@@ -37,14 +39,14 @@ export async function ensureCachedFolder(
   return folder;
 }
 
-/** Tells one content from another in the names of such folders. */
+/** Returns a short content hash for the name of a cache folder. */
 export function hashContents(...contents: readonly (string | Buffer)[]): string {
   const hash = createHash('sha256');
   for (const content of contents) hash.update(content);
   return hash.digest('hex').slice(0, 12);
 }
 
-/** Where what other ecosystems need is kept between runs. */
+/** Returns the folder that caches Java, Python and npm dependencies between runs. */
 export function cacheFolder(): string {
   return join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'eddy');
 }
@@ -59,7 +61,7 @@ async function copyDependencies(pomFile: string, folder: string): Promise<void> 
   }
 }
 
-/** Two runs may resolve at the same time: whoever is second keeps the first one's folder. */
+/** Two runs may populate the same folder concurrently. The second keeps the folder of the first. */
 async function renameUnlessExists(from: string, to: string): Promise<void> {
   try {
     await rename(from, to);

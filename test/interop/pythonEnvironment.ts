@@ -1,4 +1,4 @@
-/** A Python with packages of a file in `python/`, in a virtual environment outside the checkout. */
+/** Creates Python virtual environments outside the checkout, from the requirements files in `python/`. */
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isInstalled, run } from './clients/command.ts';
@@ -6,12 +6,12 @@ import { cacheFolder, hashContents } from './mavenJars.ts';
 
 export const pythonFolder = join(import.meta.dirname, 'python');
 
-/** Path of an interpreter with the clients of Kafka. */
+/** Returns the path of an interpreter with the Kafka clients. */
 export function pythonWithClients(): Promise<string> {
   return ensureEnvironment('requirements.txt', 'kafka, confluent_kafka, aiokafka');
 }
 
-/** Path of an interpreter with what others have written for schemas. */
+/** Returns the path of an interpreter with third-party schema libraries. */
 export function pythonForSchemas(): Promise<string> {
   return ensureEnvironment(
     'requirements-schemas.txt',
@@ -19,12 +19,15 @@ export function pythonForSchemas(): Promise<string> {
   );
 }
 
-/** Path of an interpreter with a reader of JUnit XML. */
+/** Returns the path of an interpreter with a JUnit XML parser. */
 export function pythonForJunit(): Promise<string> {
   return ensureEnvironment('requirements-junit.txt', 'junitparser');
 }
 
-/** Made once per content of the file. @param modules that are there once it is complete */
+/**
+ * Creates one environment for each content of the requirements file.
+ * @param modules the modules that a complete environment can import
+ */
 async function ensureEnvironment(file: string, modules: string): Promise<string> {
   const requirements = join(pythonFolder, file);
   const environment = join(cacheFolder(), `python-${hashContents(await readFile(requirements))}`);

@@ -1,6 +1,6 @@
 /**
- * Lets Kafka's own classes read what we encode, in every version of every message, and write it again:
- * the bytes must come back as they were.
+ * Makes Kafka's own classes decode and re-encode Eddy's encoding of every version of every message. The bytes
+ * must not change.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,17 +10,19 @@ import fc from 'fast-check';
 import { type AnyStruct, encodeMessage, type Message } from '../../src/protocol/schema.ts';
 import { arbitraryFields } from '../unit/protocol/arbitraries.ts';
 
-/** Samples of each version; the seed is fixed, so that a difference can be looked at again. */
+/** The samples for each version. The seed is fixed, so that differences are reproducible. */
 const samples = { numRuns: 20, seed: 4_4_0 };
 
 interface Encoding {
   readonly message: Message<AnyStruct>;
   readonly version: number;
-  /** `=` in front, so that no bytes are still a word. */
+  /** Prefixed with `=`, so that an empty encoding is still a token on the line. */
   readonly hex: string;
 }
 
-/** @returns how many encodings were compared; each that Kafka refuses or writes differently is reported */
+/**
+ * Reports each encoding that Kafka rejects or encodes differently. Returns the number of encodings compared.
+ */
 export async function reencodeWithKafka(
   messages: readonly Message<AnyStruct>[],
   classPath: string,

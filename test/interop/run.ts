@@ -1,8 +1,8 @@
 /**
- * `npm run test:interop`: our message declarations against Kafka's own, the examples, then the conformance
- * tests and the clients of other languages against Apache Kafka 4.4, then those clients against our cluster,
- * then the explorer's client against older Kafka and its logins. What Apache Kafka does is the expectation,
- * so a test that fails there is wrong. Needs Java 17, Maven and kcat; uses Python and Go where they are.
+ * `npm run test:interop`: checks Eddy's message declarations against Kafka's and runs the examples. Then it
+ * runs the conformance tests and third-party clients against Apache Kafka 4.4, those clients against Eddy,
+ * and Eddy's client against older and secured Kafka clusters. Apache Kafka is the reference, so a test that
+ * fails against it is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -20,14 +20,14 @@ const runner = 'test/interop/runner/*.test.ts';
 const schemas = 'test/interop/schemas/*.test.ts';
 const explorer = 'test/interop/explorer/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
-/** What the explorer, the panel and `.kafka` files ask of any cluster. */
+/** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
   explorer,
   ...['clusterClient', 'clientAdmin', 'clientGroups', 'topicReader', 'cloneTopic'].map(
     (name) => `test/conformance/eddy/${name}.test.ts`,
   ),
 ];
-/** They wait for session timeouts: once is enough, with the oldest coordinator. */
+/** These tests wait for session timeouts, so they run only against the oldest coordinator. */
 const practiceConsumers = 'test/conformance/eddy/practiceConsumer.test.ts';
 
 interface TestCounts {
@@ -79,8 +79,8 @@ async function checkProtocol(): Promise<TestCounts> {
 }
 
 /**
- * A test may be retried twice: other people's clients, and three JVMs on a small machine, set the pace. A run
- * that ends without its summary, or with an exit code that its summary does not explain, has failed.
+ * Runs Mocha with two retries, because timing depends on third-party clients and on three JVMs on a small
+ * machine. A non-zero exit code counts as a failure even if the summary reports none.
  */
 async function runTests(cluster: string, ...files: readonly string[]): Promise<TestCounts> {
   const { code, output } = await runNode([mocha, '--exit', '--retries', '2', ...files], {
@@ -92,12 +92,12 @@ async function runTests(cluster: string, ...files: readonly string[]): Promise<T
   return { passed, failed: code === 0 ? failed : Math.max(failed, 1) };
 }
 
-/** What is packaged, when it has been built; else the sources, which are the same. */
+/** Selects the built bundle if it exists, and the sources otherwise. */
 function eddyCluster(): 'dist' | 'eddy' {
   return existsSync(join(root, 'dist/cli.cjs')) ? 'dist' : 'eddy';
 }
 
-/** Passes on what the program prints, and keeps it. */
+/** Runs Node.js, and both forwards and returns its output. */
 async function runNode(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},

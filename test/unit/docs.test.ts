@@ -1,6 +1,6 @@
 /**
- * Links in the documents lead somewhere, in the repository and on the extension's page, and README stays
- * short.
+ * Checks the links and file names in the documentation and on the extension's page, and the length of the
+ * README.
  */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ function findLinks(text: string): readonly string[] {
 
 describe('docs', () => {
   for (const path of globSync(['*.md', 'docs/**/*.md', 'src/**/*.md'], { cwd: root })) {
-    it(`links of ${path} lead to files and headings that exist`, () => {
+    it(`has no broken links in ${path}`, () => {
       const text = readFileSync(join(root, path), 'utf8');
       const brokenLinks = findLinks(text).filter((link) => {
         const [file = '', anchor] = link.split('#');
@@ -33,7 +33,7 @@ describe('docs', () => {
     });
   }
 
-  it('files of the code that the documents name are there', () => {
+  it('mentions only source files that exist', () => {
     const files = new Set(
       globSync('{src,webview,scripts,test}/**/*.ts', { cwd: root }).map((path) => basename(path)),
     );
@@ -48,11 +48,11 @@ describe('docs', () => {
     );
   });
 
-  it('README has fewer than 120 lines', () => {
+  it('keeps the README under 120 lines', () => {
     assert.ok(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length < 120);
   });
 
-  it('the index of the manual leads to every page', () => {
+  it('links to every page from the index of the manual', () => {
     const links = findLinks(readFileSync(join(root, 'docs/README.md'), 'utf8'));
     const pages = globSync('*.md', { cwd: join(root, 'docs') }).filter((name) => name !== 'README.md');
     assert.deepEqual(
@@ -61,7 +61,7 @@ describe('docs', () => {
     );
   });
 
-  it("the extension's page holds all that it links to, each heading once", () => {
+  it("has no broken links or duplicate headings on the extension's page", () => {
     const page = buildExtensionPage(root);
     const anchors = findAnchors(page);
     assert.deepEqual(

@@ -1,4 +1,4 @@
-/** Every word that is shown is there in Korean, too, with the same places for values. */
+/** Checks that every user-facing string has a Korean translation with the same placeholders. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,13 +17,13 @@ function readSources(folder: string): readonly string[] {
     .map((name) => readFileSync(join(folder, name), 'utf8'));
 }
 
-/** The text of a literal as it stands in the source. */
+/** Returns the value of a string literal. */
 function unquote(literal: string): string {
   const inside = literal.slice(1, -1);
   return inside.replace(/\\(.)/g, (_, letter: string) => (letter === 'n' ? '\n' : letter));
 }
 
-/** What is asked of `t` with a text of its own. */
+/** Returns the string literals that are passed directly to `l10n.t`. */
 function findLocalizedStrings(): readonly string[] {
   const call = /\b(?:l10n|words)\.t\(\s*('(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*")/g;
   return readSources(source).flatMap((text) =>
@@ -31,7 +31,7 @@ function findLocalizedStrings(): readonly string[] {
   );
 }
 
-/** Sentences of the pure parts: they are handed to `t` as templates. */
+/** Returns the message templates of the pure modules, which reach `l10n.t` through variables. */
 function findMessageTemplates(): readonly string[] {
   const sentence = /('(?:[^'\\\n]|\\.)*\{0\}(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*\{0\}(?:[^"\\\n]|\\.)*")/g;
   return ['naming', 'scan', 'kafkaFile', 'messages'].flatMap((folder) =>
@@ -47,8 +47,8 @@ function listPlaceholders(text: string): string {
   return [...new Set(text.match(/\{\d+\}/g) ?? [])].toSorted().join();
 }
 
-describe('Korean', () => {
-  it('has every text of the code', () => {
+describe('the Korean translation', () => {
+  it('covers every string in the code', () => {
     assert.ok(
       findLocalizedStrings().length > 500 && findMessageTemplates().length > 30,
       'the search found too few strings',
@@ -59,7 +59,7 @@ describe('Korean', () => {
     );
   });
 
-  it('has no text that nobody asks for', () => {
+  it('has no unused strings', () => {
     const code = [...readSources(source)].join('\n').replaceAll("\\'", "'");
     const unused = Object.keys(korean).filter(
       (text) => !code.includes(text.replaceAll('\n', '\\n').replaceAll('\\d', '\\\\d')),
@@ -67,14 +67,14 @@ describe('Korean', () => {
     assert.deepEqual(unused, []);
   });
 
-  it('keeps the places for values', () => {
+  it('preserves the placeholders', () => {
     const wrong = Object.entries(korean).filter(
       ([text, translated]) => listPlaceholders(text) !== listPlaceholders(translated),
     );
     assert.deepEqual(wrong, []);
   });
 
-  it('has every text of the manifest', () => {
+  it('covers every string in the manifest', () => {
     const manifest = readFileSync(join(root, 'package.json'), 'utf8');
     const keys = [...manifest.matchAll(/"%([^%"]+)%"/g)].map(([, key = '']) => key);
     for (const path of ['package.nls.json', 'package.nls.ko.json']) {

@@ -1,6 +1,6 @@
 /**
- * What the manual names is there: settings with their defaults, options of the command line, keys, and texts
- * of the product.
+ * Checks that the settings, defaults, command-line options, keyboard shortcuts and UI labels in the manual
+ * match the product.
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ interface Manifest {
   };
 }
 
-/** Bold words that are VS Code's own, and not in our texts. */
+/** Labels that the manual prints in bold, but that belong to VS Code. */
 const vsCodeLabels = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window'];
 
 function findAll(text: string, pattern: RegExp): readonly string[] {
@@ -28,7 +28,7 @@ function findAll(text: string, pattern: RegExp): readonly string[] {
 }
 
 describe('the manual', () => {
-  it('has every setting with its default, and no other', () => {
+  it('lists exactly the existing settings, with their defaults', () => {
     const { contributes } = JSON.parse(read('package.json')) as Manifest;
     const settings = [contributes.configuration]
       .flat()
@@ -57,13 +57,13 @@ describe('the manual', () => {
     );
   });
 
-  it('has every option of the command line, and no other', () => {
+  it('lists exactly the existing command-line options', () => {
     const commandPages = ['docs/command-line.md', 'docs/lint.md']
       .map((path) => pages.get(path) ?? '')
       .join('\n');
     const options = (text: string): ReadonlySet<string> =>
       new Set(findAll(text, /(?<![\w-])(--[a-z][a-z-]+)/g).filter((option) => option !== '--help'));
-    // Options of Kafka's own tools stand in the same code as their names.
+    // Removes the commands of Kafka's own tools, including their options.
     const named = options(commandPages.replaceAll(/`?kafka-[\w-]+\.sh[^`\n]*/g, ''));
     assert.deepEqual(
       [...named].sort(),
@@ -71,7 +71,7 @@ describe('the manual', () => {
     );
   });
 
-  it('has keys that the dashboard knows', () => {
+  it('lists only keyboard shortcuts that the dashboard handles', () => {
     const code = globSync('webview/**/*.ts', { cwd: root }).map(read).join('\n');
     const known = findAll(code, /(?:\.key === |case )'([^']+)'/g).map((key) =>
       key === ' ' ? 'space' : key.toLowerCase(),
@@ -85,11 +85,11 @@ describe('the manual', () => {
     );
   });
 
-  it('prints bold what the product shows in these words', () => {
+  it('uses bold only for labels that exist in the UI', () => {
     const texts = Object.keys(JSON.parse(read('l10n/bundle.l10n.ko.json')));
     const titles = Object.values(JSON.parse(read('package.nls.json')));
     const uiTexts = [...texts, ...titles, ...vsCodeLabels].join('\n');
-    // At the beginning of an item, bold is the item's heading.
+    // Bold text at the start of a list item is a heading, not a label.
     const bold = findAll(manual.replaceAll(/^- \*\*.*?\*\*/gm, ''), /\*\*([^*[]+)\*\*/g);
     assert.deepEqual(
       bold.filter((label) => !uiTexts.includes(label.replace('\n', ' ').replace(/^Eddy: /, ''))),

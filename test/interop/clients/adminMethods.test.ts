@@ -1,7 +1,7 @@
 /**
- * Every public method of Java's `Admin`, with clients of three ages: each call ends as it does with Apache
- * Kafka 4.4, which is written down in adminMethods.txt. `EDDY_CLUSTER=apache-kafka EDDY_REWRITE=1` writes
- * that anew.
+ * Calls every public method of Java's `Admin` with three client versions. Each call must have the same result
+ * as with Apache Kafka 4.4, which is recorded in adminMethods.txt. `EDDY_CLUSTER=apache-kafka EDDY_REWRITE=1`
+ * regenerates that file.
  */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { compileJava, runJava } from '../javaPrograms.ts';
 import { splitLines } from './command.ts';
 import { createFeatureRecorder } from './witness.ts';
 
-/** By version, the folder whose pom.xml brings the client. */
+/** For each client version, the folder whose pom.xml provides it. */
 const clients = { '4.4': 'java-client', '3.9': 'apache-kafka-3.9', '2.8': 'apache-kafka-2.8' } as const;
 const file = join(import.meta.dirname, 'adminMethods.txt');
 const shouldRewrite = process.env.EDDY_REWRITE === '1' && process.env.EDDY_CLUSTER === 'apache-kafka';
@@ -24,7 +24,7 @@ describe("every method of Java's Admin", function () {
   const recorder = createFeatureRecorder("Java's `Admin`", async () => [...releases.values()].join(', '));
 
   for (const [version, folder] of Object.entries(clients)) {
-    it(`ends as with Apache Kafka, called by the client ${version}`, async () => {
+    it(`has the same result as with Apache Kafka for client ${version}`, async () => {
       const classPath = await compileJava('java-client', folder);
       const args = [bootstrapServers().join(','), unique('conformance.admin')];
       const [release = '', ...calls] = splitLines(
@@ -48,7 +48,7 @@ describe("every method of Java's Admin", function () {
   });
 });
 
-/** `listTopics(): ok [4.4 3.9]` → the call and its end, where the version is among them. */
+/** Returns the calls and results for a client version, from lines such as `listTopics(): ok [4.4 3.9]`. */
 function readExpectedCalls(version: string): readonly string[] {
   return splitLines(readFileSync(file, 'utf8')).flatMap((line) => {
     const [, call = '', versions = ''] = /^(.*) \[(.*)\]$/.exec(line) ?? [];

@@ -1,6 +1,6 @@
 /**
- * The lines that Eddy shows for an application, as they are: the clients of Java, Spring Boot, Node.js and
- * Python get in with them, whatever the embedded cluster's security is.
+ * Checks that Java, Spring Boot, Node.js and Python clients can connect with the unmodified setup that Eddy
+ * generates, in each security mode of the embedded cluster.
  */
 import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
@@ -44,7 +44,7 @@ const securityModes = {
   OAUTHBEARER: { protocol: 'SASL_PLAINTEXT', mechanisms: ['OAUTHBEARER'], users: ['anna'] },
 };
 
-describe('the lines for an application', function () {
+describe('the generated client setup', function () {
   this.timeout(300_000);
   const clean = cleanUp();
   let [classPath, python] = ['', ''];
@@ -55,7 +55,7 @@ describe('the lines for an application', function () {
   });
 
   for (const [mode, modeSettings] of Object.entries(securityModes)) {
-    it(`let in every client: ${mode}`, async () => {
+    it(`connects every client with ${mode}`, async () => {
       const directory = await mkdtemp(join(tmpdir(), 'eddy-setup-'));
       clean.defer(() => rm(directory, { recursive: true }));
       const secrets = new Map<string, string>();
@@ -115,12 +115,15 @@ const oneBroker = {
   flush: 'os',
 } as const;
 
-/** The module finds KafkaJS as in an application's folder. */
+/**
+ * Links KafkaJS into the directory, so that the generated module resolves it as it would in an application.
+ */
 async function listTopicsWithKafkaJs(directory: string, file: string): Promise<readonly string[]> {
   await mkdir(join(directory, 'node_modules'));
   const modules = join(import.meta.dirname, '../../../node_modules');
   await symlink(join(modules, 'kafkajs'), join(directory, 'node_modules', 'kafkajs'));
-  // Its connections end a moment after it says so, and the cluster may be gone by then.
+  // KafkaJS closes its connections shortly after `disconnect` resolves, and would log errors if the cluster
+  // has stopped by then.
   process.env.KAFKAJS_LOG_LEVEL = 'NOTHING';
   const { kafka } = (await import(file)) as { readonly kafka: Kafka };
   const admin = kafka.admin();

@@ -1,6 +1,6 @@
 /**
- * The table of clients in docs/clients.md, made of results.json: what each client has shown to work with our
- * cluster. The tests write both, and nobody else does.
+ * Generates the client table in docs/clients.md from results.json, which records the features that each
+ * client was tested with. Only the tests write these files.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export type Feature = (typeof features)[number];
 
 export interface ClientResult {
   readonly version: string;
-  /** By feature, in which ways it works. */
+  /** The tested variants of each feature. */
   readonly works: Readonly<Partial<Record<Feature, readonly string[]>>>;
 }
 
@@ -20,7 +20,7 @@ type ClientResults = Readonly<Record<string, ClientResult>>;
 
 const resultsFile = join(import.meta.dirname, 'results.json');
 export const clientsPagePath = join(import.meta.dirname, '../../../docs/clients.md');
-/** The whole table, and only tables have such lines. */
+/** Matches the whole table. No other lines start with a vertical bar. */
 const tablePattern = /(^\|.*\n)+/m;
 
 export function readResults(): ClientResults {
@@ -34,7 +34,7 @@ export function writeResult(client: string, result: ClientResult): void {
   writeFileSync(clientsPagePath, renderClientsPage(readResults()));
 }
 
-/** The page as it is, with the table of these results. */
+/** Returns the current page with its table generated from the results. */
 export function renderClientsPage(results: ClientResults): string {
   return readFileSync(clientsPagePath, 'utf8').replace(tablePattern, () => formatTable(results));
 }

@@ -1,7 +1,4 @@
-/**
- * Runs a client of another language as a process: input in, output out, ended when it takes too long. Says
- * what it said on standard error when it fails.
- */
+/** Runs clients in other languages as child processes, with a timeout. */
 import { execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
 
@@ -13,7 +10,10 @@ export interface CommandOptions {
   readonly cwd?: string;
 }
 
-/** Standard output of a command that ends with 0. */
+/**
+ * Returns the standard output of a command. If the command fails, throws an error that includes its standard
+ * error.
+ */
 export async function run(
   command: string,
   args: readonly string[],
@@ -39,7 +39,7 @@ export async function run(
   return stdout;
 }
 
-/** Whether a command can be started at all, for clients that a machine may lack. */
+/** Returns whether a command can be run. Some clients are optional. */
 export async function isInstalled(command: string, versionFlag: string): Promise<boolean> {
   return execute(command, [versionFlag]).then(
     () => true,
@@ -47,7 +47,7 @@ export async function isInstalled(command: string, versionFlag: string): Promise
   );
 }
 
-/** The lines of a text, without the empty ones. */
+/** Returns the non-empty lines of a text. */
 export function splitLines(text: string): readonly string[] {
   return text.split('\n').filter((line) => line !== '');
 }

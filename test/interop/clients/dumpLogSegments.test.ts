@@ -1,6 +1,4 @@
-/**
- * Kafka's DumpLogSegments reads the files that our brokers leave behind, and finds nothing to complain about.
- */
+/** Checks that Kafka's DumpLogSegments reads the files of Eddy's brokers without errors. */
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,7 +12,7 @@ import { resolveJars } from '../mavenJars.ts';
 const pom = join(import.meta.dirname, '../java-tools/pom.xml');
 const records = 200;
 
-describe("Kafka's DumpLogSegments on our files", function () {
+describe("Kafka's DumpLogSegments on Eddy's files", function () {
   this.timeout(180_000);
   const clean = cleanUp();
 

@@ -1,6 +1,6 @@
 /**
- * What every client has to do, whatever its language: the same scenarios for all of them. A client is a small
- * program that obeys a few actions and prints what it saw as `name=value`.
+ * The scenarios that every client must pass, in any language. A client is a small program that performs an
+ * action and prints its results as `name=value` lines.
  */
 import assert from 'node:assert/strict';
 import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
@@ -11,20 +11,21 @@ import { splitLines } from './command.ts';
 import { createFeatureRecorder, type FeatureRecorder } from './witness.ts';
 
 /**
+ * The actions of a client program:
  * - `version`
- * - `produce TOPIC CODEC COUNT`: keys key0 to key9 in turn, values value0 and up, whose number is also in the
- *   header `index`
- * - `consume TOPIC GROUP COUNT PROTOCOL`: as a member that begins with the first record, reads committed ones
- *   and commits
- * - `transform FROM TO GROUP COUNT`: copies records in transactions, offsets included, some aborted at first;
- *   then another producer takes over
+ * - `produce TOPIC CODEC COUNT` cycles through the keys key0 to key9, with the values value0, value1 and so
+ *   on. The header `index` repeats the number.
+ * - `consume TOPIC GROUP COUNT PROTOCOL` reads committed records from the earliest offset as a group member,
+ *   and commits its offsets.
+ * - `transform FROM TO GROUP COUNT` copies records and commits offsets in transactions, aborting some first.
+ *   Then another producer fences it.
  */
 export type ClientAction = 'version' | 'produce' | 'consume' | 'transform';
 
 export interface ScenarioClient {
   readonly name: string;
   readonly codecs: readonly string[];
-  /** Of groups. */
+  /** The supported group protocols. */
   readonly protocols: readonly ('classic' | 'consumer')[];
   readonly transactions: boolean;
   run(action: ClientAction, ...args: readonly string[]): Promise<string>;
@@ -32,7 +33,7 @@ export interface ScenarioClient {
 
 const count = '500';
 
-/** Call it inside the client's `describe`. */
+/** Defines the shared tests. Call it inside the client's `describe`. */
 export function defineClientScenarios(client: ScenarioClient, clean: CleanUp): FeatureRecorder {
   const runAction = async (
     action: ClientAction,
@@ -56,7 +57,7 @@ export function defineClientScenarios(client: ScenarioClient, clean: CleanUp): F
   }
 
   for (const protocol of client.protocols) {
-    it(`goes on behind its commits in a ${protocol} group`, async () => {
+    it(`resumes from its committed offsets in a ${protocol} group`, async () => {
       const topic = await createTopic(clean, 3);
       const group = unique('conformance.client');
       for (const round of [1, 2]) {
@@ -75,7 +76,7 @@ export function defineClientScenarios(client: ScenarioClient, clean: CleanUp): F
   }
 
   if (client.transactions) {
-    it('copies a topic in transactions, each record once, until another producer takes over', async () => {
+    it('copies each record exactly once in transactions, and is fenced by another producer', async () => {
       const [from, to] = [await createTopic(clean, 3), await createTopic(clean, 3)];
       await runAction('produce', from, 'none', count);
       const outcome = await runAction('transform', from, to, unique('conformance.client'), count);

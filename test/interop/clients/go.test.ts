@@ -1,4 +1,6 @@
-/** franz-go, which speaks the newest versions, and segmentio/kafka-go, whose Reader speaks the oldest. */
+/**
+ * Tests franz-go, which uses the newest API versions, and segmentio/kafka-go, whose Reader uses the oldest.
+ */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** The newest Java client: idempotent by default, topic ids, fetch sessions, leader discovery. */
+/**
+ * Tests the newest Java client, which uses idempotence by default, topic IDs, fetch sessions and leader
+ * discovery.
+ */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
@@ -16,7 +19,7 @@ describe('Java client', function () {
     classPath = await compileJava('java-client');
   });
 
-  /** What the program printed, by name. */
+  /** Runs an action, and returns the `name=value` lines that it printed. */
   const java = async (
     action: string,
     topic: string,
@@ -33,7 +36,7 @@ describe('Java client', function () {
   );
 
   for (const codec of ['none', 'gzip', 'snappy', 'lz4', 'zstd']) {
-    it(`produces with ${codec} and consumes in a group, every record once and each key in order`, async () => {
+    it(`produces with ${codec}, and consumes each record once and in order per key`, async () => {
       const topic = await createTopic(clean, 3);
       assert.equal((await java('produce', topic, codec, '2000')).ends, '2000');
       const read = await java('consume', topic, unique('conformance.java'), '2000', '-');
@@ -43,7 +46,7 @@ describe('Java client', function () {
     });
   }
 
-  it('goes on behind its commits, also as a static member', async () => {
+  it('resumes from its committed offsets, also as a static member', async () => {
     const topic = await createTopic(clean, 3);
     const group = unique('conformance.java');
     for (const [round, instance] of ['-', 'instance-1', 'instance-1'].entries()) {
@@ -55,7 +58,7 @@ describe('Java client', function () {
   });
 
   for (const first of ['consumer', 'classic']) {
-    it(`shares a topic in a group of the new protocol, and administers it; its first member is a ${first} one`, async () => {
+    it(`rebalances and administers a consumer group whose first member uses the ${first} protocol`, async () => {
       const topic = await createTopic(clean, 4);
       const group = unique('conformance.java');
       await java('produce', topic, 'lz4', '200');
@@ -73,7 +76,7 @@ describe('Java client', function () {
     });
   }
 
-  it('shares records in a share group: what a dead consumer had is delivered again', async () => {
+  it('redelivers the records of a dead consumer in a share group', async () => {
     const topic = await createTopic(clean, 1);
     const group = unique('conformance.java');
     await java('produce', topic, 'none', '10');
@@ -89,7 +92,7 @@ describe('Java client', function () {
     recorder.record('Groups', 'share');
   });
 
-  it('writes in transactions, with offsets, until another one takes over', async () => {
+  it('commits records and offsets in transactions, and is fenced by another producer', async () => {
     const topic = await createTopic(clean, 3);
     assert.deepEqual(await java('transactions', topic, unique('conformance.java')), {
       state: 'CompleteAbort',

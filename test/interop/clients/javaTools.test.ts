@@ -1,4 +1,4 @@
-/** Kafka's own command line tools, on the Java client: what an operator types. */
+/** Tests Kafka's command-line tools, as an operator would use them. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,7 @@ describe("Kafka's command line tools", function () {
     recorder.record('Administration', 'topics');
   });
 
-  it('kafka-reassign-partitions moves a partition, and kafka-leader-election gives it to its preferred leader', async () => {
+  it('kafka-reassign-partitions moves a partition, and kafka-leader-election elects its preferred leader', async () => {
     const topic = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', ['--create', '--topic', topic, '--replica-assignment', '1:2']);
     const plan = { version: 1, partitions: [{ topic, partition: 0, replicas: [3, 1] }] };
@@ -68,7 +68,7 @@ describe("Kafka's command line tools", function () {
     );
     await rm(folder, { recursive: true });
     const described = async () => tool('TopicCommand', ['--describe', '--topic', topic]);
-    // Our controller gives partitions back to their preferred leaders by itself, every few seconds.
+    // Eddy's controller also elects preferred leaders automatically, every few seconds.
     assert.match(await described(), /Leader: [13]\s+Replicas: 3,1\s+Isr: 1,3\s+Elr:\s+LastKnownElr:/);
     const election = ['--election-type', 'preferred', '--topic', topic, '--partition', '0'];
     const elected = /Successfully completed leader election|Valid replica already elected/;
@@ -77,7 +77,7 @@ describe("Kafka's command line tools", function () {
     recorder.record('Administration', 'reassignments');
   });
 
-  it('kafka-console-producer and -consumer, idempotent, in a group that kafka-consumer-groups knows', async () => {
+  it('kafka-console-producer and kafka-console-consumer exchange records, and kafka-consumer-groups manages the group', async () => {
     const topic = unique('conformance.tools').replaceAll('_', '-');
     const group = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', [
@@ -122,7 +122,7 @@ describe("Kafka's command line tools", function () {
     recorder.record('Administration', 'groups');
   });
 
-  it('kafka-share-groups moves, describes and deletes a share group that reads', async () => {
+  it('kafka-share-groups resets, describes and deletes a share group', async () => {
     const topic = unique('conformance.tools').replaceAll('_', '-');
     const group = unique('conformance.tools');
     const groups = (...args: readonly string[]) => tool('consumer.group.ShareGroupCommand', args);
@@ -147,7 +147,7 @@ describe("Kafka's command line tools", function () {
     recorder.record('Groups', 'share');
   });
 
-  it('kafka-delete-records moves the beginning of a partition, and kafka-log-dirs knows every replica', async () => {
+  it('kafka-delete-records advances the log start offset, and kafka-log-dirs lists every replica', async () => {
     const topic = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', ['--create', '--topic', topic, '--replica-assignment', '1:2:3']);
     await tool('ConsoleProducer', ['--topic', topic], 'a\nb\nc\n');
@@ -168,7 +168,7 @@ describe("Kafka's command line tools", function () {
     recorder.record('Administration', 'records', 'log directories');
   });
 
-  it('kafka-topics names what is under-replicated while a broker is down, and kafka-metadata-quorum who leads', async function () {
+  it('kafka-topics lists under-replicated partitions and kafka-metadata-quorum shows the leader while a broker is down', async function () {
     if (!canStopBrokers()) this.skip();
     const topic = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', ['--create', '--topic', topic, '--replica-assignment', '1:2:3']);

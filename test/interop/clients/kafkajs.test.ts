@@ -1,6 +1,6 @@
 /**
- * KafkaJS, which is no longer maintained, and still in many applications. Its conformance tests ask for much
- * more.
+ * Tests KafkaJS, which is unmaintained but still widely used. The conformance tests cover it in much more
+ * depth.
  */
 import { createRequire } from 'node:module';
 import kafkajs, { type EachBatchPayload, type Message } from 'kafkajs';
@@ -97,7 +97,9 @@ const actions: Readonly<
   },
 };
 
-/** Hands over batches until there were as many messages, and gives their number. */
+/**
+ * Passes batches to the callback until `count` messages have arrived. Returns the number of messages read.
+ */
 async function eachBatch(
   clean: CleanUp,
   topic: string,
@@ -119,7 +121,7 @@ async function eachBatch(
     });
     run.catch(reject);
   });
-  // What has been resolved is committed on the way out.
+  // Disconnecting commits the resolved offsets.
   await consumer.disconnect();
   return read;
 }

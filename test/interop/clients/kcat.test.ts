@@ -1,4 +1,4 @@
-/** kcat, as Debian has it: what many people look into a Kafka with. */
+/** Tests Debian's build of kcat, a popular tool for inspecting Kafka clusters. */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
@@ -17,7 +17,7 @@ describe('kcat', function () {
   const kcat = (args: readonly string[], input = ''): Promise<string> =>
     run('kcat', ['-b', bootstrapServers().join(','), ...args], { input });
 
-  /** `key=value` of every record, from the beginning of a topic to its end. */
+  /** Returns `key=value` for every record of a topic. */
   const readAll = async (topic: string): Promise<readonly string[]> =>
     splitLines(await kcat(['-C', '-q', '-e', '-o', 'beginning', '-t', topic, '-f', '%k=%s\\n']));
 
@@ -76,7 +76,7 @@ describe('kcat', function () {
     recorder.record('Messages', 'headers');
   });
 
-  it('finds offsets by time, and both ends', async () => {
+  it('finds the earliest offset, the latest offset and offsets by timestamp', async () => {
     const topic = await createTopic(clean);
     await kcat(['-P', '-t', topic], 'a\nb\nc\n');
     for (const [timestamp, offset] of [
@@ -89,7 +89,7 @@ describe('kcat', function () {
     }
   });
 
-  it('consumes in a group and goes on behind its commits', async () => {
+  it('consumes in a group and resumes from its committed offsets', async () => {
     const topic = await createTopic(clean, 3);
     const group = unique('conformance.kcat');
     const settings = ['-X', 'auto.offset.reset=earliest', '-X', 'session.timeout.ms=6000'];

@@ -1,4 +1,6 @@
-/** confluent-kafka, aiokafka and kafka-python, in a virtual environment outside the checkout. */
+/**
+ * Tests confluent-kafka, aiokafka and kafka-python, installed in a virtual environment outside the checkout.
+ */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';

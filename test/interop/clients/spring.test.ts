@@ -1,6 +1,6 @@
 /**
- * Spring Boot with Spring for Apache Kafka: listeners on several threads, topics for retries and dead
- * letters, and transactions.
+ * Tests Spring Boot with Spring for Apache Kafka: concurrent listeners, retry and dead-letter topics, and
+ * transactions.
  */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
@@ -16,7 +16,7 @@ describe('Spring Boot', function () {
   let version = '';
   const recorder = createFeatureRecorder('Spring Boot', async () => version);
 
-  it('listens, buries what it cannot take after three attempts, and copies in transactions', async () => {
+  it('consumes, dead-letters a record after three attempts, and copies records in transactions', async () => {
     const classPath = await compileJava('java-spring');
     const [topic, copies] = [await createTopic(clean, 3), await createTopic(clean, 3)];
     const values = Array.from({ length: 29 }, (_, index) => `order ${index}`);

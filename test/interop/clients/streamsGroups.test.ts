@@ -1,6 +1,6 @@
 /**
- * Kafka Streams with `group.protocol=streams` (KIP-1071), and in a classic group: two instances count words;
- * one of them is killed, and starts again.
+ * Tests Kafka Streams with `group.protocol=streams` (KIP-1071) and with a classic group. Two instances count
+ * words, and one of them is killed and restarted.
  */
 import assert from 'node:assert/strict';
 import {
@@ -18,8 +18,8 @@ import { WordCount } from './wordCount.ts';
 const words = ['red', 'green', 'blue', 'white'];
 const rounds = 50;
 /**
- * The coordinator misses a killed instance after `group.streams.session.timeout.ms`, and hears of another
- * every 5 s.
+ * The coordinator detects a killed instance after `group.streams.session.timeout.ms`. The other instance
+ * sends a heartbeat every 5 s.
  */
 const failoverTimeoutMs = 240_000;
 
@@ -39,7 +39,7 @@ describe('Kafka Streams', function () {
       'application.id': unique('conformance.words'),
       'group.protocol': protocol,
       'processing.guarantee': guarantee,
-      // Of members of a classic group; those of the other hear theirs from the broker.
+      // Only classic members set their session timeout. Streams group members get it from the broker.
       ...(protocol === 'classic' ? { 'session.timeout.ms': '10000' } : {}),
     };
     const options = { classPath, input, output, configs };
@@ -61,7 +61,7 @@ describe('Kafka Streams', function () {
     await first.waitForTasks(2);
     await produce();
     await waitForCounts(counts, rounds);
-    // An instance gets the partitions of the others with a later heartbeat.
+    // An instance learns the partitions of the others from a later heartbeat.
     const assertBothOwnWords = async (): Promise<true> => {
       const owners = new Set(await Promise.all(words.map((word) => first.findOwner(word))));
       assert.deepEqual([...owners].sort(), [first.address, second.address]);
@@ -83,14 +83,14 @@ describe('Kafka Streams', function () {
       assert.deepEqual(getCounts(counts, word), expectedCounts, `every count of ${word}, once`);
   }
 
-  it('counts on when an instance is killed and starts again, exactly once where that is asked for', async () => {
+  it('keeps counting in a streams group when an instance is killed and restarted, exactly once if configured', async () => {
     await Promise.all(
       ['at_least_once', 'exactly_once_v2'].map((guarantee) => countWords('streams', guarantee)),
     );
     recorder.record('Groups', 'streams');
   });
 
-  it('does so in a classic group', async () => {
+  it('keeps counting exactly once in a classic group when an instance is killed and restarted', async () => {
     await countWords('classic', 'exactly_once_v2');
     recorder.record('Groups', 'classic');
     recorder.record('Transactions', '`exactly_once_v2`');

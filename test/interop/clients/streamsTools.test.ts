@@ -1,4 +1,4 @@
-/** `kafka-streams-groups.sh`: what an operator asks of an application of Kafka Streams, and does to it. */
+/** Tests `kafka-streams-groups.sh`, which inspects and manages the groups of Kafka Streams applications. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
@@ -41,7 +41,7 @@ describe('kafka-streams-groups', function () {
       topics: [{ name: words.name, topicId: words.id, partitions }],
     });
 
-    // The tools may take longer than a session lasts.
+    // The tools may run longer than the session timeout.
     const heartbeatTimer = setInterval(() => void member.heartbeat(), 5_000);
     clean.defer(async () => clearInterval(heartbeatTimer));
     assert.ok((await tool('--list')).includes(groupId));

@@ -1,6 +1,6 @@
 /**
- * Compares what a client has shown to work with our cluster with the table in the manual. A run that sees
- * anything else fails; with `EDDY_REWRITE=1` it writes down what it has seen.
+ * Records the features that a client's tests have verified against Eddy, and compares them with the table in
+ * the manual. A difference fails the run. With `EDDY_REWRITE=1`, the table is updated instead.
  */
 import assert from 'node:assert/strict';
 import type { Suite } from 'mocha';
@@ -8,11 +8,13 @@ import { isEddy } from '../../conformance/cluster.ts';
 import { type ClientResult, type Feature, features, readResults, writeResult } from './clientTable.ts';
 
 export interface FeatureRecorder {
-  /** Call it at the end of a test, which has then shown this. */
+  /** Records a verified feature. Call it at the end of a test. */
   record(feature: Feature, ...variants: readonly string[]): void;
 }
 
-/** Call it inside the `describe` of a client: its results count when all of its tests have passed. */
+/**
+ * Call it inside the `describe` of a client. The results are compared only if all of its tests have passed.
+ */
 export function createFeatureRecorder(client: string, version: () => Promise<string>): FeatureRecorder {
   const testedFeatures = new Map<Feature, Set<string>>();
   after(async function compare() {
@@ -35,7 +37,7 @@ export function createFeatureRecorder(client: string, version: () => Promise<str
   };
 }
 
-/** Every test, so that nothing is missing because it was not run. */
+/** Returns whether every test ran and passed. Otherwise the recorded features would be incomplete. */
 function hasPassed(suite: Suite): boolean {
   return suite.tests.every(({ state }) => state === 'passed');
 }

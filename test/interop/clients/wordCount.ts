@@ -1,4 +1,4 @@
-/** Instances of the application in `java-word-count/`, each a process that can be killed. */
+/** Runs instances of the application in `java-word-count/` as processes that can be killed. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -13,12 +13,12 @@ export interface WordCountOptions {
   readonly classPath: string;
   readonly input: string;
   readonly output: string;
-  /** Of Kafka Streams; `application.id` at least. */
+  /** The Kafka Streams configs. `application.id` is required. */
   readonly configs: Readonly<Record<string, string>>;
 }
 
 export class WordCount {
-  /** What other instances are told: who it is. */
+  /** The address that identifies this instance to the others. */
   readonly address: string;
   readonly #clean: CleanUp;
   readonly #args: readonly string[];
@@ -39,7 +39,7 @@ export class WordCount {
     clean.defer(() => this.kill());
   }
 
-  /** @param name of a host that nobody asks */
+  /** @param name the host name of the instance's address, which is never contacted */
   static async start(clean: CleanUp, name: string, options: WordCountOptions): Promise<WordCount> {
     const { classPath, input, output, configs } = options;
     const address = `${name}:1`;
@@ -51,12 +51,12 @@ export class WordCount {
     return new WordCount(clean, address, args);
   }
 
-  /** Another process, once this one is dead, with the state that it had. */
+  /** Starts a new process with the same state directory. Call it after this one has exited. */
   restart(): WordCount {
     return new WordCount(this.#clean, this.address, this.#args);
   }
 
-  /** Waits until it runs with as many active tasks, and copies of others. */
+  /** Waits until the instance is running with the given numbers of active and standby tasks. */
   async waitForTasks(active: number, standby = 0, timeoutMs = 180_000): Promise<void> {
     const expected = `RUNNING ${active} ${standby}`;
     await eventually(
@@ -71,7 +71,7 @@ export class WordCount {
     });
   }
 
-  /** The address of the instance that has the count of a word, as this one knows it. */
+  /** Returns the address of the instance that counts a word, according to this instance. */
   async findOwner(word: string): Promise<string> {
     const before = this.#lines.length;
     this.#child.stdin?.write(`${word}\n`);

@@ -1,6 +1,6 @@
 /**
- * The examples that people copy, each in a folder of its own, with its tools from their registries and Eddy as it is built here. And
- * Eddy as npm builds it from the repository.
+ * Runs each example project in a temporary folder, with its published dependencies and the local build of
+ * Eddy. Also installs Eddy from its Git repository with npm.
  */
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ describe('examples', function () {
     cpSync(join(root, 'examples', name), folder, { recursive: true });
     const manifest = join(folder, 'package.json');
     writeFileSync(manifest, readFileSync(manifest, 'utf8').replace('file:../..', `file:${root}`));
-    // It is built already.
+    // Skips the install scripts, because Eddy is already built.
     await runInFolder('npm', 'install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent');
   }
 
@@ -46,7 +46,7 @@ describe('examples', function () {
     await runInFolder(python, '-m', 'pytest', '-q', 'test_orders.py');
   });
 
-  it('an empty folder, with Eddy from its repository', async () => {
+  it('installs Eddy from its repository into an empty folder', async () => {
     writeFileSync(join(folder, 'package.json'), '{}');
     await runInFolder('npm', 'install', '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
     assert.match(await runInFolder('npx', 'eddy', '--version'), /^\d+\.\d+\.\d+/);

@@ -1,6 +1,6 @@
 /**
- * The product's client reads what Kafka's own Java producer has compressed: its frames are not those of other
- * libraries.
+ * Checks that Eddy's client reads batches that Kafka's Java producer compressed. Its framing differs from
+ * that of other libraries.
  */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
@@ -11,11 +11,11 @@ import { compileJava, runJava } from '../javaPrograms.ts';
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const count = 2_000;
 
-describe('what the Java producer compresses', function () {
+describe('batches from the Java producer', function () {
   this.timeout(180_000);
   const clean = cleanUp();
 
-  it(`can be read, whichever of ${codecs.join(', ')} it is`, async () => {
+  it(`are readable with each of ${codecs.join(', ')}`, async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const produce = ['produce', bootstrapServers().join(','), topic, codecs.join(','), `${count}`];

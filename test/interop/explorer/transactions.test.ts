@@ -1,6 +1,5 @@
 /**
- * What the Messages view and consumers in `.kafka` files read of a topic with transactions: Apache Kafka
- * keeps them, KafkaJS writes them.
+ * Checks how the Messages view and `.kafka` consumers read transactions that KafkaJS writes to Apache Kafka.
  */
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
@@ -27,7 +26,7 @@ describe('a topic with transactions', function () {
     return transaction;
   }
 
-  it('shows committed messages, and the others marked to who asks for them', async () => {
+  it('shows committed messages by default, and marks aborted and open ones when they are requested', async () => {
     const service = openClient(clean);
     const topic = await createTestTopic(clean, service, 1);
     await (await begin(topic, 'committed')).commit();

@@ -1,6 +1,6 @@
 /**
- * What `lint --format sarif` writes, before the validator of Microsoft's own tool: the 2.1.0 schema, and its
- * rules beyond it.
+ * Validates the output of `lint --format sarif` with Microsoft's SARIF Multitool, which checks the 2.1.0
+ * schema and additional rules.
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -13,12 +13,12 @@ import { run } from '../clients/command.ts';
 
 const validator = ['--yes', '@microsoft/sarif-multitool@5.7.0'];
 
-describe('SARIF of the linter', function () {
+describe("the linter's SARIF output", function () {
   this.timeout(300_000);
   const folder = mkdtempSync(join(tmpdir(), 'eddy-sarif-'));
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  before('the validator can be had', async function () {
+  before('skip unless the validator is available', async function () {
     const versionCheck = run('npx', [...validator, 'version'], { timeoutMs: 200_000 });
     const isAvailable = await versionCheck.then(
       () => true,

@@ -1,14 +1,14 @@
-/** The rights that Apache Kafka keeps, as the product's client lists them. */
+/** Tests how Eddy's client manages ACLs on Apache Kafka. */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './guardedKafka.ts';
 
-describe('the ACLs of Apache Kafka', function () {
+describe('ACLs on Apache Kafka', function () {
   this.timeout(60_000);
   const clean = cleanUp();
 
-  it('are listed by resource, for who may describe the cluster', async () => {
+  it('are listed by resource, and require Describe permission on the cluster', async () => {
     const topic = unique('guarded');
     await allow('alice', 'READ', { topic });
     await allow('bob', 'DESCRIBE_CONFIGS', { topic });
@@ -36,7 +36,7 @@ describe('the ACLs of Apache Kafka', function () {
     assert.match(error.message, /^No Describe permission on the cluster/);
   });
 
-  it('are given and taken back by the product’s client', async () => {
+  it("are created and deleted by Eddy's client", async () => {
     const { admin } = createClient(clean);
     const name = unique('guarded');
     const binding = { name, isPrefix: true, principal: 'User:alice', host: '*' } as const;

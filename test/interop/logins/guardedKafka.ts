@@ -1,6 +1,6 @@
 /**
- * One broker of Apache Kafka 4.4 that wants a login and looks at everybody's rights, shared by all tests of a
- * run. On its plain listener, which the tests use to prepare things, everything is allowed.
+ * Runs one Apache Kafka 4.4 broker with authentication and authorization, shared by all tests of a run. Its
+ * plaintext listener allows everything, and the tests use it for setup.
  */
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import {
@@ -18,10 +18,10 @@ import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alt
 import type { CleanUp } from '../../conformance/support.ts';
 import { type ApacheKafka, startApacheKafka } from '../apacheKafka.ts';
 
-/** Milliseconds after which a broker wants another login. */
+/** The broker requires re-authentication after this time. */
 export const sessionLifetimeMs = 3_000;
 
-/** Who logs in by PLAIN, with the name as password. */
+/** The users of the PLAIN mechanism. Each password equals the user name. */
 const plainUsers = ['master', 'reader', 'writer', 'observer', 'nobody'];
 
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
@@ -34,7 +34,7 @@ const settings = {
   [`${listenerPrefix}.plain.sasl.jaas.config`]: `${security}.plain.PlainLoginModule required ${plainUsers.map((name) => `user_${name}="${name}"`).join(' ')};`,
   [`${listenerPrefix}.scram-sha-256.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
   [`${listenerPrefix}.scram-sha-512.sasl.jaas.config`]: `${security}.scram.ScramLoginModule required;`,
-  // Kafka's own tokens without signature, which is what it takes unless told otherwise.
+  // Uses unsigned tokens, which is Kafka's default.
   [`${listenerPrefix}.oauthbearer.sasl.jaas.config`]: `${security}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker";`,
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS;User:master',
@@ -54,7 +54,7 @@ after(async function stopKafka() {
   await kafka?.stop();
 });
 
-/** The product's client. @param sasl without it everything is allowed */
+/** Creates an Eddy client. Without `sasl`, it connects to the plaintext listener and has every permission. */
 export function createClient(clean: CleanUp, sasl?: SaslOptions): ClusterClient {
   const client = new ClusterClient({ profile: createProfile(sasl) });
   clean.defer(() => client.close());
@@ -96,7 +96,7 @@ export async function allow(
   }
 }
 
-/** Gives a user a password for SCRAM. */
+/** Creates SCRAM credentials for a user. */
 export async function createScramUser(
   mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512',
   name: string,
@@ -114,7 +114,7 @@ export async function createScramUser(
   await wire.close();
 }
 
-/** `host:port` where clients have to log in. */
+/** Returns the `host:port` of the SASL listener. */
 export function loginAddress(): string {
   return kafka?.loginServers.split(',')[0] ?? '';
 }

@@ -1,4 +1,4 @@
-/** Every login that the product's client has, before Apache Kafka's own mechanisms. */
+/** Tests every SASL mechanism of Eddy's client against Apache Kafka. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KafkaError } from '../../../src/client/errors.ts';
@@ -14,14 +14,14 @@ import {
   sessionLifetimeMs,
 } from './guardedKafka.ts';
 
-describe('logins of the product’s client at Apache Kafka', function () {
+describe("authentication of Eddy's client with Apache Kafka", function () {
   this.timeout(60_000);
   const clean = cleanUp();
 
   const getLoginError = async (sasl: SaslOptions): Promise<KafkaError> =>
     (await expectFailure(createClient(clean, sasl).metadata())) as KafkaError;
 
-  it('PLAIN lets in who has the password, and says why it refuses another', async () => {
+  it('PLAIN accepts the correct password, and reports why a wrong one is rejected', async () => {
     assert.equal((await createClient(clean, plainLogin('master')).metadata()).brokers.length, 1);
     const { name, message } = await getLoginError(plainLogin('master', 'wrong'));
     assert.equal(name, 'SASL_AUTHENTICATION_FAILED');
@@ -29,7 +29,7 @@ describe('logins of the product’s client at Apache Kafka', function () {
   });
 
   for (const mechanism of ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const) {
-    it(`${mechanism} lets in a user whose name holds a comma and an equals sign`, async () => {
+    it(`${mechanism} accepts a user name with a comma and an equals sign`, async () => {
       const user = { username: 'a,b=c', password: 'secret,with=signs' };
       await createScramUser(mechanism, user.username, user.password);
       assert.equal((await createClient(clean, { mechanism, ...user }).metadata()).brokers.length, 1);
@@ -39,7 +39,7 @@ describe('logins of the product’s client at Apache Kafka', function () {
     });
   }
 
-  it('OAUTHBEARER lets in who has a token, and says why it refuses another', async () => {
+  it('OAUTHBEARER accepts a valid token, and reports why an expired one is rejected', async () => {
     const bearer = (lifetime: number): SaslOptions => ({
       mechanism: 'OAUTHBEARER',
       token: unsecuredToken('me', lifetime),
@@ -50,9 +50,9 @@ describe('logins of the product’s client at Apache Kafka', function () {
     assert.equal(message, 'The broker rejected the token: invalid_token.');
   });
 
-  it('OAUTHBEARER answers frame by frame as Eddy does', () => checkBearerLogin(clean, loginAddress()));
+  it('OAUTHBEARER responds with the same frames as Eddy', () => checkBearerLogin(clean, loginAddress()));
 
-  it('goes on asking, reading and being a member while the broker wants new logins', async () => {
+  it('keeps producing and consuming, also in a group, across re-authentications', async () => {
     const topic = unique('logins');
     const groupId = unique('logins');
     await allow('reader', 'READ', { topic });
@@ -71,7 +71,8 @@ describe('logins of the product’s client at Apache Kafka', function () {
     await reader.consume(joined, { onError, onRecord: () => void read.member++ });
     await master.produce([{ topic, value: Buffer.from('first') }]);
     await eventually('the member', () => read.member > 0 || undefined, 30_000);
-    // The broker has made the groups' topic for it, and found its coordinator.
+    // Ignores the errors from before the broker had created the offsets topic and the member had found its
+    // coordinator.
     errors.length = 0;
     const end = Date.now() + 2.5 * sessionLifetimeMs;
     let sent = 1;

@@ -1,4 +1,4 @@
-/** What the product's client says to a user with few rights: what is missing, and on what. */
+/** Checks that Eddy's client reports which permission a user is missing, and on which resource. */
 import assert from 'node:assert/strict';
 import type { PartialResult, PartitionResults } from '../../../src/client/adminService.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
@@ -7,14 +7,14 @@ import type { TopicPartition } from '../../../src/client/model.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './guardedKafka.ts';
 
-describe('a user with few rights at Apache Kafka', function () {
+describe('a user with limited permissions on Apache Kafka', function () {
   this.timeout(60_000);
   const clean = cleanUp();
   const topic = unique('rights');
   const groupId = unique('rights');
   const record = { topic, value: Buffer.from('x') };
 
-  before('make a topic', async () => {
+  before('create a topic', async () => {
     const master = createClient(clean);
     await master.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
     await master.produce([record]);
@@ -28,7 +28,7 @@ describe('a user with few rights at Apache Kafka', function () {
     assert.deepEqual([name.endsWith('_AUTHORIZATION_FAILED'), message], [true, expected]);
   };
 
-  it('sees the topics that are open to it, and no controller', async () => {
+  it('sees only the permitted topics, and no controller', async () => {
     const cluster = await createClient(clean, plainLogin('writer')).metadata();
     assert.deepEqual(
       cluster.topics.map(({ name }) => name),
@@ -38,7 +38,7 @@ describe('a user with few rights at Apache Kafka', function () {
     assert.deepEqual((await createClient(clean, plainLogin('nobody')).metadata()).topics, []);
   });
 
-  it('publishes with the right to write to the topic alone, and is told when that is missing', async () => {
+  it('needs only Write permission on the topic to publish, and gets an error without it', async () => {
     const writer = createClient(clean, plainLogin('writer'));
     assert.equal((await writer.produce([record]))[0]?.offset, 1);
     for (const acks of ['all', '1'] as const) {
@@ -49,11 +49,11 @@ describe('a user with few rights at Apache Kafka', function () {
     }
   });
 
-  it('reads with the right to read, and is told when that is missing', async () => {
+  it('gets an error when consuming without Read permission', async () => {
     const errors: KafkaError[] = [];
     const handlers = { onRecord: () => undefined, onError: (error: KafkaError) => void errors.push(error) };
     const reading = { topics: [topic], from: 'earliest' } as const;
-    // A writer may see where the topic begins and ends, and nothing in between.
+    // Write permission allows listing the topic's offsets, but not fetching its records.
     await createClient(clean, plainLogin('writer')).consume(reading, handlers);
     await assertDenied(
       eventually('an error', () => errors[0]).then((error) => Promise.reject(error)),
@@ -63,7 +63,7 @@ describe('a user with few rights at Apache Kafka', function () {
     await assertDenied(nobody.consume(reading, handlers), `Read permission on topic "${topic}"`);
   });
 
-  it('sees every group with the right to describe the cluster, and which it may not describe', async () => {
+  it('lists every group with Describe permission on the cluster, and sees an error for groups that it cannot describe', async () => {
     const hidden = unique('hidden');
     await allow('observer', 'DESCRIBE', 'cluster');
     const master = createClient(clean);
@@ -117,7 +117,7 @@ describe('a user with few rights at Apache Kafka', function () {
       async ({ admin }) => fail([...(await admin.deleteGroups([groupId])).values()]),
     ],
   ] as readonly (readonly [string, (client: ClusterService) => Promise<unknown>])[]) {
-    it(`is told of the missing ${permission.replaceAll(/ ".*"/g, '')}`, () =>
+    it(`gets an error that names the missing ${permission.replaceAll(/ ".*"/g, '')}`, () =>
       assertDenied(sendRequest(createClient(clean, plainLogin('reader'))), permission));
   }
 });

@@ -1,4 +1,4 @@
-/** What `run --junit` writes, read by Python's junitparser. */
+/** Checks that Python's junitparser can read the output of `run --junit`. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ describe('JUnit XML of a run', function () {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-junit-'));
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('has every kind of result, with any characters', async function () {
+  it('contains every kind of result and escapes special characters', async function () {
     if (!(await isInstalled('python3', '--version'))) this.skip();
     writeFileSync(join(folder, 'a.kafka'), blocks.join('\n###\n'));
     spawnSync(process.execPath, [cli, 'run', 'a.kafka', '--junit', 'a.xml'], {

@@ -1,4 +1,7 @@
-/** What Eddy finds incompatible between two Avro schemas is what Apache Avro finds, at the same places. */
+/**
+ * Checks that Eddy and Apache Avro find the same incompatibilities between two schemas, at the same
+ * locations.
+ */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -15,7 +18,7 @@ const samples = { numRuns: 4000, seed: 18 };
 describe('compatibility of Avro schemas', function () {
   this.timeout(300_000);
 
-  it('is as Apache Avro has it', async () => {
+  it('matches the results of Apache Avro', async () => {
     const pairs = fc.sample(fc.gen(), samples).map((random) => {
       const { reader, writer } = randomPair(random);
       return [JSON.stringify(reader), JSON.stringify(writer)] as const;

@@ -1,4 +1,4 @@
-/** Eddy shows what fastavro has written, and writes the same bytes. */
+/** Checks that Eddy decodes values that fastavro wrote, and encodes them to the same bytes. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
@@ -9,19 +9,21 @@ import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
 interface Sample {
   readonly schema: string;
-  /** Hex. */
+  /** The encoded value in hexadecimal. */
   readonly bytes: string;
   readonly json: string;
-  /** Unions of several types stand in the JSON with Avro's wrapper, which Eddy leaves out where it can. */
+  /**
+   * Whether the JSON has Avro's wrapper objects for unions of several types. Eddy omits them where possible.
+   */
   readonly hasWrappers: boolean;
 }
 
 const count = 2000;
 
-describe('Avro values of fastavro', function () {
+describe('Avro values from fastavro', function () {
   this.timeout(300_000);
 
-  it('are shown with every digit, and written with the same bytes', async () => {
+  it('are decoded without loss of precision, and encoded to the same bytes', async () => {
     const output = await run(await pythonForSchemas(), [join(pythonFolder, 'avro_values.py'), String(count)]);
     const samples = splitLines(output).map((line): Sample => JSON.parse(line));
     assert.equal(samples.length, count);

@@ -1,4 +1,4 @@
-/** Our reader of `.proto` texts before protoc, and our JSON of messages before Google's `json_format`. */
+/** Compares Eddy's `.proto` parser with protoc, and Eddy's JSON for messages with Google's `json_format`. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ import { allFieldTypesProto, randomBytes } from '../../unit/schema/protobuf/rand
 import { run, splitLines } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
-describe("Protobuf before Google's own", function () {
+describe("Protobuf compared with Google's implementation", function () {
   this.timeout(300_000);
   const folder = mkdtempSync(join(tmpdir(), 'eddy-protobuf-'));
   const descriptors = join(folder, 'all.desc');
@@ -31,7 +31,7 @@ describe("Protobuf before Google's own", function () {
   let python: (...args: readonly string[]) => Promise<string>;
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  before('protoc has described its files', async () => {
+  before('generate descriptors with protoc', async () => {
     const interpreter = await pythonForSchemas();
     const program = join(pythonFolder, 'protobuf_schemas.py');
     python = (input = '', ...args) => run(interpreter, [program, ...args], { input });
@@ -43,25 +43,25 @@ describe("Protobuf before Google's own", function () {
     }
   });
 
-  it('reads each text as protoc does, without problems', () => {
+  it('parses each file as protoc does, without problems', () => {
     assert.ok(paths.length > 70);
     for (const [name, path] of paths) assertSame(readFileSync(path, 'utf8'), name);
   });
 
-  it('has the types that registries have built in as they are', () => {
+  it('has the same built-in Google types as protoc', () => {
     const google = [...registryFiles].filter(([name]) => name.startsWith('google/'));
     assert.equal(google.length, 16);
     for (const [name, text] of google) assertSame(text, name, ['options']);
   });
 
-  it('prints each descriptor as a text that is read as the same file', () => {
+  it('prints each descriptor as text that parses to the same descriptor', () => {
     for (const [name, file] of files) {
       assertSame(printProtoFile(file, 'reader'), name);
       assertSame(printProtoFile(file, 'registry'), name);
     }
   });
 
-  it('writes the same JSON, which Python reads as the same message', async () => {
+  it('writes the same JSON as Python, which parses it to the same message', async () => {
     const name = 'shop.Everything';
     const schema = readProtobuf(allFieldTypesProto, [], name);
     const desc = readLinkedFile(allFieldTypesProto, []).registry.getMessage(name);
@@ -91,8 +91,8 @@ describe("Protobuf before Google's own", function () {
 });
 
 /**
- * Without what is known to differ: options of one's own, which protoc turns into fields; two options in
- * braces, which only Protobuf's own files have; and the order of messages, which printing changes.
+ * Removes the known differences: custom options, which protoc turns into fields; two aggregate options that
+ * only Protobuf's own files use; and the order of messages, which printing changes.
  */
 function normalize(file: FileDescriptorProto, ignoredKeys: readonly string[]): unknown {
   const ignored = ['uninterpretedOption', 'editionDefaults', 'featureSupport', ...ignoredKeys];

@@ -1,5 +1,6 @@
 /**
- * Pairs of Avro schemas as a reader and a writer have them: the reader's is the writer's with a few changes.
+ * Generates pairs of Avro reader and writer schemas. The reader schema is the writer schema with a few
+ * changes.
  */
 import fc, { type GeneratorValue } from 'fast-check';
 
@@ -8,7 +9,7 @@ type Json = string | readonly Json[] | { readonly [name: string]: unknown };
 const primitives = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'];
 const symbols = ['X', 'Y', 'Z'];
 
-/** Changes what stands in a schema at random places. */
+/** Generates a writer schema, and mutates it at random positions. */
 export function randomPair(random: GeneratorValue): { readonly reader: Json; readonly writer: Json } {
   const randomBelow = (end: number): number => random(fc.nat, { max: end - 1 });
   const pick = <T>(all: readonly T[]): T => all[randomBelow(all.length)] as T;
@@ -25,7 +26,7 @@ export function randomPair(random: GeneratorValue): { readonly reader: Json; rea
       const kinds = branches.map((branch) =>
         typeof branch === 'string' ? branch : String(Object(branch).type),
       );
-      // Of each kind one, and no union: so no schema is refused.
+      // A valid union has at most one branch of each type, and no nested union.
       return branches.filter(
         (branch, index) => !Array.isArray(branch) && kinds.indexOf(kinds[index] ?? '') === index,
       );
@@ -53,7 +54,7 @@ export function randomPair(random: GeneratorValue): { readonly reader: Json; rea
     }),
   });
 
-  /** Calls for each part that may change. */
+  /** Recursively mutates a part of the schema. */
   const mutate = (part: Json): Json => {
     if (Array.isArray(part)) return randomBelow(6) ? part.map(mutate) : part.slice(randomBelow(2));
     if (typeof part === 'string')

@@ -1,8 +1,8 @@
 /**
- * Serializers of Python, Java and JavaScript with the embedded registry, with Eddy's `read` and `publish`,
- * and with each other. Each program gets `write|read URL FOLDER`, and lines of form, topic and text with tabs
- * between. `write` prints the bytes of each JSON text in hex, followed by those of a header if there is one;
- * `read` does the reverse.
+ * Tests Python, Java and JavaScript serializers with the embedded registry, with Eddy's `read` and `publish`,
+ * and with each other. Each program takes the arguments `write|read URL FOLDER`, and reads tab-separated
+ * lines of format, topic and text. `write` prints the encoding of each JSON text in hex, followed by that of
+ * a header if there is one. `read` does the reverse.
  */
 import assert from 'node:assert/strict';
 import { copyFile, cp, mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -15,7 +15,10 @@ import { compileJava, javaFlags } from '../javaPrograms.ts';
 import { ensureCachedFolder, hashContents } from '../mavenJars.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
 
-/** `header` is Avro with the schema's GUID in a header, `nested` a Protobuf message inside another. */
+/**
+ * `header` is Avro with the schema's GUID in a header. `nested` is a Protobuf message that is declared inside
+ * another.
+ */
 type MessageFormat = 'avro' | 'header' | 'json' | 'protobuf' | 'nested';
 
 interface Client {
@@ -43,8 +46,8 @@ const clients: Readonly<Record<string, Client>> = {
 };
 
 /**
- * What the other clients cannot read, with any registry. KafkaJS writes no message indexes, and Confluent's
- * JavaScript client does not count the entries of maps in them.
+ * Topics that the other clients cannot read, with any registry. KafkaJS writes no message indexes, and
+ * Confluent's JavaScript client does not count map entry types in them.
  */
 const incompatibleTopics = new Set(['kafkajs-protobuf', 'confluentjs-nested']);
 
@@ -60,7 +63,7 @@ describe('clients of the embedded schema registry', function () {
   let server: KafkaServer;
   let folder: string;
   let url: string;
-  /** By client. */
+  /** The encoded messages, by client name. */
   const written = new Map<string, readonly Line[]>();
 
   before(async () => {
@@ -120,8 +123,8 @@ describe('clients of the embedded schema registry', function () {
   }
 
   /**
-   * Eddy shows the client's message, and publishes the same value with the client's schema.
-   * @returns Eddy's message
+   * Checks that Eddy decodes the client's message, and publishes the same value with the client's schema.
+   * Returns Eddy's message.
    */
   async function roundTripThroughEddy({ form, topic, text }: Line): Promise<Line> {
     const [value, ...headers] = text
@@ -144,7 +147,7 @@ describe('clients of the embedded schema registry', function () {
   }
 
   for (const form of ['avro', 'json', 'protobuf']) {
-    it(`gives all clients the same id for ${form}`, () => {
+    it(`assigns all clients the same schema ID for ${form}`, () => {
       const lines = [...written.values()]
         .flat()
         .filter((line) => line.form === form && !incompatibleTopics.has(line.topic));
@@ -153,7 +156,7 @@ describe('clients of the embedded schema registry', function () {
   }
 
   for (const [name, client] of Object.entries(clients)) {
-    it(`${name} reads what all clients write`, async () => {
+    it(`${name} reads the messages of all clients`, async () => {
       const isReadable = ({ form, topic }: Line): boolean =>
         incompatibleTopics.has(`${name}-${form}`)
           ? topic === `${name}-${form}`
@@ -163,7 +166,7 @@ describe('clients of the embedded schema registry', function () {
 
     it(`${name} and Eddy read each other's messages`, async () => {
       const published = await Promise.all((written.get(name) ?? []).map(roundTripThroughEddy));
-      // Eddy counts as Python does.
+      // Eddy counts message indexes as the Python client does.
       await assertReads(
         client,
         published.filter(({ topic }) => topic !== 'confluentjs-nested'),

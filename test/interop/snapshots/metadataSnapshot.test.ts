@@ -1,4 +1,4 @@
-/** Apache Kafka's own reader makes the same image of a snapshot that Eddy wrote. */
+/** Checks that Apache Kafka loads the same metadata image from a snapshot that Eddy wrote. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import { TestCluster } from '../../unit/broker/testCluster.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { resolveJars } from '../mavenJars.ts';
 
-/** Kafka's names of checkpoint files: the offset in 20 digits, the epoch in 10. */
+/** Returns Kafka's name for a checkpoint file: a 20-digit offset and a 10-digit epoch. */
 function fileName(offset: number, epoch: number): string {
   return `${String(offset).padStart(20, '0')}-${String(epoch).padStart(10, '0')}.checkpoint`;
 }
@@ -18,7 +18,7 @@ function fileName(offset: number, epoch: number): string {
 describe('a metadata snapshot in Apache Kafka', function () {
   this.timeout(180_000);
 
-  it('holds the same brokers, topics, partitions and configs', async () => {
+  it('contains the same brokers, topics, partitions and configs', async () => {
     const test = TestCluster.started({
       configs: { 'metadata.log.max.record.bytes.between.snapshots': '1000' },
     });
