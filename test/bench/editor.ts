@@ -9,7 +9,7 @@ import { Worker } from 'node:worker_threads';
 import kafkajs from 'kafkajs';
 import { packageExtension } from '../../scripts/package.ts';
 import type { ControlEvent, ControlRequest } from '../../src/server/control.ts';
-import { mebibyte, mebibytes, milliseconds, printHeading, say } from './say.ts';
+import { mebibyte, mebibytes, milliseconds, printHeading, say } from './resultTable.ts';
 
 const payloadBytes = 100 * mebibyte;
 const batchBytes = 64 * 1024;

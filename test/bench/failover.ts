@@ -10,9 +10,9 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
-import { requestOnce } from './ask.ts';
-import { medianAndSpread, printHeading, say } from './say.ts';
-import { startInProcessCluster } from './startForBench.ts';
+import { requestOnce } from './rawConnection.ts';
+import { medianAndSpread, printHeading, say } from './resultTable.ts';
+import { startInProcessCluster } from './startInProcessCluster.ts';
 
 /** The cluster under test: Eddy, or Apache Kafka for comparison. */
 interface KillableCluster {

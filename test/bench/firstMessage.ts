@@ -12,9 +12,9 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compileJava, javaFlags } from '../interop/javaPrograms.ts';
-import { requestOnce } from './ask.ts';
 import { startEddy, startServer } from './processes.ts';
-import { median, milliseconds, printHeading, say } from './say.ts';
+import { requestOnce } from './rawConnection.ts';
+import { median, milliseconds, printHeading, say } from './resultTable.ts';
 
 interface Cluster {
   /** `host:port,…` */

@@ -8,7 +8,7 @@ import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
 import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shopData } from '../unit/kafkaFile/service/support.ts';
-import { median, milliseconds, printGrowthRow, printHeading, say } from './say.ts';
+import { median, milliseconds, printGrowthRow, printHeading, say } from './resultTable.ts';
 
 const megabyte = 1_000_000;
 const smallBytes = megabyte / 2;

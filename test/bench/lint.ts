@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { generatedFolders, generateFolder } from './lintFolders.ts';
 import { measureLint, measureLongFiles } from './lintLongFiles.ts';
-import { mebibyte, mebibytes, median, milliseconds, printHeading, say } from './say.ts';
+import { mebibyte, mebibytes, median, milliseconds, printHeading, say } from './resultTable.ts';
 
 const rounds = 3;
 const cli = process.env.EDDY_CLI ?? join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');

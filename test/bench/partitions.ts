@@ -12,9 +12,9 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { connectRaw } from './ask.ts';
-import { mebibyte, say } from './say.ts';
-import { startInProcessCluster } from './startForBench.ts';
+import { connectRaw } from './rawConnection.ts';
+import { mebibyte, say } from './resultTable.ts';
+import { startInProcessCluster } from './startInProcessCluster.ts';
 
 type Measurements = Readonly<Record<string, number>>;
 

@@ -6,7 +6,7 @@ import { fetchApi } from '../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { requestOnce } from './ask.ts';
+import { requestOnce } from './rawConnection.ts';
 
 /** A topic with one partition. Benchmarks create it with the `--topic` option. */
 export const topic = 'bench';

@@ -11,8 +11,8 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
-import { requestOnce } from './ask.ts';
-import { medianAndSpread, say } from './say.ts';
+import { requestOnce } from './rawConnection.ts';
+import { medianAndSpread, say } from './resultTable.ts';
 
 const runs = 3;
 const partitions = 4;

@@ -3,7 +3,7 @@
  * on one core.
  */
 import { simulate } from '../simulation/clusterSimulator.ts';
-import { printHeading, say } from './say.ts';
+import { printHeading, say } from './resultTable.ts';
 
 const seeds = 6;
 const durationMs = 20_000;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { cpuSeconds, startEddy, startProcess } from './processes.ts';
 import { replay } from './replay.ts';
 import { fetchRequest, findLeaderPort, produceRequest, topic } from './requests.ts';
-import { median, printHeading, say } from './say.ts';
+import { median, printHeading, say } from './resultTable.ts';
 
 const rounds = 5;
 const kibibyte = 1_024;

@@ -9,8 +9,8 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { requestOnce } from './ask.ts';
-import { mebibytes, medianAndSpread, say } from './say.ts';
+import { requestOnce } from './rawConnection.ts';
+import { mebibytes, medianAndSpread, say } from './resultTable.ts';
 
 const batches = 1_000;
 const recordsInBatch = 1_000;

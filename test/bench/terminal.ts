@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startEddy } from './processes.ts';
-import { median, milliseconds, printHeading, say } from './say.ts';
+import { median, milliseconds, printHeading, say } from './resultTable.ts';
 
 const count = 100_000;
 const rounds = 5;

@@ -16,7 +16,7 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { updateFeaturesApi } from '../../src/protocol/messages/updateFeatures.ts';
 import { batchPositions, batchView } from '../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../src/protocol/records.ts';
-import { requestOnce } from '../bench/ask.ts';
+import { requestOnce } from '../bench/rawConnection.ts';
 
 const timeoutMs = 30_000;
 

@@ -10,7 +10,7 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { splitLines } from './command.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 
 /** For each client version, the folder whose pom.xml provides it. */
 const clients = { '4.4': 'java-client', '3.9': 'apache-kafka-3.9', '2.8': 'apache-kafka-2.8' } as const;

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { cleanUp } from '../../conformance/support.ts';
+import { defineClientScenarios, type ScenarioClient } from './clientScenarios.ts';
 import { isInstalled, run } from './command.ts';
-import { defineClientScenarios, type ScenarioClient } from './everyClient.ts';
 
 const folder = join(import.meta.dirname, '../go');
 

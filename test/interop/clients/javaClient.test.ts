@@ -8,7 +8,7 @@ import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { splitLines } from './command.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 
 describe('Java client', function () {
   this.timeout(180_000);

@@ -8,7 +8,7 @@ import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';
 import { splitLines } from './command.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 
 const pom = join(import.meta.dirname, '../java-tools/pom.xml');
 

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import kafkajs, { type EachBatchPayload, type Message } from 'kafkajs';
 import { connectConsumer, connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { type CleanUp, cleanUp } from '../../conformance/support.ts';
-import { type ClientAction, defineClientScenarios } from './everyClient.ts';
+import { type ClientAction, defineClientScenarios } from './clientScenarios.ts';
 
 const codecs = {
   none: kafkajs.CompressionTypes.None,

@@ -4,7 +4,7 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { isInstalled, run, splitLines } from './command.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 
 describe('kcat', function () {
   this.timeout(120_000);

@@ -7,8 +7,8 @@ import { bootstrapServers } from '../../conformance/cluster.ts';
 import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { pythonFolder, pythonWithClients } from '../pythonEnvironment.ts';
+import { defineClientScenarios } from './clientScenarios.ts';
 import { isInstalled, run, splitLines } from './command.ts';
-import { defineClientScenarios } from './everyClient.ts';
 
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 

@@ -8,7 +8,7 @@ import { connectProducer, createTopic, readAll, texts } from '../../conformance/
 import { cleanUp, unique } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 import { splitLines } from './command.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 
 describe('Spring Boot', function () {
   this.timeout(300_000);

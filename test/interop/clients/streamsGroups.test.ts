@@ -12,7 +12,7 @@ import {
 } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { compileJava, findJarVersion } from '../javaPrograms.ts';
-import { createFeatureRecorder } from './witness.ts';
+import { createFeatureRecorder } from './featureRecorder.ts';
 import { WordCount } from './wordCount.ts';
 
 const words = ['red', 'green', 'blue', 'white'];

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, expectFailure, unique } from '../../conformance/support.ts';
-import { allow, createClient, plainLogin } from './guardedKafka.ts';
+import { allow, createClient, plainLogin } from './securedKafka.ts';
 
 describe('ACLs on Apache Kafka', function () {
   this.timeout(60_000);

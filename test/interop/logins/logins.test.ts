@@ -12,7 +12,7 @@ import {
   loginAddress,
   plainLogin,
   sessionLifetimeMs,
-} from './guardedKafka.ts';
+} from './securedKafka.ts';
 
 describe("authentication of Eddy's client with Apache Kafka", function () {
   this.timeout(60_000);

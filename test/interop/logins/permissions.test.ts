@@ -5,7 +5,7 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { TopicPartition } from '../../../src/client/model.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
-import { allow, createClient, plainLogin } from './guardedKafka.ts';
+import { allow, createClient, plainLogin } from './securedKafka.ts';
 
 describe('a user with limited permissions on Apache Kafka', function () {
   this.timeout(60_000);

@@ -6,7 +6,7 @@
 import { startEddy } from './processes.ts';
 import { replay } from './replay.ts';
 import { findLeaderPort, produceRequest, topic } from './requests.ts';
-import { median, milliseconds, printHeading, say } from './say.ts';
+import { median, milliseconds, printHeading, say } from './resultTable.ts';
 
 const batches = 200_000;
 const requestsInFlight = 64;

@@ -7,10 +7,10 @@
 import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
 import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
-import { requestOnce } from './ask.ts';
 import { PerformanceTools } from './performanceTools.ts';
 import { cpuSeconds, peakResidentBytes, startEddy } from './processes.ts';
-import { mebibytes, median, milliseconds, printHeading, say } from './say.ts';
+import { requestOnce } from './rawConnection.ts';
+import { mebibytes, median, milliseconds, printHeading, say } from './resultTable.ts';
 
 interface MeasuredCluster {
   /** `host:port,…` */

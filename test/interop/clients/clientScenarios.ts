@@ -8,7 +8,7 @@ import { createTopic } from '../../conformance/kafkajs/clients.ts';
 import { connectCoordinator } from '../../conformance/raw/topics.ts';
 import { type CleanUp, unique } from '../../conformance/support.ts';
 import { splitLines } from './command.ts';
-import { createFeatureRecorder, type FeatureRecorder } from './witness.ts';
+import { createFeatureRecorder, type FeatureRecorder } from './featureRecorder.ts';
 
 /**
  * The actions of a client program:
