@@ -26,7 +26,7 @@ const javaTopics =
   'package demo.names;\npublic class Topics {\n  public static final String LETTERS = "letters";\n}\n';
 
 const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> = {
-  'TypeScript: an import by name, also by another name': [
+  'TypeScript: named and aliased imports': [
     {
       'src/send.ts': `${producerTs}import { LETTERS, PARCELS as P } from './names/topics';\n${sendTs('LETTERS')}${sendTs('P')}`,
       'src/names/topics.ts':
@@ -34,7 +34,7 @@ const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> =
     },
     ['src/names/topics.ts:1 letters', 'src/names/topics.ts:2 parcels'],
   ],
-  'TypeScript: an object through an index file, and a whole module': [
+  'TypeScript: a re-exported object and a namespace import': [
     {
       'src/send.ts': `${producerTs}import { Topics } from './names';\nimport * as more from './more';\n${sendTs('Topics.letters')}${sendTs('more.STAMPS')}`,
       'src/names/index.ts': "export * from './topics';\n",
@@ -43,14 +43,14 @@ const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> =
     },
     ['src/more.ts:1 stamps', 'src/names/topics.ts:2 letters', 'src/names/topics.ts:3 parcels'],
   ],
-  'JavaScript: what a module exports without a name': [
+  'JavaScript: module.exports': [
     {
       'send.js': `${producerTs}const topics = require('./topics');\n${sendTs('topics.letters')}`,
       'topics.js': "module.exports = {\n  letters: 'letters',\n};\n",
     },
     ['topics.js:2 letters'],
   ],
-  'TypeScript: a file of the same name elsewhere is not meant': [
+  'TypeScript: ignores a file with the same name in another folder': [
     {
       'a/send.ts': `${producerTs}import { LETTERS } from './topics';\n${sendTs('LETTERS')}`,
       'a/topics.ts': "export const LETTERS = 'letters';\n",
@@ -58,14 +58,14 @@ const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> =
     },
     ['a/topics.ts:1 letters'],
   ],
-  'TypeScript: a name is put together from what another file has': [
+  'TypeScript: a name concatenated from an imported constant': [
     {
       'send.ts': `${producerTs}import { PREFIX } from './prefix';\n${sendTs("PREFIX + '.letters'")}`,
       'prefix.ts': "export const PREFIX = 'post';\n",
     },
     ['send.ts:4 post.letters'],
   ],
-  'TypeScript: a constant of a constant of another file': [
+  'TypeScript: a chain of imported constants': [
     {
       'send.ts': `${producerTs}import { LETTERS } from './topics';\n${sendTs('LETTERS')}`,
       'topics.ts': "import { ALL } from './all';\nexport const LETTERS = ALL.letters;\n",
@@ -73,7 +73,7 @@ const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> =
     },
     ['all.ts:1 letters'],
   ],
-  'TypeScript: all of an enum, through a field and the class above': [
+  'TypeScript: all values of an enum, passed to a field of a base class': [
     {
       'topics.ts': "export enum Topics {\n  Letters = 'letters',\n  Parcels = 'parcels',\n}\n",
       'setup.ts': `import { Kafka } from 'kafkajs';
@@ -96,7 +96,7 @@ export class Setup extends Base {
     },
     ['names/Topics.java:3 letters'],
   ],
-  'C#: an attribute whose class another file has': [
+  'C#: an attribute whose class is in another file': [
     {
       'Post.cs': `using Confluent.Kafka;
 class SentToAttribute(string topic) : Attribute { public string Topic { get; } = topic; }
@@ -109,7 +109,7 @@ class Post(IProducer<string, string> producer) {
     },
     ['Letter.cs:1 letters'],
   ],
-  'Scala: an object of a package that is said in two parts': [
+  'Scala: an object in a chained package clause': [
     {
       'Post.scala': `package demo.post
 import demo.names.Topics
@@ -129,15 +129,15 @@ class Post(producer: KafkaProducer[String, String]) {
     },
     ['names/Topics.java:3 letters'],
   ],
-  'Java: all of a package': [
+  'Java: a wildcard import': [
     { 'Post.java': javaSender('import demo.names.*;', 'Topics.LETTERS'), 'names/Topics.java': javaTopics },
     ['names/Topics.java:3 letters'],
   ],
-  'Java: a class of another package that nobody imports is not meant': [
+  'Java: ignores a class in another package that is not imported': [
     { 'Post.java': javaSender('', 'Topics.LETTERS'), 'names/Topics.java': javaTopics },
     [],
   ],
-  'Kotlin: a constant outside of any class': [
+  'Kotlin: a top-level constant': [
     {
       'Post.kt':
         'package demo\nimport org.apache.kafka.clients.producer.ProducerRecord\nfun record() = ProducerRecord<String, String>(LETTERS, "hello")\n',
@@ -162,7 +162,7 @@ class Post(producer: KafkaProducer[String, String]) {
     },
     ['names/names.go:2 letters'],
   ],
-  'Python: a name from a module beside, and a module as a whole': [
+  'Python: a relative import and a module import': [
     {
       'post/send.py':
         'from confluent_kafka import Producer\nfrom .topics import LETTERS\nfrom post import more\nproducer = Producer({})\nproducer.produce(LETTERS, b"x")\nproducer.produce(more.PARCELS, b"x")\n',
@@ -179,7 +179,7 @@ class Post(producer: KafkaProducer[String, String]) {
     },
     ['Topics.php:4 letters'],
   ],
-  'Ruby: a module is known everywhere': [
+  'Ruby: a global module': [
     {
       'send.rb': "require 'kafka'\nKafka.new([]).producer.produce('x', topic: Topics::LETTERS)\n",
       'lib/topics.rb': "module Topics\n  LETTERS = 'letters'\nend\n",
@@ -198,7 +198,7 @@ class Post(producer: KafkaProducer[String, String]) {
 
 /** Variables of the environment, which configuration sets. */
 const lookups: Readonly<Record<string, readonly [Files, readonly string[]]>> = {
-  'Python and an env file, whatever the variable is called': [
+  'Python and an env file, with any variable name': [
     {
       'app.py':
         'import os\nfrom confluent_kafka import Consumer\nconsumer = Consumer({})\nconsumer.subscribe([os.environ["LEDGER_REPLY"], os.getenv("LEDGER_ASKED", "asked")])\n',
@@ -225,7 +225,7 @@ const lookups: Readonly<Record<string, readonly [Files, readonly string[]]>> = {
 };
 
 const wrappers: Readonly<Record<string, readonly [Files, readonly string[]]>> = {
-  'a method, where the type is said': [
+  'a wrapper method on a receiver with a declared type': [
     {
       'bus.ts': `import { Producer } from 'kafkajs';\nexport class Bus {\n  constructor(private readonly producer: Producer) {}\n  publish(topic: string, text: string) { return this.producer.send({ topic, messages: [{ value: text }] }); }\n}\n`,
       'orders.ts':
@@ -236,7 +236,7 @@ const wrappers: Readonly<Record<string, readonly [Files, readonly string[]]>> = 
     },
     ['orders.ts:4 orders'],
   ],
-  'a method that callers know from an interface': [
+  'a wrapper method that is called through an interface': [
     {
       'src/Bus.java': 'package demo;\npublic interface Bus { void publish(String topic, String text); }\n',
       'src/KafkaBus.java': `package demo;
@@ -252,7 +252,7 @@ public class KafkaBus implements Bus {
     },
     ['src/Shop.java:4 orders'],
   ],
-  'a function around a function': [
+  'nested wrapper functions': [
     {
       'kafka.py':
         'from confluent_kafka import Producer\nproducer = Producer({})\ndef send(topic, value):\n    producer.produce(topic, value)\n',
@@ -262,7 +262,7 @@ public class KafkaBus implements Bus {
     },
     ['shop.py:2 orders'],
   ],
-  'a constant of a third file is handed over': [
+  'a wrapper that receives a constant from a third file': [
     {
       'bus.go':
         'package bus\nimport "github.com/segmentio/kafka-go"\nfunc Open(topic string) *kafka.Reader { return kafka.NewReader(kafka.ReaderConfig{Topic: topic}) }\n',
@@ -284,7 +284,7 @@ describe('topic names across files', () => {
     it(what, async () => {
       folder.write(files);
       assert.deepEqual(await names(), expected);
-      assert.deepEqual(await names(), expected, 'at the second look');
+      assert.deepEqual(await names(), expected, 'in the second scan');
     });
   }
 

@@ -278,13 +278,9 @@ describe('lint on the command line', () => {
         ['--format=xml', '.'],
         /expected text, json, sarif, asyncapi, mermaid, got "xml"/,
       ],
-      ['an unknown gravity', ['--fail-on=bad', '.'], /error, warning, info or hint/],
-      ['a path that is not there', ['nowhere'], /file or folder not found: nowhere/],
-      [
-        'a config that is not there',
-        ['--config', 'nowhere.json', '.'],
-        /cannot read the configuration nowhere\.json/,
-      ],
+      ['an unknown severity', ['--fail-on=bad', '.'], /error, warning, info or hint/],
+      ['a missing path', ['nowhere'], /file or folder not found: nowhere/],
+      ['a missing config', ['--config', 'nowhere.json', '.'], /cannot read the configuration nowhere\.json/],
     ];
     for (const [what, args, says] of badUses) {
       it(`is 2 for ${what}, and the next step is said`, async () => {

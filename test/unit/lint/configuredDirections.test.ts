@@ -58,7 +58,7 @@ describe('directions in configuration', () => {
       ['writes packed'],
     ],
     [
-      'a binding of a RabbitMQ binder is no topic',
+      'a binding of a RabbitMQ binder is not a topic',
       stream(
         'binders.jobs.type=rabbit',
         'binders.events.type=kafka',

@@ -32,7 +32,7 @@ describe('the corpus of the linter', () => {
       assert.ok(recall >= leastRecall && precision >= leastPrecision, `\n${differences.join('\n')}`);
       const withNames = new Set(expected.map(fileOf));
       const inNegative = wrong.filter((one) => !withNames.has(fileOf(one)));
-      assert.deepEqual(inNegative, [], 'names in files that hold none');
+      assert.deepEqual(inNegative, [], 'names were found in files that contain none');
     });
   }
 });

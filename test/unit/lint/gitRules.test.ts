@@ -89,10 +89,7 @@ describe('the files that Git leaves', () => {
       assert.deepEqual(await walked(), left());
       assert.equal((await walked()).length, files.length + 1);
       folder.write({ '.ignore': 'examples/ab*\n' });
-      assert.ok(
-        !(await walked()).includes('examples/ab.tf'),
-        'what tools are not to search is left out, tracked or not',
-      );
+      assert.ok(!(await walked()).includes('examples/ab.tf'), '.ignore also excludes tracked files');
     });
   }
 

@@ -97,7 +97,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['Till.java writes paid'],
   ],
   [
-    'an event class knows its topic',
+    'an event class declares its topic',
     {
       'Event.java': 'interface Event { String topic(); }',
       'Paid.java': 'class Paid implements Event { public String topic() { return "paid"; } }',
@@ -120,7 +120,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['Till.java writes closed', 'Till.java writes opened', 'Till.java writes paid'],
   ],
   [
-    'nested configuration properties, maps and bean expressions spell a key',
+    'nested configuration properties, maps and bean expressions resolve to a key',
     {
       'Shop.java':
         '@Getter @ConfigurationProperties(prefix = "shop") class Shop { Out out; Map<String, String> more; @Getter static class Out { String paidAt; } }',
@@ -214,7 +214,7 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['till/Till.java writes paid'],
   ],
   [
-    'an overload without a topic does not take its message for one',
+    'an overload without a topic does not treat its message as a topic',
     {
       'Bus.cs':
         'using Confluent.Kafka;\nclass Bus { public void Emit(string topic, string body, int tries = 1) => producer.Produce(topic, body); public void Emit(string body) {} }',

@@ -112,7 +112,7 @@ describe('the SARIF report', () => {
       },
     ]);
     assert.equal(fixesOf(judged('shop.order.event.created', { isVerbatim: false })), undefined);
-    assert.equal(fixesOf(judged('orders')), undefined, 'nobody can guess what the orders are about');
+    assert.equal(fixesOf(judged('orders')), undefined, 'the suggestion contains a placeholder');
   });
 
   it('has relative paths for files below the directory, encoded, and whole addresses for others', () => {

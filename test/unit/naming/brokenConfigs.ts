@@ -15,8 +15,8 @@ interface BrokenConfig {
 }
 
 export const brokenConfigs: readonly BrokenConfig[] = [
-  { what: 'nothing', text: '', path: '', says: /Invalid JSON\./, onlyRead: true },
-  { what: 'no object', text: '[]', path: '', at: '[]', says: /an object in braces/ },
+  { what: 'an empty file', text: '', path: '', says: /Invalid JSON\./, onlyRead: true },
+  { what: 'an array at the top level', text: '[]', path: '', at: '[]', says: /an object in braces/ },
   { what: 'a missing comma', text: '{ "types": [] "domains": [] }', path: '', says: /comma/, onlyRead: true },
   {
     what: 'an unknown key',
@@ -46,25 +46,30 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     at: '"orders"',
     says: /segments in braces/,
   },
-  { what: 'segments that touch', text: '{ "template": "{a}{b}" }', path: 'template', says: /separator/ },
-  { what: 'two separators', text: '{ "template": "{a}.{b}-{c}" }', path: 'template', says: /one kind/ },
-  { what: 'a segment twice', text: '{ "template": "{a}.{b}.{a}" }', path: 'template', says: /template/ },
   {
-    what: 'a template that is no text',
+    what: 'segments without a separator',
+    text: '{ "template": "{a}{b}" }',
+    path: 'template',
+    says: /separator/,
+  },
+  { what: 'two separators', text: '{ "template": "{a}.{b}-{c}" }', path: 'template', says: /one kind/ },
+  { what: 'a duplicate segment', text: '{ "template": "{a}.{b}.{a}" }', path: 'template', says: /template/ },
+  {
+    what: 'a template that is not a string',
     text: '{ "template": 1 }',
     path: 'template',
     at: '1',
     says: /template/,
   },
   {
-    what: 'a text for a list',
+    what: 'a string instead of an array',
     text: '{ "types": "event" }',
     path: 'types',
     at: '"event"',
     says: /array of strings/,
   },
   {
-    what: 'an empty text in a list',
+    what: 'an empty string in an array',
     text: '{ "domains": [""] }',
     path: 'domains',
     at: '[""]',
@@ -72,7 +77,7 @@ export const brokenConfigs: readonly BrokenConfig[] = [
   },
   { what: 'numbers in a list', text: '{ "ignore": [1] }', path: 'ignore', says: /array of strings/ },
   {
-    what: 'a baseline that is no list',
+    what: 'a baseline that is not an array',
     text: '{ "baseline": {} }',
     path: 'baseline',
     says: /array of strings/,
@@ -85,7 +90,7 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     says: /Expected one of: error/,
   },
   {
-    what: 'a service that is no text',
+    what: 'a service that is not a string',
     text: '{ "service": 1 }',
     path: 'service',
     at: '1',
@@ -98,9 +103,9 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     at: '"yes"',
     says: /true or false/,
   },
-  { what: 'segments that are no object', text: '{ "segments": [] }', path: 'segments', says: /object/ },
+  { what: 'segments that are not an object', text: '{ "segments": [] }', path: 'segments', says: /object/ },
   {
-    what: 'a segment with nothing',
+    what: 'an empty segment',
     text: '{ "segments": { "description": {} } }',
     path: 'segments',
     says: /"values".* or "pattern"/,
@@ -112,13 +117,13 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     says: /"values"/,
   },
   {
-    what: 'a pattern that is no regular expression',
+    what: 'a pattern that is not a regular expression',
     text: '{ "segments": { "description": { "pattern": "(" } } }',
     path: 'segments',
     says: /"\(" is not a valid regular expression/,
   },
   {
-    what: 'a segment that the template has not',
+    what: 'a segment that is not in the template',
     text: '{ "segments": { "descripton": { "values": ["a"] } } }',
     path: 'segments.descripton',
     at: '"descripton"',
@@ -126,13 +131,13 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     onlyRead: true,
   },
   {
-    what: 'overrides that are no list',
+    what: 'overrides that are not an array',
     text: '{ "overrides": {} }',
     path: 'overrides',
     says: /Expected an array of objects\./,
   },
   {
-    what: 'an override that is no object',
+    what: 'an override that is not an object',
     text: '{ "overrides": ["a"] }',
     path: 'overrides[0]',
     at: '"a"',

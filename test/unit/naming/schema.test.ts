@@ -87,15 +87,15 @@ describe('the schema of .eddy/naming.json', () => {
   for (const text of good) {
     it(`takes ${text}`, () => {
       assert.ok(isValid(parse(text)), JSON.stringify(isValid.errors));
-      assert.ok(taken(text), 'the reader does not');
+      assert.ok(taken(text), 'readTeamConfig rejects it');
     });
   }
 
   for (const { what, text, onlyRead } of brokenConfigs) {
     if (onlyRead === true) continue;
     it(`refuses ${what}`, () => {
-      assert.ok(!isValid(parse(text)), 'the schema takes it');
-      assert.ok(!taken(text), 'the reader takes it');
+      assert.ok(!isValid(parse(text)), 'the schema accepts it');
+      assert.ok(!taken(text), 'readTeamConfig accepts it');
     });
   }
 

@@ -53,7 +53,11 @@ describe('a team config', () => {
     assert.equal(conventionFor(config, 'src/a.ts').severity, 'hint');
     assert.equal(conventionFor(config, 'legacy/a.ts').severity, 'off');
     assert.equal(conventionFor(config, 'deep/application.yml').severity, 'off');
-    assert.equal(conventionFor(config, 'Legacy/a.ts').severity, 'hint', 'another folder, as for Git');
+    assert.equal(
+      conventionFor(config, 'Legacy/a.ts').severity,
+      'hint',
+      'paths are case-sensitive, as in Git',
+    );
     const pay = conventionFor(config, 'legacy/pay/application.yml');
     assert.deepEqual([pay.severity, pay.domains], ['hint', ['pay']]);
     assert.equal(conventionFor(config, '../legacy/a.ts'), config.convention, 'outside of the folder');
@@ -116,13 +120,13 @@ describe('a team config that cannot be used', () => {
   for (const { what, text, path, at, says } of brokenConfigs) {
     it(`says where and why: ${what}`, () => {
       const reading = readTeamConfig(text, settings);
-      assert.ok('problems' in reading, 'taken for good');
+      assert.ok('problems' in reading, 'the config was accepted');
       const [problem, ...others] = reading.problems;
       assert.ok(problem !== undefined && others.length === 0, `${reading.problems.length} problems`);
       assert.equal(problem.path, path);
       if (at !== undefined) assert.equal(text.slice(problem.start, problem.end), at);
       assert.match(toEnglish(problem.sentence), says);
-      assert.ok(problem.end > problem.start, 'there is something to underline');
+      assert.ok(problem.end > problem.start, 'the range is empty');
     });
   }
 

@@ -9,19 +9,13 @@ describe('a program that a program has written', () => {
   const generated: readonly (readonly [what: string, text: string])[] = [
     ['is minified', minified],
     ['is minified below a licence', `/* Copyright\n * of somebody.\n */\n${minified}`],
-    ['ends with the address of its map', `${source}//# sourceMappingURL=orders.js.map\n`],
+    ['ends with a source map URL', `${source}//# sourceMappingURL=orders.js.map\n`],
     [
-      'ends with its map',
+      'ends with an inline source map',
       `${source}//# sourceMappingURL=data:application/json;base64,${'eyJ2'.repeat(2_000)}`,
     ],
-    [
-      'has what webpack puts into a bundle',
-      `/******/ (() => {\nfunction __webpack_require__(id) {}\n${source}`,
-    ],
-    [
-      'has what esbuild puts into a bundle',
-      `var __commonJS = (cb, mod) => function __require() {};\n${source}`,
-    ],
+    ['contains the webpack runtime', `/******/ (() => {\nfunction __webpack_require__(id) {}\n${source}`],
+    ['contains esbuild helpers', `var __commonJS = (cb, mod) => function __require() {};\n${source}`],
   ];
   for (const [what, text] of generated) it(what, () => assert.equal(isGenerated(text), true));
 });
@@ -30,9 +24,9 @@ describe('a program that somebody has written', () => {
   const written: readonly (readonly [what: string, text: string])[] = [
     ['is short', source],
     ['is a single line', source.replaceAll('\n', ' ')],
-    ['has a picture in it', `${source}const logo = '${'iVBORw0KGgo'.repeat(1_000)}';\n`],
-    ['has JSON in it', `${source}const sample = '${'{"id":1,"call":"f(a);"},'.repeat(500)}';\n`],
-    ['speaks of maps', `${source}const end = '//# sourceMappingURL=';\n${source}`],
+    ['contains an embedded image', `${source}const logo = '${'iVBORw0KGgo'.repeat(1_000)}';\n`],
+    ['contains a long JSON string', `${source}const sample = '${'{"id":1,"call":"f(a);"},'.repeat(500)}';\n`],
+    ['mentions source maps', `${source}const end = '//# sourceMappingURL=';\n${source}`],
     ['has one long line of code', `${source.repeat(100)}${minified}`],
   ];
   for (const [what, text] of written) it(what, () => assert.equal(isGenerated(text), false));

@@ -16,9 +16,9 @@ const produce = (topic: string) => `producer.produce(${topic}, b"hello")\n`;
 const templates: Programs = {
   'a number with a width': ['a.py', `${python}${produce('"letters-%04d" % i')}`, []],
   'a number with a format': ['a.py', `${python}${produce('"letters-{:04d}".format(i)')}`, []],
-  'a template that nobody fills': ['a.py', `${python}${produce('"letters-%(region)s-%5.2f"')}`, []],
-  'a text by its place': ['a.py', `${python}${produce('"letters-%s" % region')}`, ['letters-eu']],
-  'a text by its name': [
+  'a template without arguments': ['a.py', `${python}${produce('"letters-%(region)s-%5.2f"')}`, []],
+  'a positional string argument': ['a.py', `${python}${produce('"letters-%s" % region')}`, ['letters-eu']],
+  'a named string argument': [
     'a.py',
     `${python}${produce('"letters-%(region)s" % {"region": "us"}')}`,
     ['letters-us'],
@@ -43,7 +43,7 @@ class A { void F(IProducer<string, string> producer) { producer.Produce(string.F
 const clients = 'import org.apache.kafka.clients.producer.*;\n';
 
 const assignments: Programs = {
-  'Java: a field that the constructor gives a value': [
+  'Java: a field that the constructor assigns': [
     'A.java',
     `${clients}class A { private String topic; A() { topic = "letters"; }
   void f(KafkaProducer<String, String> producer) { producer.send(new ProducerRecord<>(topic, "hello")); } }
@@ -57,7 +57,7 @@ const assignments: Programs = {
 `,
     [],
   ],
-  'Kotlin: a property that gets its value late': [
+  'Kotlin: a lateinit property': [
     'A.kt',
     `${clients}class A(private val producer: KafkaProducer<String, String>) {
   lateinit var topic: String
@@ -67,7 +67,7 @@ const assignments: Programs = {
 `,
     ['letters'],
   ],
-  'JavaScript: a variable of the module': [
+  'JavaScript: a module-level variable': [
     'a.js',
     `const { Kafka } = require('kafkajs');
 const producer = new Kafka({}).producer();
@@ -77,7 +77,7 @@ const f = () => producer.send({ topic, messages: [] });
 `,
     ['letters'],
   ],
-  'Go: a variable of the package': [
+  'Go: a package-level variable': [
     'a.go',
     `package a
 import "github.com/segmentio/kafka-go"
@@ -87,7 +87,7 @@ func f() { _ = kafka.Message{Topic: topic} }
 `,
     ['letters'],
   ],
-  'Python: a global variable, and one that is not': [
+  'Python: a global variable, but not a local one': [
     'a.py',
     `${python}topic = None
 other = None
@@ -142,7 +142,7 @@ class B { String topic = "a-text"; }
 const kafkajs = "import { Kafka } from 'kafkajs';\nconst producer = new Kafka({}).producer();\n";
 
 const lists: Programs = {
-  'Java: a method that is handed over by its name': [
+  'Java: a method reference': [
     'A.java',
     `${clients}class A { KafkaProducer<String, String> producer;
   void publish(String topic) { producer.send(new ProducerRecord<>(topic, "hello")); }
@@ -150,7 +150,7 @@ const lists: Programs = {
 `,
     ['letters', 'parcels'],
   ],
-  'TypeScript: a function that is handed over by its name': [
+  'TypeScript: a function reference': [
     'a.ts',
     `${kafkajs}const publish = (topic: string) => producer.send({ topic, messages: [] });
 ['letters', 'parcels'].map(publish);
@@ -159,12 +159,12 @@ const lists: Programs = {
 `,
     ['letters', 'parcels'],
   ],
-  'Python: a lambda that map gets': [
+  'Python: a lambda passed to map': [
     'a.py',
     `${python}list(map(lambda t: producer.produce(t, b"x"), ["letters"]))\n`,
     ['letters'],
   ],
-  'Go: a function that a variable holds': [
+  'Go: a function stored in a variable': [
     'a.go',
     `package a
 import "github.com/segmentio/kafka-go"
@@ -184,7 +184,7 @@ producer.send({ topic: path.join('shop', 'a-text'), messages: [] });
     `${python}${produce('".".join(["shop", "letters"])')}`,
     ['shop.letters'],
   ],
-  'Kotlin: objects that a class makes': [
+  'Kotlin: objects of a sealed class': [
     'A.kt',
     `${clients}class A(val producer: KafkaProducer<String, String>) {
   fun f() = producer.send(ProducerRecord(Topic.Letters.id, "hello"))
@@ -196,7 +196,7 @@ sealed class Topic(val id: String) {
 `,
     ['letters'],
   ],
-  'Python: an attribute that a class leaves open': [
+  'Python: an attribute that a subclass overrides': [
     'a.py',
     `${python}class Base:
   topic = None
@@ -213,7 +213,7 @@ import org.springframework.kafka.core.KafkaTemplate
 `;
 
 const receivers: Programs = {
-  'Kotlin: what a lambda is applied to': [
+  'Kotlin: the receiver of a scope function': [
     'A.kt',
     `${kotlin}fun open(props: Properties) = KafkaConsumer<String, String>(props).apply { subscribe(listOf("letters")) }
 fun more(consumer: KafkaConsumer<String, String>) {
@@ -223,7 +223,7 @@ fun more(consumer: KafkaConsumer<String, String>) {
 `,
     ['letters', 'parcels', 'stamps'],
   ],
-  'Kotlin: a function of the file is called in such a lambda': [
+  'Kotlin: a local wrapper called in a scope function': [
     'A.kt',
     `${kotlin}class Post(private val template: KafkaTemplate<String, String>) {
   fun publish(topic: String) = template.send(topic, "hello")
@@ -237,7 +237,7 @@ fun more(consumer: KafkaConsumer<String, String>) {
     `${kotlin}fun f(bus: EventBus) = bus.apply { subscribe("letters") }\n`,
     [],
   ],
-  "C#: the key that a producer of the program's own takes": [
+  'C#: the key parameter of a custom producer is not a topic': [
     'A.cs',
     `using Confluent.Kafka;
 class LetterProducer(IProducer<string, string> producer) {
@@ -248,7 +248,7 @@ class Test { Task Sends(IProducer<string, string> inner) => new LetterProducer(i
 `,
     ['letters'],
   ],
-  'Java: a producer of the program that has no body here': [
+  'Java: a custom producer interface without an implementation': [
     'A.java',
     `import org.springframework.kafka.core.KafkaTemplate;
 interface LetterTemplate { void send(String where, String letter); }
@@ -265,7 +265,7 @@ class Post(IProducer<string, string> producer) {
 `;
 
 const attributes: Programs = {
-  "C#: by its class's constructor": [
+  'C#: a constructor argument': [
     'A.cs',
     `${sender('letter.GetType().GetCustomAttributes(true).OfType<SentToAttribute>().Single().Topic')}
 class SentToAttribute : Attribute {
@@ -277,7 +277,7 @@ class SentToAttribute : Attribute {
 `,
     ['letters'],
   ],
-  'C#: by a property': [
+  'C#: a property': [
     'A.cs',
     `${sender('typeof(Letter).GetCustomAttribute<SentToAttribute>()?.Topic')}
 class SentToAttribute : Attribute { public string Topic { get; set; } public string Key { get; set; } }
@@ -285,7 +285,7 @@ class SentToAttribute : Attribute { public string Topic { get; set; } public str
 `,
     ['letters'],
   ],
-  'Java: an annotation of the program, also with its default': [
+  'Java: a custom annotation, including its default': [
     'A.java',
     `import org.springframework.kafka.core.KafkaTemplate;
 @interface SentTo { String value(); String key() default "a-key"; String copy() default "copies"; }
@@ -299,7 +299,7 @@ class A { void f(KafkaTemplate<String, Object> template, Object letter) {
 `,
     ['copies', 'letters', 'parcels'],
   ],
-  'Kotlin: an annotation of the program': [
+  'Kotlin: a custom annotation': [
     'A.kt',
     `import org.springframework.kafka.core.KafkaTemplate
 annotation class SentTo(val topic: String)
@@ -310,7 +310,7 @@ class A(private val template: KafkaTemplate<String, Any>) {
 `,
     ['letters'],
   ],
-  'C#: by a cast': [
+  'C#: an attribute obtained by a cast': [
     'A.cs',
     `${sender('((SentToAttribute)Attribute.GetCustomAttribute(type, typeof(SentToAttribute))).Topic')}
 class SentToAttribute(string topic) : Attribute { public string Topic { get; } = topic; }
@@ -331,7 +331,7 @@ class A { void f(StreamsBuilder builder, Topology topology) {
 `,
     ['streets', 'towns'],
   ],
-  'a strategy of Spark': [
+  'a Spark consumer strategy': [
     'A.java',
     `import org.apache.spark.streaming.kafka010.ConsumerStrategies;
 class A { Object f(Map<String, Object> settings) {
@@ -346,12 +346,12 @@ class A { Object f(Map<String, Object> settings) {
 
 const all = {
   'templates of topic names': templates,
-  'names that get their value in another function': assignments,
-  'names that the classes made of one say': abstracts,
+  'names assigned in another function': assignments,
+  'names defined by subclasses': abstracts,
   'names in lists, functions and objects': lists,
-  'what a method is called on': receivers,
-  'topics in attributes of the program': attributes,
-  'topic names of the JVM’s libraries': jvm,
+  'method receivers': receivers,
+  'topics in custom attributes and annotations': attributes,
+  'topic names in JVM libraries': jvm,
 };
 for (const [title, programs] of Object.entries(all)) {
   describe(title, () => {

@@ -157,7 +157,7 @@ case object Stamps extends Kind("stamps")
 `,
     ['letters', 'parcels', 'returns', 'stamps'],
   ],
-  'parameters, defaults, settings and names put together': [
+  'parameters, defaults, settings and interpolated names': [
     `${producer}  def publish(topic: String = "fallback") = producer.send(new ProducerRecord(topic, "value"))
   publish("given")
   case class Settings(topic: String = "of-settings")
@@ -189,7 +189,7 @@ ${send('s"letters-$region-put-together"')}${send('if (isNew) "created" else "cha
 `,
     ['a1', 'a2', 'b1', 'b2', 'c1', 'c2', 'd1', 'e1', 'f1', 'f2'],
   ],
-  'members that a trait leaves open, maps by key, and an Enumeration': [
+  'abstract members, map lookups, and an Enumeration': [
     `${producer}${send('topics("a")')}${send('name')}${send('Topics.Stamps.toString')}  val topics = Map("a" -> "letters")
   def name: String
 }
@@ -198,7 +198,7 @@ object Topics extends Enumeration { val Stamps = Value("stamps") }
 `,
     ['letters', 'parcels', 'stamps'],
   ],
-  'Scala 3 without brackets': [
+  'Scala 3 without braces': [
     `import org.apache.kafka.clients.producer.*
 
 object Main:
@@ -230,13 +230,13 @@ object Main { Source(List("a")).to("b"); system.eventStream.subscribe(self, "let
   println("letters")
 }
 `,
-  'a name that nobody can tell': `${producer}${send('s"letters-$region"')}${send('config.getString("kafka.topic")')}${send('args(0)')}}
+  'a name that is only known at runtime': `${producer}${send('s"letters-$region"')}${send('config.getString("kafka.topic")')}${send('args(0)')}}
 `,
-  'a text that a method changes': `${producer}  val name = "Letters"\n${send('name.toLowerCase')}}\n`,
+  'a string that a method transforms': `${producer}  val name = "Letters"\n${send('name.toLowerCase')}}\n`,
   'collections and options of a stream': `import org.apache.kafka.streams.scala.StreamsBuilder
 object Main { val parts = Source.single("letter").to(Sink.ignore); names.to(List); (1 to 3).toList; text.split("letters") }
 `,
-  'the name of an argument is no variable': `${producer}  log(topic = "not-this")
+  'a named argument, which is not a variable': `${producer}  log(topic = "not-this")
 ${send('topic')}}
 `,
 };

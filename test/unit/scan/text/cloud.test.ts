@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names of Amazon MSK', () => {
   itFinds([
     [
-      'in CloudFormation and SAM, beside topics of SNS',
+      'in CloudFormation and SAM, but not SNS topics',
       'template.yaml',
       `Resources:
   Handler:
@@ -44,7 +44,7 @@ describe('topic names of Amazon MSK', () => {
 describe('topic names of operators and charts', () => {
   itFinds([
     [
-      'Dapr, where the broker’s name says Kafka',
+      'in Dapr, if the pubsub name contains Kafka',
       'subscription.yaml',
       `apiVersion: dapr.io/v2alpha1
 kind: Subscription
@@ -55,7 +55,7 @@ kind: Subscription
 spec: { topic: b1, pubsubname: pubsub }`,
     ],
     [
-      'kafka-gitops, where no word says Kafka',
+      'in kafka-gitops, which does not mention Kafka',
       'state.yaml',
       `settings: { topics: { defaults: { replication: 3 } } }
 topics:
@@ -63,12 +63,12 @@ topics:
   «a2»: { partitions: 6 }`,
     ],
     [
-      'but no topics of a forum',
+      'but not forum topics',
       'forum.yaml',
       'topics:\n  b1: { count: 6, pinned: true }\n  b2: 3\n  b3: { title: b4 }',
     ],
     [
-      'Bitnami’s chart beside that of another broker',
+      'in Bitnami’s chart, but not for another broker',
       'values.yaml',
       'rabbitmq: { topics: [b1] }\nkafka:\n  provisioning:\n    topics:\n      - name: «a1»',
     ],

@@ -14,7 +14,7 @@ describe('topic names under their keys', () => {
       'spring.kafka.client-id=a\nkafkaTopic1=«a1»\nkafka.topic-2=«a2»\nkafka.topicName3=«a3»\n',
     ],
     [
-      'beside the settings of Kafka, but not what else is said of one topic',
+      'next to Kafka settings, but not other properties of a topic',
       'config.yaml',
       'kafka: { brokers: ["kafka:9092"] }\ntopics: { letters: «letter-events» }\ntopic: { collection: a.b }\n',
     ],
@@ -30,7 +30,7 @@ describe('topic names under their keys', () => {
     ],
     ['in examples', 'app.properties.example', 'kafka.topic=«letters»\n'],
     [
-      'in groups, but not what else is said of a topic',
+      'in groups, but not other properties of a topic',
       'application.yml',
       `app:
   kafka:
@@ -39,7 +39,7 @@ describe('topic names under their keys', () => {
       parcel: { name: «parcel.sent», owner: team.parcels }`,
     ],
     [
-      'beside a type in a line of its own, also of an appender',
+      'next to a sibling type key, also for an appender',
       'log4j2.properties',
       `out.type = kafka
 out.topic = «a1»
@@ -50,7 +50,7 @@ appender.log.topic = «a2»
 logger.topic = debugger`,
     ],
     [
-      'but no words for a name, and no names of types',
+      'but not placeholders or type names',
       'api.json',
       `{"kafka": {
         "topic": "topic", "topics": "TOPIC_NAME",
@@ -58,12 +58,12 @@ logger.topic = debugger`,
       }}`,
     ],
     [
-      'also of Quarkus, where they have dots',
+      'in Quarkus keys, including names with dots',
       'application.properties',
       'quarkus.kafka.devservices.topic-partitions.«shop.letters»=3',
     ],
     [
-      'but nothing of a service or a job that is called so',
+      'but not in a service or job named kafka-topics',
       'compose.yaml',
       `services:
   kafka-topics:
@@ -96,7 +96,7 @@ describe('what is about Kafka, and no configuration of it, has no topic names', 
     ],
     ['a site', 'mkdocs.yml', 'site_name: Kafka\nnav:\n  - Kafka: kafka.md\n  - Topics: topics.md\n'],
     [
-      'but an address or a class tells a configuration',
+      'but a broker address marks a file as configuration',
       'app.json',
       '{"brokers": ["kafka:9092"], "topic": "«letters»"}',
     ],
@@ -137,7 +137,7 @@ describe('topic names in files within files', () => {
   app.properties: "kafka.acks=all\\nkafka.topic=«parcels»\\n"`,
     ],
     [
-      'but none in what is said to people',
+      'but not in descriptions and notes',
       'chart.yaml',
       `kafka: {}
 description: |
@@ -153,7 +153,7 @@ notes: |
 describe('topic names in texts that are not written as they read', () => {
   itFinds([
     [
-      'YAML in double quotes with lines that go on',
+      'YAML in double quotes with line continuations',
       'compose.yaml',
       `command: "bash -c 'echo one && \\
     kafka-topics --create --topic «letters» && \\

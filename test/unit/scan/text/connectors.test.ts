@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names in a connector', () => {
   itFinds([
     [
-      'where no word says Kafka',
+      'that does not mention Kafka',
       'sink.json',
       `{"name": "a", "config": {
         "connector.class": "io.debezium.connector.jdbc.JdbcSinkConnector",
@@ -27,7 +27,7 @@ describe('topic names in a connector', () => {
       }`,
     ],
     [
-      'of Camel, which gives the other side’s topic',
+      'for Camel, but not the topic of the other system',
       'sink.json',
       `{
         "connector.class": "org.apache.camel.kafkaconnector.CamelMqttSinkConnector",
@@ -36,7 +36,7 @@ describe('topic names in a connector', () => {
       }`,
     ],
     [
-      'that routes all to one topic, but no other replacement and no folder',
+      'that routes to one topic, but not other replacements or directories',
       'sink.json',
       `{
         "connector.class": "io.confluent.connect.s3.S3SinkConnector",
@@ -51,7 +51,7 @@ describe('topic names in a connector', () => {
       }`,
     ],
     [
-      'of an operator',
+      'in an operator resource',
       'connector.yaml',
       `kind: KafkaConnector
 spec:
@@ -61,7 +61,7 @@ spec:
     kafka.topic: «letters-in»`,
     ],
     [
-      'with comments that no JSON has',
+      'with non-standard comments in JSON',
       'source.json',
       `# it needs no "name" here
 {
@@ -76,7 +76,7 @@ spec:
 describe('topic names in a mirror', () => {
   itFinds([
     [
-      'its patterns are names where nothing in them is a pattern',
+      'in patterns that contain only literal names',
       'mirror.yaml',
       `kind: KafkaMirrorMaker2
 spec:

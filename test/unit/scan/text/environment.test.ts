@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names in the environment', () => {
   itFinds([
     [
-      'whatever the topic is about',
+      'with any other words in the variable name',
       'a.env',
       `KAFKA_BROKERS=kafka:9092
 KAFKA_REPORT_TOPIC=«a1»
@@ -21,7 +21,7 @@ ORDERS_TOPICS=«a7»,«a8»`,
       'SPRING_KAFKA_BOOTSTRAP_SERVERS=kafka:9092\nSPRING_CLOUD_STREAM_BINDINGS_LETTERS_IN_0_DESTINATION=«a1»\nFILE_DESTINATION=b1\n',
     ],
     [
-      'but not what else is said of topics',
+      'but not other topic settings',
       'a.env',
       `KAFKA_BROKERS=kafka:9092
 KAFKA_TOPIC_PORT=a1
@@ -46,7 +46,7 @@ KAFKA_TOPICMAP=a6`,
     f: \${app.topic:«a6»}`,
     ],
     [
-      'but no names of variables, and no words for what lacks',
+      'but not variable names or error messages',
       'a.yaml',
       `kafka:
   topics:
@@ -57,7 +57,7 @@ KAFKA_TOPICMAP=a6`,
     e: \${app-topic}`,
     ],
     [
-      'in lists, also where a value goes over several lines',
+      'in lists, including multi-line values',
       'compose.yaml',
       `services:
   app:

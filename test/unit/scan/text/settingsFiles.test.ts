@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names in an INI file', () => {
   itFinds([
     [
-      'in a section that says so',
+      'in a section named after Kafka topics',
       'app.ini',
       '[kafka-topics]\nletters = «a1»\nparcels: «a2»\n\n[mqtt-topics]\nletters = b1\n',
     ],
@@ -14,7 +14,7 @@ describe('topic names in an INI file', () => {
       '[kafka]\n; topic = b1\ntopics =\n    «a1»\n    «a2»\ngroup = b2\n',
     ],
     [
-      'of Fluent Bit, with blanks between key and value',
+      'for Fluent Bit, with blanks between key and value',
       'fluent-bit.conf',
       '[OUTPUT]\n    Name   kafka\n    Match  *\n    Topics «a1»,«a2»\n[INPUT]\n    Name   mqtt\n    Topic  b1\n',
     ],
@@ -50,7 +50,7 @@ topic = "b1"
 topics = ["b2"]`,
     ],
     [
-      'of Vector',
+      'for Vector',
       'vector.toml',
       `[sources.in]
 type = "kafka"
@@ -60,7 +60,7 @@ type = "mqtt"
 topic = "b1"`,
     ],
     [
-      'of Telegraf',
+      'for Telegraf',
       'telegraf.conf',
       `[[inputs.kafka_consumer]]
   topics = ["«a1»", "«a2»"]
@@ -96,7 +96,7 @@ shop.mqtt.topic = "b3"`,
 describe('topic names in HCL', () => {
   itFinds([
     [
-      'of Terraform’s variables, also as keys that have a number or a block',
+      'in Terraform variables, including keys whose value is a number or a block',
       'prod.tfvars',
       `kafka_topic = "«a1»"
 kafka_topics = ["«a2»"]
@@ -107,9 +107,9 @@ kafka_shop_topics = {
 }
 sns_topics = ["b2"]`,
     ],
-    ['of Terragrunt', 'terragrunt.hcl', 'inputs = {\n  kafka_topics = ["«a1»"]\n  mqtt_topics = ["b1"]\n}'],
+    ['for Terragrunt', 'terragrunt.hcl', 'inputs = {\n  kafka_topics = ["«a1»"]\n  mqtt_topics = ["b1"]\n}'],
     [
-      'of Alloy',
+      'for Alloy',
       'config.alloy',
       `loki.source.kafka "in" {
   topics = ["«a1»"]

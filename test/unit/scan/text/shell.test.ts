@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names in scripts', () => {
   itFinds([
     [
-      'of commands, however they are run',
+      'in commands, however they are run',
       'setup.sh',
       `if ! kafka-topics --describe --topic «a1»; then kcat -t «a2»; fi
 for topic in «a3» «a4»; do kafka-topics --create --topic $topic; done
@@ -37,7 +37,7 @@ kafka-topics --create --topic "$topic" --partitions "$size"
 kafka-topics --create --topic "\${PREFIX}b1"`,
     ],
     [
-      'of a Makefile, which writes variables in its own way',
+      'in a Makefile, with its own variable syntax',
       'Makefile',
       `PARCELS := «a1»
 topics:
@@ -47,7 +47,7 @@ topics:
 	$(COMPOSE) exec kafka bash -c "kafka-topics --create --topic $(PARCELS)"`,
     ],
     [
-      'but not of what is said, searched for or installed',
+      'but not in messages, searches or package installations',
       'tools.sh',
       `echo "Creating a topic with kafka-topics --create --topic for you"
 echo use kcat -t to read a topic
@@ -60,7 +60,7 @@ grep kaf consume b4
 command -v kcat || die "install kcat -t first, it reads a topic"`,
     ],
     [
-      'nor of the help that a script shows, but of the script that it writes',
+      'in a heredoc that writes a script, but not in help text',
       'tools.sh',
       `usage() {
   cat <<END
@@ -72,7 +72,7 @@ kafka-topics.sh --create --topic «a1»
 END`,
     ],
     [
-      'in the files that a script writes, and in resources that it hands on',
+      'in the files that a script writes, and in resources that it passes to commands',
       'setup.sh',
       `cat > pipeline.conf << 'END'
 input { kafka { topics => ["«a1»"] } }
@@ -101,14 +101,14 @@ END
 psql -c "CREATE TABLE kafka (topic text default 'b2')"; perl -e "print 'b3'"`,
     ],
     [
-      'of the REST proxy',
+      'in REST Proxy URLs',
       'send.sh',
       `curl -H "Content-Type: application/vnd.kafka.json.v2+json" -d '{}' "http://localhost:8082/topics/«a1»"
 curl -X POST http://localhost:8082/v3/clusters/x/topics/«a2»/records -d '{}'
 curl http://forum/topics/b1`,
     ],
     [
-      'of Amazon’s command line',
+      'in AWS CLI commands',
       'create.sh',
       'aws kafka create-topic --cluster-arn x --topic-name «a1»\naws sns create-topic --topic-name b1',
     ],
@@ -120,12 +120,12 @@ java -Dkafka.topic=«a2» -jar app.jar --spring.kafka.template.default-topic=«a
 helm upgrade app --set app.kafka.topic=«a4» --set app.topic=b3`,
     ],
     [
-      'in a Dockerfile, where a health check runs a command, too',
+      'in a Dockerfile, including its health check',
       'Dockerfile',
       'FROM kafka AS kafka-topics\nHEALTHCHECK --interval=5s CMD kafka-topics --describe --topic «a1»\nRUN echo "kcat -t b1"',
     ],
     [
-      'in a pipeline of Jenkins',
+      'in a Jenkins pipeline',
       'ci/Jenkinsfile',
       `stage('letters') {
   steps {

@@ -7,7 +7,7 @@ const topics = (...names: readonly string[]): string =>
 describe('topic names in Terraform', () => {
   itFinds([
     [
-      'as they stand, in branches, and through calls that change nothing',
+      'in literals, conditionals and functions that return an argument',
       'main.tf',
       topics(
         '"«a1»"',
@@ -17,13 +17,13 @@ describe('topic names in Terraform', () => {
       ),
     ],
     [
-      'but no parts of names',
+      'but not parts of names',
       'main.tf',
       `locals { prefix = "shop" }\n${topics(
-        // biome-ignore-start lint/suspicious/noTemplateCurlyInString: it is Terraform's
+        // biome-ignore-start lint/suspicious/noTemplateCurlyInString: Terraform interpolation
         '"${var.stage}-b1"',
         '"${local.prefix}.b2"',
-        // biome-ignore-end lint/suspicious/noTemplateCurlyInString: it is Terraform's
+        // biome-ignore-end lint/suspicious/noTemplateCurlyInString: Terraform interpolation
         'format("%s-b3", var.stage)',
         'join("-", [var.stage, "b4"])',
         'lower("B5")',
@@ -34,7 +34,7 @@ describe('topic names in Terraform', () => {
       )}`,
     ],
     [
-      'through locals and the defaults of variables, only those that are asked for',
+      'through locals and variable defaults, but only the referenced ones',
       'main.tf',
       `locals {
   names = { letters = "«a1»", parcels = "«a2»", stamps = "b1" }
@@ -44,7 +44,7 @@ variable "audit" { default = "«a5»" }
 ${topics('local.names.letters', 'local.names["parcels"]', 'local.list[count.index]', 'var.audit')}`,
     ],
     [
-      'as keys and values of what a resource is made for, in one line or in many',
+      'in the keys and values of for_each, on one line or several',
       'main.tf',
       `locals {
   many = {
@@ -75,12 +75,12 @@ resource "kafka_topic" "part" {
 }`,
     ],
     [
-      'in locals that lead to each other',
+      'despite circular locals',
       'main.tf',
       `locals {\n  a = local.b\n  b = local.a\n}\n${topics('local.a', '"«a1»"')}`,
     ],
     [
-      'of Amazon’s pipes',
+      'in Amazon EventBridge Pipes',
       'main.tf',
       `resource "aws_pipes_pipe" "a" {
   source_parameters {
@@ -91,7 +91,7 @@ resource "kafka_topic" "part" {
 }`,
     ],
     [
-      'that a module is handed, if it is about Kafka',
+      'in the inputs of a Kafka module',
       'main.tf',
       `module "topics" {
   source       = "./kafka-topics"

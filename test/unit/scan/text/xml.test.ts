@@ -4,7 +4,7 @@ import { itFinds } from './markedNames.ts';
 describe('topic names in XML', () => {
   itFinds([
     [
-      'of Log4j',
+      'for Log4j',
       'log4j2.xml',
       `<Configuration>
   <!-- <Kafka topic="b1"/> -->
@@ -13,7 +13,7 @@ describe('topic names in XML', () => {
 </Configuration>`,
     ],
     [
-      'of appenders that are classes',
+      'for appenders identified by their class',
       'logback.xml',
       `<configuration>
   <appender name="A" class="com.github.danielwegener.logback.kafka.KafkaAppender"><topic>«a1»</topic></appender>
@@ -22,7 +22,7 @@ describe('topic names in XML', () => {
 </configuration>`,
     ],
     [
-      'of Spring Integration and of beans',
+      'for Spring Integration and Spring beans',
       'context.xml',
       `<beans>
   <int-kafka:outbound-channel-adapter topic="«a1»" topic-expression="headers.to"/>
@@ -32,12 +32,12 @@ describe('topic names in XML', () => {
 </beans>`,
     ],
     [
-      'of ClickHouse',
+      'for ClickHouse',
       'config.xml',
       '<clickhouse><kafka_topic><name>«a1»</name><retry_backoff_ms>250</retry_backoff_ms></kafka_topic></clickhouse>',
     ],
     [
-      'of Hadoop’s kind',
+      'in Hadoop-style properties',
       'site.xml',
       '<configuration><property><name>atlas.kafka.hook.topic</name><value>«a1»</value></property></configuration>',
     ],
@@ -47,7 +47,7 @@ describe('topic names in XML', () => {
       '<topic id="b1"><title>Kafka</title><topic id="b2"><body>Kafka has topics.</body></topic><topic>b3</topic></topic>',
     ],
     [
-      'but not in what a build depends on',
+      'but not in build dependencies',
       'pom.xml',
       `<project><description>Topics</description>
   <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency></project>`,
