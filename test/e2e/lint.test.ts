@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LintThread } from '../../src/host/lintThread.ts';
 import { projects } from '../corpus/projects.ts';
-import { producerOf, TestFolder } from '../unit/lint/files.ts';
+import { producerSource, TestFolder } from '../unit/lint/files.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
@@ -30,7 +30,7 @@ describe('bundled linter', function () {
     cpSync(join(root, 'dist'), dist, { recursive: true, filter: isShipped });
   });
   after(() => rmSync(dist, { recursive: true, force: true }));
-  beforeEach(() => folder.make());
+  beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
   function lint(...args: readonly string[]) {
@@ -43,7 +43,7 @@ describe('bundled linter', function () {
   }
 
   it('reports an invalid topic name and exits with 1', () => {
-    folder.write({ 'src/a.ts': producerOf('orders'), '.eddy/naming.json': '{ "service": "shop" }' });
+    folder.write({ 'src/a.ts': producerSource('orders'), '.eddy/naming.json': '{ "service": "shop" }' });
     const { status, stdout, stderr } = lint('.');
     assert.equal(stderr, '');
     assert.match(stdout, /^src\/a\.ts:3:31: warning: "orders" is missing/m);
@@ -51,7 +51,7 @@ describe('bundled linter', function () {
   });
 
   it('exits with 0 without problems, and with 2 on a usage error', () => {
-    folder.write({ 'a.ts': producerOf('shop.order.event.created.v1') });
+    folder.write({ 'a.ts': producerSource('shop.order.event.created.v1') });
     assert.equal(lint('.').status, 0);
     const { status, stdout, stderr } = lint('nowhere');
     assert.deepEqual([status, stdout], [2, '']);
@@ -59,7 +59,7 @@ describe('bundled linter', function () {
   });
 
   it('includes its version in SARIF output', () => {
-    folder.write({ 'a.ts': producerOf('orders') });
+    folder.write({ 'a.ts': producerSource('orders') });
     const { driver } = JSON.parse(lint('--format=sarif', '.').stdout).runs[0].tool;
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
     assert.deepEqual([driver.name, driver.version], ['Eddy', version]);
@@ -99,7 +99,7 @@ describe('bundled linter', function () {
   it('caches a large folder in EDDY_CACHE_DIR, unless --no-cache is given', () => {
     folder.write(
       Object.fromEntries(
-        Array.from({ length: 200 }, (_, index) => [`src/${index}.ts`, producerOf(`t${index}`)]),
+        Array.from({ length: 200 }, (_, index) => [`src/${index}.ts`, producerSource(`t${index}`)]),
       ),
     );
     const cache = join(folder.root, 'cache', 'lint');
@@ -113,9 +113,9 @@ describe('bundled linter', function () {
   it('survives a file that exhausts the heap of its thread, and reports that file', async () => {
     const calls = Array.from({ length: 150_000 }, () => 'f(g(a.b));\n').join('');
     folder.write({
-      'a.ts': producerOf('before'),
-      'huge.ts': producerOf('lost') + calls,
-      'z.ts': producerOf('after'),
+      'a.ts': producerSource('before'),
+      'huge.ts': producerSource('lost') + calls,
+      'z.ts': producerSource('after'),
     });
     const thread = new LintThread(join(dist, 'lintWorker.cjs'), { maxHeapMb: 48 });
     const { files, skipped } = await thread.scan(folder.root).finally(() => thread.close());
@@ -134,7 +134,7 @@ describe('bundled linter', function () {
     afterEach(() => thread.close());
 
     it('finds names in a folder and in unsaved text, and reports progress', async () => {
-      folder.write({ 'a.ts': producerOf('saved') });
+      folder.write({ 'a.ts': producerSource('saved') });
       const progressCounts: number[] = [];
       const result = await thread.scan(folder.root, {
         progress: ({ finished }) => progressCounts.push(finished),
@@ -144,7 +144,7 @@ describe('bundled linter', function () {
         [['a.ts', 'saved']],
       );
       assert.deepEqual(progressCounts, [0, 1]);
-      const typed = await thread.findNames(folder.root, 'a.ts', producerOf('typed'));
+      const typed = await thread.findNames(folder.root, 'a.ts', producerSource('typed'));
       assert.deepEqual(
         typed.names.map(({ name }) => name),
         ['typed'],
@@ -154,13 +154,15 @@ describe('bundled linter', function () {
     it('analyses unsaved text during a scan, and stops a cancelled scan', async () => {
       const files = Array.from(
         { length: 400 },
-        (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const,
+        (_, index) => [`${index}.ts`, producerSource(`t${index}`)] as const,
       );
       folder.write(Object.fromEntries(files));
       const controller = new AbortController();
       let typed: Promise<unknown> | undefined;
       const progress = () => {
-        typed ??= thread.findNames(folder.root, 'a.ts', producerOf('typed')).then(() => controller.abort());
+        typed ??= thread
+          .findNames(folder.root, 'a.ts', producerSource('typed'))
+          .then(() => controller.abort());
       };
       const scan = thread.scan(folder.root, { signal: controller.signal, progress });
       await assert.rejects(scan, /cancelled/);
@@ -172,7 +174,7 @@ describe('bundled linter', function () {
     it('reports a file that cannot be parsed and scans the others', async () => {
       rmSync(join(dist, 'grammars', 'tree-sitter-python.wasm'));
       folder.write({
-        'a.ts': producerOf('a'),
+        'a.ts': producerSource('a'),
         'b.py': "from kafka import KafkaProducer\nKafkaProducer().send('b')\n",
       });
       const result = await thread.scan(folder.root);

@@ -10,7 +10,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { errorNames, eventually } from '../conformance/support.ts';
-import { producerOf } from '../unit/lint/files.ts';
+import { producerSource } from '../unit/lint/files.ts';
 import {
   captureTestEnd,
   dashboardFrame,
@@ -182,7 +182,7 @@ describe('topic name linter in the workbench', function () {
   it('shows in the status bar which files were not fully analysed', async () => {
     const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
     const file = join(workbench?.workspace ?? '', 'web', 'chain.js');
-    writeFileSync(file, `${producerOf()}${chain}producer.send({ topic: t0, messages: [] });\n`);
+    writeFileSync(file, `${producerSource()}${chain}producer.send({ topic: t0, messages: [] });\n`);
     await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     const status = page.locator('.statusbar-item', { hasText: 'Topic names incomplete' });
     await status.waitFor();

@@ -27,7 +27,7 @@ describe('the thread of the linter', () => {
   const folder = new TestFolder();
   let thread: LintThread;
   beforeEach(() => {
-    folder.make();
+    folder.create();
     folder.write({ 'worker.cjs': hangingWorker });
     thread = new LintThread(join(folder.root, 'worker.cjs'), { timeoutMs: 1_500 });
   });

@@ -7,7 +7,7 @@ import { installedGrammars } from './installedGrammars.ts';
 const folder = new TestFolder();
 let scan: FolderScan;
 
-async function names(): Promise<readonly string[]> {
+async function scanNames(): Promise<readonly string[]> {
   const { files } = await scan.scan();
   return files.flatMap((file) => file.names.map(({ name, line }) => `${file.path}:${line + 1} ${name}`));
 }
@@ -275,16 +275,16 @@ public class KafkaBus implements Bus {
 
 describe('topic names across files', () => {
   beforeEach(() => {
-    folder.make();
+    folder.create();
     scan = new FolderScan(folder.root, installedGrammars);
   });
   afterEach(() => folder.remove());
 
-  for (const [what, [files, expected]] of Object.entries({ ...constants, ...lookups, ...wrappers })) {
-    it(what, async () => {
+  for (const [title, [files, expected]] of Object.entries({ ...constants, ...lookups, ...wrappers })) {
+    it(title, async () => {
       folder.write(files);
-      assert.deepEqual(await names(), expected);
-      assert.deepEqual(await names(), expected, 'in the second scan');
+      assert.deepEqual(await scanNames(), expected);
+      assert.deepEqual(await scanNames(), expected, 'in the second scan');
     });
   }
 
@@ -296,7 +296,7 @@ describe('topic names across files', () => {
       'main.go':
         'package main\nimport "github.com/segmentio/kafka-go"\nvar config = kafka.ReaderConfig{Topic: topicOf("a")}\n',
     });
-    assert.deepEqual(await names(), ['names.go:2 orders']);
+    assert.deepEqual(await scanNames(), ['names.go:2 orders']);
   });
 
   it('say how they were found', async () => {
@@ -308,7 +308,7 @@ describe('topic names across files', () => {
       'shop.ts': "import { publish } from './bus';\npublish('orders');\n",
     });
     const { files } = await scan.scan();
-    const through = files.flatMap(({ names: found }) => found.map((name) => name.through));
+    const through = files.flatMap(({ names: fileNames }) => fileNames.map((name) => name.through));
     assert.deepEqual(through, [
       { name: 'publish', path: 'bus.ts' },
       { name: 'Topics.letters', path: 'send.ts' },
@@ -364,7 +364,8 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     const listener = (...defaults: readonly string[]) =>
       `import org.springframework.kafka.annotation.KafkaListener;\n${defaults
         .map(
-          (one, index) => `class P${index} { @KafkaListener(topics = "\${${one}}") void on(String a) {} }\n`,
+          (placeholder, index) =>
+            `class P${index} { @KafkaListener(topics = "\${${placeholder}}") void on(String a) {} }\n`,
         )
         .join('')}`;
     folder.write({
@@ -405,18 +406,18 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
   it('change with any of the files', async () => {
     const send = (topic: string) => `${producerTs}import { A, B } from './topics';\n${sendTs(topic)}`;
     folder.write({ 'send.ts': send('A'), 'topics.ts': "export const A = 'a';\nexport const B = 'b';\n" });
-    assert.deepEqual(await names(), ['topics.ts:1 a']);
+    assert.deepEqual(await scanNames(), ['topics.ts:1 a']);
     folder.write({ 'send.ts': send('B') });
-    assert.deepEqual(await names(), ['topics.ts:2 b']);
+    assert.deepEqual(await scanNames(), ['topics.ts:2 b']);
     folder.write({ 'topics.ts': "\nexport const A = 'a';\nexport const B = 'letters';\n" });
-    assert.deepEqual(await names(), ['topics.ts:3 letters']);
+    assert.deepEqual(await scanNames(), ['topics.ts:3 letters']);
     folder.write({
       'topics.ts': "export * from './others';\n",
       'others.ts': "export const B = 'parcels';\n",
     });
-    assert.deepEqual(await names(), ['others.ts:1 parcels']);
+    assert.deepEqual(await scanNames(), ['others.ts:1 parcels']);
     folder.write({ 'send.ts': producerTs });
-    assert.deepEqual(await names(), []);
+    assert.deepEqual(await scanNames(), []);
   });
 
   it('are found as a constant is typed', async () => {
@@ -445,6 +446,6 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
       'apps/both/src/main.ts': main('KAFKA') + main('NATS'),
       'apps/both/src/a.ts': handler('unclear'),
     });
-    assert.deepEqual(await names(), ['apps/post/src/letters/a.ts:2 letters']);
+    assert.deepEqual(await scanNames(), ['apps/post/src/letters/a.ts:2 letters']);
   });
 });

@@ -5,9 +5,9 @@ import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
 /** Returns the arrows of a project in alphabetical order, such as `writes orders`. */
-export async function arrowsOf(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
+export async function scanArrows(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
   const folder = new TestFolder();
-  folder.make();
+  folder.create();
   try {
     folder.write(files);
     const { uses } = await new FolderScan(folder.root, installedGrammars).scan();

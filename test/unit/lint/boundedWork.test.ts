@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';
 import { FolderScan, type FolderScanResult } from '../../../src/lint/folderScan.ts';
 import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
-import { producerOf, TestFolder } from './files.ts';
+import { producerSource, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
 const maxStepsPerModule = 2_500;
@@ -17,7 +17,7 @@ async function scan(
   limits: Partial<ScanLimits> = {},
 ): Promise<FolderScanResult> {
   const folder = new TestFolder();
-  folder.make();
+  folder.create();
   try {
     folder.write(files);
     return await new FolderScan(folder.root, installedGrammars, {
@@ -28,8 +28,10 @@ async function scan(
   }
 }
 
-const namesOf = ({ files }: FolderScanResult) => files.flatMap(({ names }) => names.map(({ name }) => name));
-const problemsOf = ({ skipped }: FolderScanResult) => skipped.map(({ path, reason }) => `${path} ${reason}`);
+const listNames = ({ files }: FolderScanResult) =>
+  files.flatMap(({ names }) => names.map(({ name }) => name));
+const listProblems = ({ skipped }: FolderScanResult) =>
+  skipped.map(({ path, reason }) => `${path} ${reason}`);
 
 describe('the work of a scan', () => {
   const link: fc.Arbitrary<Links> = fc.tuple(fc.nat(999), fc.nat(999));
@@ -44,10 +46,10 @@ describe('the work of a scan', () => {
         );
         // A chain through dozens of files may reach the limit of depth.
         assert.deepEqual(
-          problemsOf(result).filter((problem) => !problem.endsWith('incomplete')),
+          listProblems(result).filter((problem) => !problem.endsWith('incomplete')),
           [],
         );
-        assert.ok(namesOf(result).includes(plantedTopic));
+        assert.ok(listNames(result).includes(plantedTopic));
       };
       for (const [size, numRuns] of [
         [4, 3],
@@ -67,7 +69,7 @@ describe('the work of a scan', () => {
     const tests = Array.from({ length: 8 }, (_, id) => [`tests/T${id}.java`, test(id)]);
     const result = await scan({ 'tools/Fixtures.java': helper, ...Object.fromEntries(tests) });
     assert.ok(result.steps < 9 * maxStepsPerModule, `${result.steps} steps`);
-    assert.deepEqual([namesOf(result), problemsOf(result)], [[], []]);
+    assert.deepEqual([listNames(result), listProblems(result)], [[], []]);
   });
 
   it('keeps the literals of a file that exhausts its budget, and analyses the other files fully', async () => {
@@ -77,23 +79,23 @@ describe('the work of a scan', () => {
     );
     const result = await scan(
       {
-        'a.ts': `${producerOf()}${constants.join('')}producer.send({ topic: 'literal', messages: [] });`,
-        'b.ts': producerOf('b'),
+        'a.ts': `${producerSource()}${constants.join('')}producer.send({ topic: 'literal', messages: [] });`,
+        'b.ts': producerSource('b'),
       },
       { maxStepsPerFile: 50 },
     );
-    assert.deepEqual(problemsOf(result), ['a.ts incomplete']);
+    assert.deepEqual(listProblems(result), ['a.ts incomplete']);
     assert.deepEqual(
-      namesOf(result).filter((name) => ['c0', 'c99', 'literal', 'b'].includes(name)),
+      listNames(result).filter((name) => ['c0', 'c99', 'literal', 'b'].includes(name)),
       ['c0', 'literal', 'b'],
     );
   });
 
   it('reports the files that are left when the budget of the scan is exhausted', async () => {
     const result = await scan(
-      { 'a.ts': producerOf('a'), 'b.ts': producerOf('b'), 'c.ts': 'export {};' },
+      { 'a.ts': producerSource('a'), 'b.ts': producerSource('b'), 'c.ts': 'export {};' },
       { maxStepsPerScan: 1 },
     );
-    assert.deepEqual([namesOf(result), problemsOf(result)], [['a'], ['b.ts incomplete']]);
+    assert.deepEqual([listNames(result), listProblems(result)], [['a'], ['b.ts incomplete']]);
   });
 });

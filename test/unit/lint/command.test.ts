@@ -4,69 +4,74 @@ import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { runLintCommand } from '../../../src/lint/command.ts';
 import type { TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
-import { producerOf, TestFolder, whileClosed } from './files.ts';
+import { producerSource, TestFolder, whileUnreadable } from './files.ts';
 import { scannerInThisThread } from './installedGrammars.ts';
 
-interface Outcome {
+interface CommandResult {
   readonly code: number;
-  readonly out: string;
-  readonly complaints: string;
+  readonly stdout: string;
+  readonly stderr: string;
 }
 
-const lint = (...args: readonly string[]): Promise<Outcome> => lintIn(undefined, args);
+const lint = (...args: readonly string[]): Promise<CommandResult> => lintInTerminal(undefined, args);
 
-async function lintIn(terminal: TerminalInfo | undefined, args: readonly string[]): Promise<Outcome> {
-  let out = '';
-  let complaints = '';
+async function lintInTerminal(
+  terminal: TerminalInfo | undefined,
+  args: readonly string[],
+): Promise<CommandResult> {
+  let stdout = '';
+  let stderr = '';
   const code = await runLintCommand(args, scannerInThisThread, '1.2.3', {
     terminal,
     writeOutput: (text) => {
-      out += text;
+      stdout += text;
     },
     writeError: (text) => {
-      complaints += text;
+      stderr += text;
     },
   });
-  return { code, out, complaints };
+  return { code, stdout, stderr };
 }
 
-const good = 'shop.order.event.created.v1';
+const conforming = 'shop.order.event.created.v1';
 
 describe('lint on the command line', () => {
   const folder = new TestFolder();
-  const at = (path: string): string => join(folder.root, path);
-  beforeEach(() => folder.make());
+  const pathTo = (path: string): string => join(folder.root, path);
+  beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
   it('reports a file that was not fully analysed on standard error and in JSON, and keeps its names', async () => {
     const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
-    folder.write({ 'a.ts': `${producerOf(good)}${chain}producer.send({ topic: t0, messages: [] });\n` });
-    const warning = `eddy: topic names may be missing, because the analysis reached a limit: ${at('a.ts')}\n`;
+    folder.write({
+      'a.ts': `${producerSource(conforming)}${chain}producer.send({ topic: t0, messages: [] });\n`,
+    });
+    const warning = `eddy: topic names may be missing, because the analysis reached a limit: ${pathTo('a.ts')}\n`;
     const text = await lint(folder.root);
-    assert.deepEqual([text.code, text.complaints], [0, warning]);
+    assert.deepEqual([text.code, text.stderr], [0, warning]);
     const json = await lint('--format=json', '--all', folder.root);
-    const { names, incomplete } = JSON.parse(json.out);
-    assert.deepEqual([names.length, incomplete, json.complaints], [1, [at('a.ts')], warning]);
+    const { names, incomplete } = JSON.parse(json.stdout);
+    assert.deepEqual([names.length, incomplete, json.stderr], [1, [pathTo('a.ts')], warning]);
   });
 
   describe('as text', () => {
     it('has a line a finding, with place, severity, reason, better name and code, and a summary', async () => {
-      folder.write({ 'src/a.ts': producerOf('orders', good), 'b.ts': 'export {};\n' });
-      const { code, out, complaints } = await lint(folder.root);
-      assert.deepEqual(out.split('\n'), [
-        `${at('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: <service>.orders.event.<description>.v1 [missing-segment]`,
+      folder.write({ 'src/a.ts': producerSource('orders', conforming), 'b.ts': 'export {};\n' });
+      const { code, stdout, stderr } = await lint(folder.root);
+      assert.deepEqual(stdout.split('\n'), [
+        `${pathTo('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: <service>.orders.event.<description>.v1 [missing-segment]`,
         '2 topic names in 1 of 2 files: 1 warning',
         '',
       ]);
-      assert.deepEqual([code, complaints], [1, '']);
+      assert.deepEqual([code, stderr], [1, '']);
     });
 
     it('has a line for every name with --all', async () => {
-      folder.write({ 'a.ts': producerOf(good, 'orders-dlt') });
-      const { code, out } = await lint('--all', folder.root);
-      assert.deepEqual(out.split('\n'), [
-        `${at('a.ts')}:3:31: conforming: ${good}`,
-        `${at('a.ts')}:4:31: ignored: orders-dlt`,
+      folder.write({ 'a.ts': producerSource(conforming, 'orders-dlt') });
+      const { code, stdout } = await lint('--all', folder.root);
+      assert.deepEqual(stdout.split('\n'), [
+        `${pathTo('a.ts')}:3:31: conforming: ${conforming}`,
+        `${pathTo('a.ts')}:4:31: ignored: orders-dlt`,
         '2 topic names in 1 of 1 files: no problems',
         '',
       ]);
@@ -77,57 +82,57 @@ describe('lint on the command line', () => {
       const reads = (...topics: readonly string[]) =>
         `import { Kafka } from 'kafkajs';\nnew Kafka({}).consumer().subscribe({ topics: ${JSON.stringify(topics)} });\n`;
       const topics = ['placed', 'paid', 'sent'].map((event) => `shop.order.event.${event}.v1`);
-      folder.write({ 'a.ts': producerOf(...topics), 'b.ts': reads(...topics.slice(1)) });
-      const { out } = await lint(folder.root);
+      folder.write({ 'a.ts': producerSource(...topics), 'b.ts': reads(...topics.slice(1)) });
+      const { stdout } = await lint(folder.root);
       assert.match(
-        out,
+        stdout,
         /a\.ts:3:31: information: "shop\.order\.event\.placed\.v1" is published to, but never read in this workspace\. \[never-read\]$/m,
       );
-      assert.doesNotMatch(out, /paid|sent/);
-      assert.doesNotMatch((await lint(at('a.ts'))).out, /never read/);
+      assert.doesNotMatch(stdout, /paid|sent/);
+      assert.doesNotMatch((await lint(pathTo('a.ts'))).stdout, /never read/);
       folder.write({ '.eddy/naming.json': '{ "unusedTopics": false }' });
-      assert.doesNotMatch((await lint(folder.root)).out, /never read/);
+      assert.doesNotMatch((await lint(folder.root)).stdout, /never read/);
     });
 
     it('says what it passed by, counted and by reason', async () => {
       const vendored = Array.from({ length: 7 }, (_, index) => [`m${index}/node_modules/a.ts`, ''] as const);
       folder.write({ ...Object.fromEntries(vendored), 'a.ts': Buffer.from('\0') });
-      const { code, out } = await lint(folder.root);
-      assert.match(out, /^skipped, binary: .*a\.ts$/m);
-      assert.match(out, /^skipped, third-party code: .*m0\/node_modules, .*, and 2 more$/m);
+      const { code, stdout } = await lint(folder.root);
+      assert.match(stdout, /^skipped, binary: .*a\.ts$/m);
+      assert.match(stdout, /^skipped, third-party code: .*m0\/node_modules, .*, and 2 more$/m);
       assert.equal(code, 0);
     });
   });
 
   it('has a line a name where the text is read in a terminal, and the other formats as ever', async () => {
-    folder.write({ 'a.ts': producerOf('orders', 'orders', good) });
+    folder.write({ 'a.ts': producerSource('orders', 'orders', conforming) });
     const terminal = { columns: 200, isColoured: false };
-    const { code, out } = await lintIn(terminal, [folder.root]);
+    const { code, stdout } = await lintInTerminal(terminal, [folder.root]);
     assert.match(
-      out,
+      stdout,
       /^Warnings: 1\norders {2}\S+a\.ts:3:31, 4:31 {2}lacks service, type, description, version → /,
     );
-    assert.match(out, /^Files read: 1 in \d+\.\d s\.$/m);
-    assert.match(out, /^Naming convention: .* \(default\)$/m);
+    assert.match(stdout, /^Files read: 1 in \d+\.\d s\.$/m);
+    assert.match(stdout, /^Naming convention: .* \(default\)$/m);
     assert.equal(code, 1);
     folder.write({ '.eddy/naming.json': '{}' });
-    assert.doesNotMatch((await lintIn(terminal, [folder.root])).out, /Naming convention/);
+    assert.doesNotMatch((await lintInTerminal(terminal, [folder.root])).stdout, /Naming convention/);
     for (const format of ['--format=json', '--format=sarif'])
       assert.equal(
-        (await lintIn(terminal, [format, folder.root])).out,
-        (await lint(format, folder.root)).out,
+        (await lintInTerminal(terminal, [format, folder.root])).stdout,
+        (await lint(format, folder.root)).stdout,
       );
   });
 
   describe('JSON', () => {
     it('has exactly what scripts are promised', async () => {
-      const written = (line: number) => ({ service: basename(folder.root), file: at('a.ts'), line });
-      folder.write({ 'a.ts': producerOf('Order.created', good, 'or ders') });
-      const { out } = await lint('--format=json', folder.root);
-      assert.deepEqual(JSON.parse(out), {
+      const location = (line: number) => ({ service: basename(folder.root), file: pathTo('a.ts'), line });
+      folder.write({ 'a.ts': producerSource('Order.created', conforming, 'or ders') });
+      const { stdout } = await lint('--format=json', folder.root);
+      assert.deepEqual(JSON.parse(stdout), {
         names: [
           {
-            file: at('a.ts'),
+            file: pathTo('a.ts'),
             line: 3,
             column: 31,
             name: 'Order.created',
@@ -136,7 +141,7 @@ describe('lint on the command line', () => {
             suggestion: '<service>.order.event.created.v1',
           },
           {
-            file: at('a.ts'),
+            file: pathTo('a.ts'),
             line: 5,
             column: 31,
             name: 'or ders',
@@ -145,9 +150,9 @@ describe('lint on the command line', () => {
           },
         ],
         topics: [
-          { name: 'Order.created', writes: [written(3)], reads: [], named: [] },
-          { name: 'or ders', writes: [written(5)], reads: [], named: [] },
-          { name: good, writes: [written(4)], reads: [], named: [] },
+          { name: 'Order.created', writes: [location(3)], reads: [], named: [] },
+          { name: 'or ders', writes: [location(5)], reads: [], named: [] },
+          { name: conforming, writes: [location(4)], reads: [], named: [] },
         ],
       });
     });
@@ -156,15 +161,15 @@ describe('lint on the command line', () => {
       folder.write({
         'shop/package.json': '{}',
         'shop/application.yml': 'kafka:\n  topic: orders\n',
-        'shop/a.ts': producerOf('x').replace("'x'", 'row.topic'),
+        'shop/a.ts': producerSource('x').replace("'x'", 'row.topic'),
       });
-      const { topics, unknownTopics } = JSON.parse((await lint('--format=json', folder.root)).out);
-      const setting = [{ service: 'shop', file: at('shop/application.yml'), line: 2 }];
+      const { topics, unknownTopics } = JSON.parse((await lint('--format=json', folder.root)).stdout);
+      const setting = [{ service: 'shop', file: pathTo('shop/application.yml'), line: 2 }];
       assert.deepEqual(topics, [
         { name: 'orders', writes: [], reads: [], named: setting, unknownDirection: setting },
       ]);
       assert.deepEqual(unknownTopics, {
-        writes: [{ service: 'shop', file: at('shop/a.ts'), line: 3 }],
+        writes: [{ service: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
         reads: [],
       });
     });
@@ -180,41 +185,43 @@ describe('lint on the command line', () => {
         'web/package.json': '{}',
         'web/b.ts': `${client}new Kafka({}).consumer().subscribe({ topic: ORDERS });\n`,
       });
-      const all = JSON.parse((await lint('--format=json', '--all', folder.root)).out);
-      assert.deepEqual(all.names[0].through, { name: 'ORDERS', file: at('web/b.ts') });
+      const all = JSON.parse((await lint('--format=json', '--all', folder.root)).stdout);
+      assert.deepEqual(all.names[0].through, { name: 'ORDERS', file: pathTo('web/b.ts') });
       assert.deepEqual(all.topics, [
         {
           name: 'orders',
-          writes: [{ service: 'shop', file: at('shop/a.ts'), line: 3 }],
-          reads: [{ service: 'web', file: at('web/b.ts'), line: 3 }],
-          named: [{ service: basename(folder.root), file: at('topics.ts'), line: 1 }],
+          writes: [{ service: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
+          reads: [{ service: 'web', file: pathTo('web/b.ts'), line: 3 }],
+          named: [{ service: basename(folder.root), file: pathTo('topics.ts'), line: 1 }],
         },
       ]);
-      folder.write({ 'shop/src/a.ts': producerOf('parcels') });
-      const below = JSON.parse((await lint('--format=json', at('shop/src'), at('shop'))).out);
-      assert.deepEqual(below.topics.at(-1).writes, [{ service: 'shop', file: at('shop/src/a.ts'), line: 3 }]);
+      folder.write({ 'shop/src/a.ts': producerSource('parcels') });
+      const below = JSON.parse((await lint('--format=json', pathTo('shop/src'), pathTo('shop'))).stdout);
+      assert.deepEqual(below.topics.at(-1).writes, [
+        { service: 'shop', file: pathTo('shop/src/a.ts'), line: 3 },
+      ]);
     });
 
     it('has every name with --all, and what was skipped on the standard error', async () => {
-      folder.write({ 'a.ts': producerOf(good), 'b.ts': Buffer.from('\0') });
-      const { out, complaints } = await lint('--format', 'json', '--all', folder.root);
-      assert.deepEqual(JSON.parse(out).names, [
-        { file: at('a.ts'), line: 3, column: 31, name: good, verdict: 'conforming' },
+      folder.write({ 'a.ts': producerSource(conforming), 'b.ts': Buffer.from('\0') });
+      const { stdout, stderr } = await lint('--format', 'json', '--all', folder.root);
+      assert.deepEqual(JSON.parse(stdout).names, [
+        { file: pathTo('a.ts'), line: 3, column: 31, name: conforming, verdict: 'conforming' },
       ]);
-      assert.match(complaints, /^eddy: skipped, binary: .*b\.ts\n$/);
+      assert.match(stderr, /^eddy: skipped, binary: .*b\.ts\n$/);
     });
 
     it('is without the names of a minified file, which is told beside it', async () => {
       folder.write({ 'a.min.js': 'require("kafkajs").producer().send({topic:"orders"});'.repeat(100) });
-      const { code, out, complaints } = await lint('--format=json', '--all', folder.root);
-      assert.deepEqual([code, JSON.parse(out)], [0, { names: [], topics: [] }]);
-      assert.match(complaints, /^eddy: skipped, minified, bundled or compiled: .*a\.min\.js\n$/);
+      const { code, stdout, stderr } = await lint('--format=json', '--all', folder.root);
+      assert.deepEqual([code, JSON.parse(stdout)], [0, { names: [], topics: [] }]);
+      assert.match(stderr, /^eddy: skipped, minified, bundled or compiled: .*a\.min\.js\n$/);
     });
 
     it('leaves out what the team wants to hear nothing of', async () => {
-      folder.write({ '.eddy/naming.json': '{ "severity": "off" }', 'a.ts': producerOf('orders') });
-      assert.deepEqual(JSON.parse((await lint('--format=json', folder.root)).out).names, []);
-      const all = JSON.parse((await lint('--format=json', '--all', folder.root)).out);
+      folder.write({ '.eddy/naming.json': '{ "severity": "off" }', 'a.ts': producerSource('orders') });
+      assert.deepEqual(JSON.parse((await lint('--format=json', folder.root)).stdout).names, []);
+      const all = JSON.parse((await lint('--format=json', '--all', folder.root)).stdout);
       assert.deepEqual(
         all.names.map(({ verdict }: { verdict: string }) => verdict),
         ['convention'],
@@ -222,31 +229,31 @@ describe('lint on the command line', () => {
     });
 
     it('writes files as the paths were given, in their order', async () => {
-      folder.write({ 'b/b.ts': producerOf('b'), 'a/a.ts': producerOf('a') });
-      const b = relative(process.cwd(), at('b'));
-      const a = relative(process.cwd(), at('a/a.ts'));
-      const { out } = await lint('--format=json', `${b}/`, a);
+      folder.write({ 'b/b.ts': producerSource('b'), 'a/a.ts': producerSource('a') });
+      const b = relative(process.cwd(), pathTo('b'));
+      const a = relative(process.cwd(), pathTo('a/a.ts'));
+      const { stdout } = await lint('--format=json', `${b}/`, a);
       assert.deepEqual(
-        JSON.parse(out).names.map(({ file }: { file: string }) => file),
+        JSON.parse(stdout).names.map(({ file }: { file: string }) => file),
         [`${b}/b.ts`, a].map((path) => path.replaceAll('\\', '/')),
       );
     });
   });
 
   it('writes the map of topics as AsyncAPI and as a Mermaid diagram', async () => {
-    folder.write({ 'shop/go.mod': '', 'shop/a.ts': producerOf('orders') });
-    assert.match((await lint('--format=asyncapi', folder.root)).out, /^ {2}shop\.send\.orders:$/m);
-    assert.match((await lint('--format=mermaid', at('shop'))).out, /^ {2}service1 --> topic1$/m);
+    folder.write({ 'shop/go.mod': '', 'shop/a.ts': producerSource('orders') });
+    assert.match((await lint('--format=asyncapi', folder.root)).stdout, /^ {2}shop\.send\.orders:$/m);
+    assert.match((await lint('--format=mermaid', pathTo('shop'))).stdout, /^ {2}service1 --> topic1$/m);
   });
 
   it('writes SARIF with paths from the top of the repository that holds what is checked', async () => {
-    folder.write({ '.git/HEAD': '', 'services/shop/a.ts': producerOf('or ders') });
-    const { out } = await lint('--format=sarif', at('services/shop'));
-    assert.match(out, /"uri": "services\/shop\/a\.ts"/);
+    folder.write({ '.git/HEAD': '', 'services/shop/a.ts': producerSource('or ders') });
+    const { stdout } = await lint('--format=sarif', pathTo('services/shop'));
+    assert.match(stdout, /"uri": "services\/shop\/a\.ts"/);
   });
 
   describe('the exit code', () => {
-    beforeEach(() => folder.write({ 'a.ts': producerOf('orders') }));
+    beforeEach(() => folder.write({ 'a.ts': producerSource('orders') }));
 
     for (const [failOn, expected] of [
       ['error', 0],
@@ -266,11 +273,11 @@ describe('lint on the command line', () => {
     });
 
     it('is 1 for an illegal name whatever is asked for', async () => {
-      folder.write({ 'b.ts': producerOf('or ders') });
+      folder.write({ 'b.ts': producerSource('or ders') });
       assert.equal((await lint('--fail-on=error', folder.root)).code, 1);
     });
 
-    const badUses: readonly (readonly [what: string, args: readonly string[], says: RegExp])[] = [
+    const usageErrors: readonly (readonly [what: string, args: readonly string[], says: RegExp])[] = [
       ['no path', [], /missing files or folders to check, for example: lint \./],
       ['an unknown option', ['--colour', '.'], /--colour.*Try --help/s],
       [
@@ -282,30 +289,32 @@ describe('lint on the command line', () => {
       ['a missing path', ['nowhere'], /file or folder not found: nowhere/],
       ['a missing config', ['--config', 'nowhere.json', '.'], /cannot read the configuration nowhere\.json/],
     ];
-    for (const [what, args, says] of badUses) {
-      it(`is 2 for ${what}, and the next step is said`, async () => {
-        const { code, out, complaints } = await lint(...args);
-        assert.deepEqual([code, out], [2, '']);
-        assert.match(complaints, says);
+    for (const [description, args, expectedError] of usageErrors) {
+      it(`is 2 for ${description}, and the next step is said`, async () => {
+        const { code, stdout, stderr } = await lint(...args);
+        assert.deepEqual([code, stdout], [2, '']);
+        assert.match(stderr, expectedError);
       });
     }
 
     it('is 2 for a link that leads nowhere', async () => {
-      symlinkSync(at('gone'), at('link'));
-      const { code, complaints } = await lint(at('link'));
+      symlinkSync(pathTo('gone'), pathTo('link'));
+      const { code, stderr } = await lint(pathTo('link'));
       assert.equal(code, 2);
-      assert.match(complaints, /the link .*link is broken/);
+      assert.match(stderr, /the link .*link is broken/);
     });
 
     it('is 3 for a folder or file that cannot be read, which is told in every format', async function () {
       if (process.platform === 'win32') this.skip();
       folder.write({ 'closed/a.properties': 'kafka.topic=orders', 'b.properties': 'kafka.topic=orders' });
-      for (const path of [at('closed'), at('b.properties')]) {
+      for (const path of [pathTo('closed'), pathTo('b.properties')]) {
         for (const format of ['text', 'json', 'sarif']) {
-          const { code, out, complaints } = await whileClosed(path, () => lint(`--format=${format}`, path));
+          const { code, stdout, stderr } = await whileUnreadable(path, () =>
+            lint(`--format=${format}`, path),
+          );
           assert.equal(code, 3);
-          assert.match(complaints, /^eddy: cannot read .*(?:closed|b\.properties), so .*: EACCES/);
-          if (format === 'sarif') assert.match(out, /"executionSuccessful": false/);
+          assert.match(stderr, /^eddy: cannot read .*(?:closed|b\.properties), so .*: EACCES/);
+          if (format === 'sarif') assert.match(stdout, /"executionSuccessful": false/);
         }
       }
     });
@@ -313,24 +322,26 @@ describe('lint on the command line', () => {
     it('is that of the rest when something within a folder cannot be read, which is told', async function () {
       if (process.platform === 'win32') this.skip();
       folder.write({ 'closed/c.properties': '' });
-      const { code, out } = await whileClosed(at('closed'), () => lint('--fail-on=hint', folder.root));
+      const { code, stdout } = await whileUnreadable(pathTo('closed'), () =>
+        lint('--fail-on=hint', folder.root),
+      );
       assert.equal(code, 1);
-      assert.match(out, /^skipped, unreadable: .*closed \(EACCES.*\)$/m);
+      assert.match(stdout, /^skipped, unreadable: .*closed \(EACCES.*\)$/m);
     });
 
     it('is 2 for a config that cannot be used, with line and key of every problem', async () => {
       folder.write({ '.eddy/naming.json': '{\n  "typs": [],\n  "severity": "loud"\n}' });
-      const { code, complaints } = await lint(folder.root);
+      const { code, stderr } = await lint(folder.root);
       assert.equal(code, 2);
-      assert.match(complaints, /naming\.json:2: typs: Unknown property "typs"/);
-      assert.match(complaints, /naming\.json:3: severity: Expected one of: error/);
+      assert.match(stderr, /naming\.json:2: typs: Unknown property "typs"/);
+      assert.match(stderr, /naming\.json:3: severity: Expected one of: error/);
     });
   });
 
   describe('the config', () => {
     async function verdicts(...args: readonly string[]): Promise<readonly string[]> {
-      const { out } = await lint('--format=json', '--all', ...args);
-      return JSON.parse(out).names.map(
+      const { stdout } = await lint('--format=json', '--all', ...args);
+      return JSON.parse(stdout).names.map(
         ({ name, verdict }: { name: string; verdict: string }) => `${name} ${verdict}`,
       );
     }
@@ -338,11 +349,11 @@ describe('lint on the command line', () => {
     it('is the nearest one above each path', async () => {
       folder.write({
         '.eddy/naming.json': '{ "preset": "kebab" }',
-        'a/deep/a.ts': producerOf('sales-order-created'),
+        'a/deep/a.ts': producerSource('sales-order-created'),
         'b/.eddy/naming.json': '{ "preset": "snake" }',
-        'b/src/b.ts': producerOf('sales-order-created'),
+        'b/src/b.ts': producerSource('sales-order-created'),
       });
-      assert.deepEqual(await verdicts(at('a/deep'), at('b/src/b.ts')), [
+      assert.deepEqual(await verdicts(pathTo('a/deep'), pathTo('b/src/b.ts')), [
         'sales-order-created conforming',
         'sales-order-created convention',
       ]);
@@ -350,11 +361,11 @@ describe('lint on the command line', () => {
 
     it('may begin with a byte order mark, and be in UTF-16', async () => {
       const config = '\uFEFF{ "severity": "off" }\r\n';
-      folder.write({ 'a.ts': producerOf('orders'), 'naming.json': config });
-      assert.deepEqual(await lint('--config', at('naming.json'), at('a.ts')), {
+      folder.write({ 'a.ts': producerSource('orders'), 'naming.json': config });
+      assert.deepEqual(await lint('--config', pathTo('naming.json'), pathTo('a.ts')), {
         code: 0,
-        out: '1 topic names in 1 of 1 files: no problems\n',
-        complaints: '',
+        stdout: '1 topic names in 1 of 1 files: no problems\n',
+        stderr: '',
       });
       folder.write({ '.eddy/naming.json': Buffer.from(config, 'utf16le') });
       assert.equal((await lint(folder.root)).code, 0);
@@ -364,12 +375,12 @@ describe('lint on the command line', () => {
       folder.write({
         'rules/naming.json':
           '{ "preset": "kebab", "overrides": [{ "files": ["old/**"], "preset": "snake" }] }',
-        'rules/old/b.ts': producerOf('sales-order-created'),
+        'rules/old/b.ts': producerSource('sales-order-created'),
         'rules/new/.eddy/naming.json': '{ "preset": "snake" }',
-        'rules/new/a.ts': producerOf('sales-order-created'),
+        'rules/new/a.ts': producerSource('sales-order-created'),
       });
       assert.deepEqual(
-        await verdicts('--config', at('rules/naming.json'), at('rules/new'), at('rules/old')),
+        await verdicts('--config', pathTo('rules/naming.json'), pathTo('rules/new'), pathTo('rules/old')),
         ['sales-order-created conforming', 'sales-order-created convention'],
       );
     });
@@ -380,8 +391,8 @@ describe('lint on the command line', () => {
           "service": "shop", "baseline": ["orders"],
           "overrides": [{ "files": ["legacy/**"], "ignore": ["old-*"] }]
         }`,
-        'a.ts': producerOf('orders', 'old-1', 'order.created'),
-        'legacy/a.ts': producerOf('old-1'),
+        'a.ts': producerSource('orders', 'old-1', 'order.created'),
+        'legacy/a.ts': producerSource('old-1'),
       });
       assert.deepEqual(await verdicts(folder.root), [
         'orders ignored',
@@ -389,13 +400,17 @@ describe('lint on the command line', () => {
         'order.created convention',
         'old-1 ignored',
       ]);
-      assert.match((await lint(folder.root)).out, /Suggested name: shop\.order\.event\.created\.v1 /);
+      assert.match((await lint(folder.root)).stdout, /Suggested name: shop\.order\.event\.created\.v1 /);
     });
 
     it('lets names of all paths under it collide', async () => {
-      folder.write({ '.eddy/naming.json': '{}', 'a/a.ts': producerOf('a.b'), 'b/b.ts': producerOf('a_b') });
-      assert.deepEqual(await verdicts(at('a'), at('b')), ['a.b collision', 'a_b collision']);
-      assert.deepEqual(await verdicts(at('a')), ['a.b convention']);
+      folder.write({
+        '.eddy/naming.json': '{}',
+        'a/a.ts': producerSource('a.b'),
+        'b/b.ts': producerSource('a_b'),
+      });
+      assert.deepEqual(await verdicts(pathTo('a'), pathTo('b')), ['a.b collision', 'a_b collision']);
+      assert.deepEqual(await verdicts(pathTo('a')), ['a.b convention']);
     });
   });
 });

@@ -1,6 +1,6 @@
 /** Arrows on the topic map that come from configuration, without a call in a program. */
 import assert from 'node:assert/strict';
-import { arrowsOf } from './arrows.ts';
+import { scanArrows } from './arrows.ts';
 
 const properties = 'shop/src/main/resources/application.properties';
 
@@ -87,10 +87,10 @@ mp.messaging.outgoing.lamps.topic=lit`,
     ],
   ];
   for (const [title, text, arrows] of cases)
-    it(title, async () => assert.deepEqual(await arrowsOf({ [properties]: text }), arrows));
+    it(title, async () => assert.deepEqual(await scanArrows({ [properties]: text }), arrows));
 
   it('a default topic that only a listener uses is not written', async () => {
-    const arrows = await arrowsOf({
+    const arrows = await scanArrows({
       [properties]: 'spring.kafka.template.default-topic=paid',
       'shop/src/main/java/Packer.java': `import org.springframework.kafka.annotation.KafkaListener;
 class Packer { @KafkaListener(topics = "\${spring.kafka.template.default-topic}") void pack(String order) {} }`,
@@ -100,7 +100,7 @@ class Packer { @KafkaListener(topics = "\${spring.kafka.template.default-topic}"
 
   it('files that configure another service draw no arrow', async () => {
     const binding = stream('bindings.pack-out-0.destination=packed');
-    const arrows = await arrowsOf({
+    const arrows = await scanArrows({
       'config-server/src/main/resources/config/shop.properties': binding,
       'deploy/application.properties': binding,
       'shop/src/main/resources/application-test.properties': binding,

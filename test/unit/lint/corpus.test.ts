@@ -9,41 +9,44 @@ import { type Project, projects } from '../../corpus/projects.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
-const leastRecall = 0.97;
-const leastPrecision = 0.99;
+const minRecall = 0.97;
+const minPrecision = 0.99;
 
 describe('the corpus of the linter', () => {
   const corpus = projects(process.env.EDDY_CORPUS);
   for (const kind of new Set(corpus.map((project) => project.kind))) {
     it(kind, async () => {
       const all = corpus.filter((project) => project.kind === kind);
-      const expected = all.flatMap(({ name, names }) => names.map((one) => `${name} ${one}`));
+      const expected = all.flatMap(({ name, names }) => names.map((entry) => `${name} ${entry}`));
       const found: string[] = [];
-      for (const project of all) found.push(...(await namesIn(project)));
-      const missing = without(expected, found);
-      const wrong = without(found, expected);
-      const right = expected.length - missing.length;
-      const recall = expected.length === 0 ? 1 : right / expected.length;
-      const precision = found.length === 0 ? 1 : right / found.length;
+      for (const project of all) found.push(...(await scanProject(project)));
+      const missing = subtract(expected, found);
+      const unexpected = subtract(found, expected);
+      const correctCount = expected.length - missing.length;
+      const recall = expected.length === 0 ? 1 : correctCount / expected.length;
+      const precision = found.length === 0 ? 1 : correctCount / found.length;
       process.stdout.write(
         `      ${kind}: ${expected.length} names, recall ${recall.toFixed(3)}, precision ${precision.toFixed(3)}\n`,
       );
-      const differences = [...missing.map((one) => `- ${one}`), ...wrong.map((one) => `+ ${one}`)];
-      assert.ok(recall >= leastRecall && precision >= leastPrecision, `\n${differences.join('\n')}`);
-      const withNames = new Set(expected.map(fileOf));
-      const inNegative = wrong.filter((one) => !withNames.has(fileOf(one)));
-      assert.deepEqual(inNegative, [], 'names were found in files that contain none');
+      const differences = [
+        ...missing.map((entry) => `- ${entry}`),
+        ...unexpected.map((entry) => `+ ${entry}`),
+      ];
+      assert.ok(recall >= minRecall && precision >= minPrecision, `\n${differences.join('\n')}`);
+      const withNames = new Set(expected.map(toFileKey));
+      const inFilesWithoutNames = unexpected.filter((entry) => !withNames.has(toFileKey(entry)));
+      assert.deepEqual(inFilesWithoutNames, [], 'names were found in files that contain none');
     });
   }
 });
 
-async function namesIn({ name: project, files }: Project): Promise<readonly string[]> {
+async function scanProject({ name: project, files }: Project): Promise<readonly string[]> {
   const folder = new TestFolder();
-  folder.make();
+  folder.create();
   try {
     folder.write(files);
-    const found = await new FolderScan(folder.root, installedGrammars).scan();
-    return found.files.flatMap(({ path, names }) =>
+    const result = await new FolderScan(folder.root, installedGrammars).scan();
+    return result.files.flatMap(({ path, names }) =>
       names.map(({ line, name }) => `${project} ${path}:${line + 1} ${name}`),
     );
   } finally {
@@ -52,16 +55,16 @@ async function namesIn({ name: project, files }: Project): Promise<readonly stri
 }
 
 /** What `some` has more of, each as often. */
-function without(some: readonly string[], others: readonly string[]): readonly string[] {
-  const left = [...others];
-  return some.filter((one) => {
-    const at = left.indexOf(one);
-    if (at !== -1) left.splice(at, 1);
-    return at === -1;
+function subtract(items: readonly string[], others: readonly string[]): readonly string[] {
+  const remaining = [...others];
+  return items.filter((entry) => {
+    const index = remaining.indexOf(entry);
+    if (index !== -1) remaining.splice(index, 1);
+    return index === -1;
   });
 }
 
 /** `PROJECT PATH:LINE NAME` → `PROJECT PATH` */
-function fileOf(name: string): string {
+function toFileKey(name: string): string {
   return name.replace(/:\d+ .*$/, '');
 }

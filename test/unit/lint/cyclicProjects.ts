@@ -21,9 +21,10 @@ interface Module {
  */
 export const plantedTopic = 'planted';
 
-const literal = ({ id }: Module, send: (topic: string) => string): string =>
+const plantedCall = ({ id }: Module, send: (topic: string) => string): string =>
   id === 0 ? send(`"${plantedTopic}"`) : '';
-const each = ({ imported }: Module, line: (id: number) => string): string => imported.map(line).join('\n');
+const importLines = ({ imported }: Module, line: (id: number) => string): string =>
+  imported.map(line).join('\n');
 
 const templates: Readonly<Record<string, (module: Module) => readonly [path: string, text: string]>> = {
   Java: (m) => [
@@ -33,7 +34,7 @@ class M${m.id} {
   static final String T = flag ? M${m.a}.T : M${m.b}.T;
   static String name(String s) { return flag ? M${m.a}.name(s + "a") : M${m.b}.name(s); }
   static void wrap(String topic) { M${m.a}.wrap(topic); new ProducerRecord<>(topic, ""); }
-  void run() { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${literal(m, (topic) => `wrap(${topic});`)} }
+  void run() { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${plantedCall(m, (topic) => `wrap(${topic});`)} }
 }`,
   ],
   Kotlin: (m) => [
@@ -43,7 +44,7 @@ object M${m.id} {
   val T: String = if (flag) M${m.a}.T else M${m.b}.T
   fun name(s: String): String = if (flag) M${m.a}.name(s + "a") else M${m.b}.name(s)
   fun wrap(topic: String) { M${m.a}.wrap(topic); ProducerRecord(topic, "") }
-  fun run() { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${literal(m, (topic) => `wrap(${topic})`)} }
+  fun run() { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${plantedCall(m, (topic) => `wrap(${topic})`)} }
 }`,
   ],
   Scala: (m) => [
@@ -53,7 +54,7 @@ object M${m.id} {
   val T: String = if (flag) M${m.a}.T else M${m.b}.T
   def name(s: String): String = if (flag) M${m.a}.name(s + "a") else M${m.b}.name(s)
   def wrap(topic: String): Unit = { M${m.a}.wrap(topic); new ProducerRecord(topic, "") }
-  def run(): Unit = { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${literal(m, (topic) => `wrap(${topic})`)} }
+  def run(): Unit = { M${m.b}.wrap(T); M${m.a}.wrap(name("x")); ${plantedCall(m, (topic) => `wrap(${topic})`)} }
 }`,
   ],
   'C#': (m) => [
@@ -63,22 +64,22 @@ class M${m.id} {
   public static string T = flag ? M${m.a}.T : M${m.b}.T;
   public static string Name(string s) => flag ? M${m.a}.Name(s + "a") : M${m.b}.Name(s);
   public static void Wrap(string topic) { M${m.a}.Wrap(topic); producer.Produce(topic, null); }
-  void Run() { M${m.b}.Wrap(T); M${m.a}.Wrap(Name("x")); ${literal(m, (topic) => `Wrap(${topic});`)} }
+  void Run() { M${m.b}.Wrap(T); M${m.a}.Wrap(Name("x")); ${plantedCall(m, (topic) => `Wrap(${topic});`)} }
 }`,
   ],
   TypeScript: (m) => [
     `m${m.id}.ts`,
     `import { Kafka } from 'kafkajs';
-${each(m, (id) => `import { T${id}, name${id}, wrap${id} } from './m${id}';`)}
+${importLines(m, (id) => `import { T${id}, name${id}, wrap${id} } from './m${id}';`)}
 export const T${m.id} = flag ? T${m.a} : T${m.b};
 export function name${m.id}(s) { return flag ? name${m.a}(s + 'a') : name${m.b}(s); }
 export function wrap${m.id}(topic) { wrap${m.a}(topic); producer.send({ topic, messages: [] }); }
-wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}('x')); ${literal(m, (topic) => `wrap0(${topic});`)}`,
+wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}('x')); ${plantedCall(m, (topic) => `wrap0(${topic});`)}`,
   ],
   Python: (m) => [
     `m${m.id}.py`,
     `from kafka import KafkaProducer
-${each(m, (id) => `from m${id} import T${id}, name${id}, wrap${id}`)}
+${importLines(m, (id) => `from m${id} import T${id}, name${id}, wrap${id}`)}
 T${m.id} = T${m.a} if flag else T${m.b}
 def name${m.id}(s):
     return name${m.a}(s + "a") if flag else name${m.b}(s)
@@ -87,7 +88,7 @@ def wrap${m.id}(topic):
     KafkaProducer().send(topic)
 wrap${m.b}(T${m.id})
 wrap${m.a}(name${m.id}("x"))
-${literal(m, (topic) => `wrap0(${topic})`)}`,
+${plantedCall(m, (topic) => `wrap0(${topic})`)}`,
   ],
   Go: (m) => [
     `m${m.id}.go`,
@@ -96,17 +97,17 @@ import "github.com/segmentio/kafka-go"
 var T${m.id} = T${m.a} + T${m.b}
 func name${m.id}(s string) string { if flag { return name${m.a}(s + "a") }; return name${m.b}(s) }
 func wrap${m.id}(topic string) { wrap${m.a}(topic); send(kafka.Message{Topic: topic}) }
-func run${m.id}() { wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}("x")); ${literal(m, (topic) => `wrap0(${topic})`)} }
+func run${m.id}() { wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}("x")); ${plantedCall(m, (topic) => `wrap0(${topic})`)} }
 `,
   ],
   Rust: (m) => [
     `src/m${m.id}.rs`,
     `use rdkafka::producer::FutureRecord;
-${each(m, (id) => `use crate::m${id}::{T${id}, name${id}, wrap${id}};`)}
+${importLines(m, (id) => `use crate::m${id}::{T${id}, name${id}, wrap${id}};`)}
 pub const T${m.id}: &str = if FLAG { T${m.a} } else { T${m.b} };
 pub fn name${m.id}(s: &str) -> &str { if FLAG { name${m.a}(s) } else { name${m.b}(s) } }
 pub fn wrap${m.id}(topic: &str) { wrap${m.a}(topic); FutureRecord::to(topic); }
-fn run() { wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}("x")); ${literal(m, (topic) => `wrap0(${topic});`)} }`,
+fn run() { wrap${m.b}(T${m.id}); wrap${m.a}(name${m.id}("x")); ${plantedCall(m, (topic) => `wrap0(${topic});`)} }`,
   ],
   PHP: (m) => [
     `M${m.id}.php`,
@@ -116,7 +117,7 @@ class M${m.id} {
   const T = FLAG ? M${m.a}::T : M${m.b}::T;
   static function name($s) { return FLAG ? M${m.a}::name($s . "a") : M${m.b}::name($s); }
   static function wrap($topic) { M${m.a}::wrap($topic); (new Producer())->newTopic($topic); }
-  function run() { M${m.b}::wrap(self::T); M${m.a}::wrap(self::name("x")); ${literal(m, (topic) => `self::wrap(${topic});`)} }
+  function run() { M${m.b}::wrap(self::T); M${m.a}::wrap(self::name("x")); ${plantedCall(m, (topic) => `self::wrap(${topic});`)} }
 }`,
   ],
   Ruby: (m) => [
@@ -133,7 +134,7 @@ class M${m.id}
   end
   M${m.b}.wrap(T)
   M${m.a}.wrap(name("x"))
-  ${literal(m, (topic) => `wrap(${topic})`)}
+  ${plantedCall(m, (topic) => `wrap(${topic})`)}
 end`,
   ],
 };

@@ -17,7 +17,7 @@ const noise =
 
 async function scan(files: Readonly<Record<string, string>>, suffix: string) {
   const folder = new TestFolder();
-  folder.make();
+  folder.create();
   try {
     folder.write(
       Object.fromEntries(

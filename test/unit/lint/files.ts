@@ -19,7 +19,7 @@ export class TestFolder {
     return this.#root;
   }
 
-  make(): void {
+  create(): void {
     this.#root = mkdtempSync(join(tmpdir(), 'eddy-lint-'));
   }
 
@@ -33,17 +33,17 @@ export class TestFolder {
 }
 
 /** An ordinary user without files, on the systems that have a root. */
-const nobody = 65_534;
+const nobodyUid = 65_534;
 
 /**
  * Does something while nobody may read what lies at the path. Root may read everything whatever its mode is,
  * and so is an ordinary user meanwhile.
  */
-export async function whileClosed<T>(path: string, work: () => Promise<T>): Promise<T> {
+export async function whileUnreadable<T>(path: string, work: () => Promise<T>): Promise<T> {
   const isRoot = process.geteuid?.() === 0;
   chmodSync(dirname(path), 0o755);
   chmodSync(path, 0);
-  if (isRoot) process.seteuid?.(nobody);
+  if (isRoot) process.seteuid?.(nobodyUid);
   try {
     return await work();
   } finally {
@@ -53,7 +53,7 @@ export async function whileClosed<T>(path: string, work: () => Promise<T>): Prom
 }
 
 /** A TypeScript program that produces to topics, one a line from line 3 on. */
-export function producerOf(...topics: readonly string[]): string {
+export function producerSource(...topics: readonly string[]): string {
   const sends = topics.map((topic) => `await producer.send({ topic: '${topic}', messages: [] });\n`);
   return `import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [] }).producer();\n${sends.join('')}`;
 }

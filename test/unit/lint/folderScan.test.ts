@@ -11,11 +11,11 @@ import { locateNames } from '../../../src/lint/locatedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
-import { producerOf, TestFolder, whileClosed } from './files.ts';
+import { producerSource, TestFolder, whileUnreadable } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
 
 /** Grammars that tell what they have read; that of Python is not to be had. */
-class WatchedGrammars extends Grammars {
+class RecordingGrammars extends Grammars {
   readonly texts: string[] = [];
 
   constructor() {
@@ -37,11 +37,11 @@ class WatchedGrammars extends Grammars {
 
 describe('the scan of a folder', () => {
   const folder = new TestFolder();
-  let grammars: WatchedGrammars;
+  let grammars: RecordingGrammars;
   let scan: FolderScan;
   beforeEach(() => {
-    folder.make();
-    grammars = new WatchedGrammars();
+    folder.create();
+    grammars = new RecordingGrammars();
     scan = new FolderScan(folder.root, grammars);
   });
   afterEach(() => folder.remove());
@@ -52,7 +52,7 @@ describe('the scan of a folder', () => {
   }
 
   it('finds the same names in the same places, whatever the encoding', async () => {
-    const text = producerOf('orders', 'items').replaceAll('await', '/* 주문 */ await');
+    const text = producerSource('orders', 'items').replaceAll('await', '/* 주문 */ await');
     folder.write({
       'euckr.ts': iconv.encode(text, 'euckr'),
       'mark.ts': iconv.encode(text, 'utf8', { addBOM: true }),
@@ -61,8 +61,10 @@ describe('the scan of a folder', () => {
     });
     const { files, skipped } = await scan.scan();
     assert.deepEqual(skipped, []);
-    const places = files.map(({ names }) => names.map(({ line, start, name }) => `${line}:${start} ${name}`));
-    assert.deepEqual(places, Array(4).fill(['2:39 orders', '3:39 items']));
+    const locations = files.map(({ names }) =>
+      names.map(({ line, start, name }) => `${line}:${start} ${name}`),
+    );
+    assert.deepEqual(locations, Array(4).fill(['2:39 orders', '3:39 items']));
   });
 
   it('finds a name in the first line behind a byte order mark', async () => {
@@ -86,9 +88,9 @@ describe('the scan of a folder', () => {
 
   it('finds names and where they stand', async () => {
     folder.write({
-      'b/send.ts': producerOf('orders', 'items'),
+      'b/send.ts': producerSource('orders', 'items'),
       'a.ts': 'export const topic = 1;\n',
-      'text.bin': producerOf('no program'),
+      'text.bin': producerSource('no program'),
     });
     const { files, fileCount, skipped } = await scan.scan();
     assert.deepEqual(files, [
@@ -104,33 +106,33 @@ describe('the scan of a folder', () => {
   });
 
   it('reads only what has changed since the last time, and forgets what is gone', async () => {
-    folder.write({ 'a.ts': producerOf('a'), 'b.ts': producerOf('b'), 'c.ts': producerOf('c') });
+    folder.write({ 'a.ts': producerSource('a'), 'b.ts': producerSource('b'), 'c.ts': producerSource('c') });
     assert.deepEqual(await names(), ['a.ts:2 a', 'b.ts:2 b', 'c.ts:2 c']);
     assert.equal(grammars.count, 3);
     await names();
     assert.equal(grammars.count, 0);
-    folder.write({ 'b.ts': producerOf('bb') });
+    folder.write({ 'b.ts': producerSource('bb') });
     rmSync(join(folder.root, 'c.ts'));
     assert.deepEqual(await names(), ['a.ts:2 a', 'b.ts:2 bb']);
     assert.equal(grammars.count, 1);
   });
 
   it('finds the names in a text that is not saved, and keeps what is on disk', async () => {
-    folder.write({ 'a.ts': producerOf('saved') });
+    folder.write({ 'a.ts': producerSource('saved') });
     await scan.scan();
     assert.deepEqual(
-      (await scan.scanText('a.ts', producerOf('typed', 'too'))).names.map(({ name }) => name),
+      (await scan.scanText('a.ts', producerSource('typed', 'too'))).names.map(({ name }) => name),
       ['typed', 'too'],
     );
-    assert.deepEqual((await scan.scanText('a.txt', producerOf('typed'))).names, []);
+    assert.deepEqual((await scan.scanText('a.txt', producerSource('typed'))).names, []);
     assert.deepEqual(await names(), ['a.ts:2 saved']);
   });
 
   it('says which files it did not look at and why, each time, and reads the others', async () => {
     folder.write({
-      'a.ts': producerOf('a'),
-      'binary.ts': Buffer.from(`${producerOf('a')}\0`),
-      'large.ts': producerOf('a') + ' '.repeat(2 * 1024 * 1024),
+      'a.ts': producerSource('a'),
+      'binary.ts': Buffer.from(`${producerSource('a')}\0`),
+      'large.ts': producerSource('a') + ' '.repeat(2 * 1024 * 1024),
       'data.json': `{"topic":"a","data":"${'x'.repeat(512 * 1024)}"}`,
       'other.json': `"${'x'.repeat(512 * 1024)}"`,
       'broken.py': "from kafka import KafkaProducer\nKafkaProducer().send('a')\n",
@@ -157,9 +159,9 @@ describe('the scan of a folder', () => {
   });
 
   it('says that a file cannot be read in a folder that nobody may enter', async () => {
-    folder.write({ 'closed/a.ts': producerOf('a') });
+    folder.write({ 'closed/a.ts': producerSource('a') });
     const paths = ['closed/a.ts'];
-    const { skipped } = await whileClosed(join(folder.root, 'closed'), () => scan.scan({ paths }));
+    const { skipped } = await whileUnreadable(join(folder.root, 'closed'), () => scan.scan({ paths }));
     assert.deepEqual(
       skipped.map(({ path, reason }) => [path, reason]),
       [['closed/a.ts', 'unreadable']],
@@ -167,7 +169,7 @@ describe('the scan of a folder', () => {
   });
 
   it('looks at files that are asked for whatever the ignore files say', async () => {
-    folder.write({ '.gitignore': '*.ts', 'a.ts': producerOf('a') });
+    folder.write({ '.gitignore': '*.ts', 'a.ts': producerSource('a') });
     assert.deepEqual(await names(), []);
     const { files } = await scan.scan({ paths: ['a.ts'] });
     assert.deepEqual(
@@ -201,13 +203,16 @@ describe('the scan of a folder', () => {
   });
 
   it('runs one scan after the other, so that each has all names', async () => {
-    folder.write({ 'a.ts': producerOf('orders'), 'b.ts': producerOf('bills') });
+    folder.write({ 'a.ts': producerSource('orders'), 'b.ts': producerSource('bills') });
     const [first, second] = await Promise.all([scan.scan(), scan.scan()]);
     assert.deepEqual([first.files.length, second.files.length, grammars.count], [2, 2, 2]);
   });
 
   it('reports its progress, stops when it is aborted, and continues in the next scan', async () => {
-    const many = Array.from({ length: 50 }, (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const);
+    const many = Array.from(
+      { length: 50 },
+      (_, index) => [`${index}.ts`, producerSource(`t${index}`)] as const,
+    );
     folder.write(Object.fromEntries(many));
     const controller = new AbortController();
     const reported: string[] = [];
@@ -246,7 +251,7 @@ describe('the scan of a folder', () => {
   });
 
   it('does not begin when it has been ended before', async () => {
-    folder.write({ 'a.ts': producerOf('a') });
+    folder.write({ 'a.ts': producerSource('a') });
     await assert.rejects(scan.scan({ signal: AbortSignal.abort(new Error('before')) }), /before/);
     assert.equal(grammars.count, 0);
   });
@@ -255,14 +260,14 @@ describe('the scan of a folder', () => {
 describe('the place of a name', () => {
   it('is counted in lines and UTF-16 units, whatever ends the lines', () => {
     const text = 'one\r\n\r\n😀 "a" "b"\n"c"';
-    const at = (name: string) => ({
+    const occurrence = (name: string) => ({
       name,
       start: text.indexOf(`"${name}"`) + 1,
       end: text.indexOf(`"${name}"`) + 2,
     });
-    const placed = locateNames(text, [at('c'), at('a'), at('b')]);
+    const located = locateNames(text, [occurrence('c'), occurrence('a'), occurrence('b')]);
     assert.deepEqual(
-      placed.map(({ name, line, start, end }) => [name, line, start, end]),
+      located.map(({ name, line, start, end }) => [name, line, start, end]),
       [
         ['a', 2, 4, 5],
         ['b', 2, 8, 9],
@@ -273,12 +278,12 @@ describe('the place of a name', () => {
 
   it('may be replaced only where the name stands as it is', () => {
     const text = "'a\\u002eb' 'a.b'";
-    const placed = locateNames(text, [
+    const located = locateNames(text, [
       { name: 'a.b', start: 1, end: 9 },
       { name: 'a.b', start: 12, end: 15, mention: true },
     ]);
     assert.deepEqual(
-      placed.map(({ isVerbatim, mention }) => [isVerbatim, mention]),
+      located.map(({ isVerbatim, mention }) => [isVerbatim, mention]),
       [
         [false, false],
         [true, true],

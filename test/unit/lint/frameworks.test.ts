@@ -11,7 +11,7 @@ const files = projects()
   .filter(({ kind }) => kind === 'frameworks')
   .flatMap((project) => Object.entries(project.files));
 
-async function assertPlaces(path: string, text: string): Promise<number> {
+async function assertRanges(path: string, text: string): Promise<number> {
   const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });
   for (const { name, start, end } of names) assert.equal(text.slice(start, end), name, path);
   return names.length;
@@ -21,21 +21,21 @@ describe('names in less common frameworks and languages', () => {
   it('stand where a rename replaces them, with either end of line', async () => {
     for (const [path, text] of files)
       assert.equal(
-        await assertPlaces(path, text.replaceAll('\n', '\r\n')),
-        await assertPlaces(path, text),
+        await assertRanges(path, text.replaceAll('\n', '\r\n')),
+        await assertRanges(path, text),
         path,
       );
   });
 
   it('keep their places while a file without a grammar is typed', async () => {
-    for (const [path, text] of files.filter(([one]) => /\.(?:c|cpp|ex|erl|groovy|fs)$/.test(one)))
-      for (let end = 0; end < text.length; end += 23) await assertPlaces(path, text.slice(0, end));
+    for (const [path, text] of files.filter(([filePath]) => /\.(?:c|cpp|ex|erl|groovy|fs)$/.test(filePath)))
+      for (let end = 0; end < text.length; end += 23) await assertRanges(path, text.slice(0, end));
   });
 
   for (const rest of ['(', 'a.', 'a().', '/*', 'a<', 'a = "b";\n'])
     it(`are found before thousands of ${rest.trim()}`, async () => {
       assert.equal(
-        await assertPlaces('a.c', `rd_kafka_topic_new(rk, "orders", 0);\n${rest.repeat(10_000)}`),
+        await assertRanges('a.c', `rd_kafka_topic_new(rk, "orders", 0);\n${rest.repeat(10_000)}`),
         1,
       );
     });

@@ -26,7 +26,7 @@ describe('the files that Git leaves', () => {
     if (spawnSync('git', ['--version']).status !== 0) this.skip();
   });
   beforeEach(() => {
-    folder.make();
+    folder.create();
     git('init', '--quiet', '--initial-branch=main');
   });
   afterEach(() => folder.remove());
@@ -41,14 +41,14 @@ describe('the files that Git leaves', () => {
   }
 
   /** What is tracked, and what would be added. */
-  function left(below = '.'): readonly string[] {
-    const listed = git('-C', below, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
+  function listWithGit(subfolder = '.'): readonly string[] {
+    const listed = git('-C', subfolder, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
     return [...new Set(listed.split('\0'))].filter((path) => path !== '').sort();
   }
 
-  async function walked(below = '.'): Promise<readonly string[]> {
+  async function listWithWalk(subfolder = '.'): Promise<readonly string[]> {
     const paths: string[] = [];
-    for await (const path of walkFiles(join(folder.root, below), () => undefined)) paths.push(path);
+    for await (const path of walkFiles(join(folder.root, subfolder), () => undefined)) paths.push(path);
     return paths.sort();
   }
 
@@ -61,15 +61,15 @@ describe('the files that Git leaves', () => {
       'src/build/a.log': '',
       'src/build/build/a.ts': '',
     });
-    assert.deepEqual(await walked(), left());
-    assert.ok((await walked()).includes('src/build/a.ts'));
-    assert.deepEqual(await walked('src/build'), left('src/build'));
+    assert.deepEqual(await listWithWalk(), listWithGit());
+    assert.ok((await listWithWalk()).includes('src/build/a.ts'));
+    assert.deepEqual(await listWithWalk('src/build'), listWithGit('src/build'));
   });
 
   it('are not there again in a folder that is ignored itself', async () => {
     folder.write({ '.gitignore': 'build/\n!build/a.ts\n', 'build/a.ts': '', 'build/.gitignore': '!a.ts\n' });
-    assert.deepEqual(await walked(), left());
-    assert.deepEqual(await walked(), ['.gitignore']);
+    assert.deepEqual(await listWithWalk(), listWithGit());
+    assert.deepEqual(await listWithWalk(), ['.gitignore']);
   });
 
   for (const version of ['2', '3', '4']) {
@@ -86,10 +86,10 @@ describe('the files that Git leaves', () => {
         'examples/new.tf': '',
         'examples/a/new.tf': '',
       });
-      assert.deepEqual(await walked(), left());
-      assert.equal((await walked()).length, files.length + 1);
+      assert.deepEqual(await listWithWalk(), listWithGit());
+      assert.equal((await listWithWalk()).length, files.length + 1);
       folder.write({ '.ignore': 'examples/ab*\n' });
-      assert.ok(!(await walked()).includes('examples/ab.tf'), '.ignore also excludes tracked files');
+      assert.ok(!(await listWithWalk()).includes('examples/ab.tf'), '.ignore also excludes tracked files');
     });
   }
 
@@ -104,9 +104,9 @@ describe('the files that Git leaves', () => {
       'linked/secret.ts': '',
       'linked/new.tf': '',
     });
-    assert.deepEqual(await walked('linked'), ['a.ts', 'kept.tf']);
-    assert.deepEqual(await walked('linked'), left('linked'));
-    assert.deepEqual(await walked('main'), left('main'));
+    assert.deepEqual(await listWithWalk('linked'), ['a.ts', 'kept.tf']);
+    assert.deepEqual(await listWithWalk('linked'), listWithGit('linked'));
+    assert.deepEqual(await listWithWalk('main'), listWithGit('main'));
   });
 
   it('are all there when the index is damaged, but for those that are ignored', async () => {
@@ -115,7 +115,7 @@ describe('the files that Git leaves', () => {
     folder.write({ '.gitignore': 'b.ts\n' });
     renameSync(join(folder.root, 'a.ts'), join(folder.root, '.git', 'index'));
     folder.write({ 'a.ts': '', '.git/index': 'DIRC\0\0\0\u0002\0\0\0\u0009damaged' });
-    assert.deepEqual(await walked(), ['.gitignore', 'a.ts']);
+    assert.deepEqual(await listWithWalk(), ['.gitignore', 'a.ts']);
   });
 
   it('are the same whatever the patterns are', async () => {
@@ -131,18 +131,21 @@ describe('the files that Git leaves', () => {
       .map(([not, start, parts, end]) => `${not}${start}${parts.join('/')}${end}`);
     const patterns = fastCheck.array(pattern, { maxLength: 4 }).map((lines) => `${lines.join('\n')}\n`);
     const names = ['a', 'b', 'ab', 'B'];
-    const folders = ['', ...names.map((one) => `${one}/`), 'a/b/', 'a/ab/', 'b/a/', 'b/B/'];
-    const files = folders.flatMap((path) => names.map((one) => `${path}${one}.x`));
+    const folders = ['', ...names.map((entry) => `${entry}/`), 'a/b/', 'a/ab/', 'b/a/', 'b/B/'];
+    const files = folders.flatMap((path) => names.map((entry) => `${path}${entry}.x`));
     const plain = folders.map((path) => `${path}x`);
     folder.write(Object.fromEntries([...files, ...plain].map((file) => [file, ''])));
     git('add', 'a/b', 'b/B/x');
     await fastCheck.assert(
       fastCheck.asyncProperty(patterns, patterns, patterns, async (top, a, b) => {
         folder.write({ '.gitignore': top, 'a/.gitignore': a, 'b/.gitignore': b });
-        assert.deepEqual(await walked(), left());
+        assert.deepEqual(await listWithWalk(), listWithGit());
         // A folder that is ignored is looked at when it is asked for.
-        const asked = spawnSync('git', ['check-ignore', '--no-index', '-q', 'b'], { cwd: folder.root, env });
-        if (asked.status === 1) assert.deepEqual(await walked('b'), left('b'));
+        const checkIgnore = spawnSync('git', ['check-ignore', '--no-index', '-q', 'b'], {
+          cwd: folder.root,
+          env,
+        });
+        if (checkIgnore.status === 1) assert.deepEqual(await listWithWalk('b'), listWithGit('b'));
       }),
       { numRuns: 20 },
     );

@@ -7,16 +7,16 @@ import { Grammars } from '../../../src/lint/grammars.ts';
 const modules = join(import.meta.dirname, '..', '..', '..', 'node_modules');
 
 /** Grammars that VS Code does not use come from their makers. */
-const ownPackages: Readonly<Record<string, string>> = {
+const separatePackages: Readonly<Record<string, string>> = {
   'tree-sitter-kotlin.wasm': '@tree-sitter-grammars/tree-sitter-kotlin',
   'tree-sitter-scala.wasm': 'tree-sitter-scala',
 };
 
 export function installedGrammarFile(file: string): string {
-  const own = ownPackages[file];
-  return own === undefined
+  const packageName = separatePackages[file];
+  return packageName === undefined
     ? join(modules, '@vscode', 'tree-sitter-wasm', 'wasm', file)
-    : join(modules, own, file);
+    : join(modules, packageName, file);
 }
 
 export const installedGrammars = new Grammars(installedGrammarFile);

@@ -1,6 +1,6 @@
 /** Directions of library calls whose names do not contain a verb such as "send" or "subscribe". */
 import assert from 'node:assert/strict';
-import { arrowsOf } from './arrows.ts';
+import { scanArrows } from './arrows.ts';
 
 const cases: readonly (readonly [title: string, path: string, text: string, arrows: readonly string[]])[] = [
   [
@@ -125,5 +125,5 @@ export function wire(client: ClientKafka) {
 
 describe('directions of library calls', () => {
   for (const [title, path, text, arrows] of cases)
-    it(title, async () => assert.deepEqual(await arrowsOf({ [path]: text }), arrows));
+    it(title, async () => assert.deepEqual(await scanArrows({ [path]: text }), arrows));
 });

@@ -289,17 +289,17 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
 
 describe('publishers and consumers on the topic map', () => {
   const folder = new TestFolder();
-  beforeEach(() => folder.make());
+  beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
-  async function usesIn(files: Files) {
+  async function scanUses(files: Files) {
     folder.write(files);
     return (await new FolderScan(folder.root, installedGrammars).scan()).uses;
   }
 
   for (const [title, files, expected] of cases)
     it(title, async () => {
-      const uses = (await usesIn(files)).filter(({ role }) => role !== undefined);
+      const uses = (await scanUses(files)).filter(({ role }) => role !== undefined);
       assert.deepEqual(
         uses.map(({ path, role, name }) => `${path} ${role} ${name || '(unknown)'}`).sort(),
         expected,
@@ -309,9 +309,9 @@ describe('publishers and consumers on the topic map', () => {
   it('creating a topic is not a use of unknown direction', async () => {
     const code =
       'import org.apache.kafka.clients.admin.NewTopic;\nclass A { Object a = new NewTopic("paid", 1, 1);\nObject b = new TopicPartition("lost", 0); }';
-    const places = unresolvedLocations(await usesIn({ 'A.java': code }));
+    const locations = unresolvedLocations(await scanUses({ 'A.java': code }));
     assert.deepEqual(
-      places.map(({ name, act }) => `${act} ${name}`),
+      locations.map(({ name, act }) => `${act} ${name}`),
       ['unknown lost'],
     );
   });

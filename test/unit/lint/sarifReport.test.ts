@@ -51,15 +51,23 @@ interface SarifResult {
   }[];
 }
 
-function judged(
+function checkName(
   name: string,
-  place: Partial<LocatedName> = {},
+  location: Partial<LocatedName> = {},
   file = 'a.ts',
   context: NameContext = {},
 ): CheckedName {
   return {
     file,
-    location: { name, line: 4, start: 10, end: 10 + name.length, isVerbatim: true, mention: false, ...place },
+    location: {
+      name,
+      line: 4,
+      start: 10,
+      end: 10 + name.length,
+      isVerbatim: true,
+      mention: false,
+      ...location,
+    },
     hasTeamConfig: true,
     verdict: 'convention',
     findings: checkTopicName(name, defaultConvention, { service: 'shop', ...context }),
@@ -81,7 +89,10 @@ function report(names: readonly CheckedName[], skipped: LintReport['skipped'] = 
 
 describe('the SARIF report', () => {
   it('has a result for each finding, with its rule, level and region from 1 on', () => {
-    const { results, tool } = report([judged('or ders'), judged('a.b', {}, 'b.ts', { existing: ['a_b'] })]);
+    const { results, tool } = report([
+      checkName('or ders'),
+      checkName('a.b', {}, 'b.ts', { existing: ['a_b'] }),
+    ]);
     assert.deepEqual(
       results.map(({ ruleId, level }) => [ruleId, level]),
       [
@@ -103,35 +114,36 @@ describe('the SARIF report', () => {
   });
 
   it('has a fix where the suggestion is whole and what stands there is the name', () => {
-    const fixesOf = (one: CheckedName) => report([one]).results[0]?.fixes;
-    const [fix] = fixesOf(judged('shop.order.event.created')) ?? [];
+    const getFixes = (name: CheckedName) => report([name]).results[0]?.fixes;
+    const [fix] = getFixes(checkName('shop.order.event.created')) ?? [];
     assert.deepEqual(fix?.artifactChanges[0]?.replacements, [
       {
         deletedRegion: { startLine: 5, startColumn: 11, endLine: 5, endColumn: 35 },
         insertedContent: { text: 'shop.order.event.created.v1' },
       },
     ]);
-    assert.equal(fixesOf(judged('shop.order.event.created', { isVerbatim: false })), undefined);
-    assert.equal(fixesOf(judged('orders')), undefined, 'the suggestion contains a placeholder');
+    assert.equal(getFixes(checkName('shop.order.event.created', { isVerbatim: false })), undefined);
+    assert.equal(getFixes(checkName('orders')), undefined, 'the suggestion contains a placeholder');
   });
 
   it('has relative paths for files below the directory, encoded, and whole addresses for others', () => {
-    const uriOf = (file: string) =>
-      report([judged('or ders', {}, file)]).results[0]?.locations[0]?.physicalLocation.artifactLocation.uri;
-    assert.equal(uriOf('src/a b#1.ts'), 'src/a%20b%231.ts');
-    assert.equal(uriOf('./src/../a.ts'), 'a.ts');
-    assert.equal(uriOf(resolve(directory, 'src/a.ts')), 'src/a.ts');
-    assert.equal(uriOf('../other/a.ts'), pathToFileURL(resolve('/work/other/a.ts')).href);
-    assert.equal(uriOf('..a/b.ts'), '..a/b.ts');
+    const getUri = (file: string) =>
+      report([checkName('or ders', {}, file)]).results[0]?.locations[0]?.physicalLocation.artifactLocation
+        .uri;
+    assert.equal(getUri('src/a b#1.ts'), 'src/a%20b%231.ts');
+    assert.equal(getUri('./src/../a.ts'), 'a.ts');
+    assert.equal(getUri(resolve(directory, 'src/a.ts')), 'src/a.ts');
+    assert.equal(getUri('../other/a.ts'), pathToFileURL(resolve('/work/other/a.ts')).href);
+    assert.equal(getUri('..a/b.ts'), '..a/b.ts');
   });
 
   it('has paths from the top of the repository, wherever it was called', () => {
-    const { results } = report([judged('or ders', {}, 'src/a.ts')], [], resolve(directory, '..'));
+    const { results } = report([checkName('or ders', {}, 'src/a.ts')], [], resolve(directory, '..'));
     assert.equal(results[0]?.locations[0]?.physicalLocation.artifactLocation.uri, 'shop/src/a.ts');
   });
 
   it('doubles braces, which would be places for arguments', () => {
-    const { results, invocations } = report([judged('orders')], [{ path: '{a}.ts', reason: 'large' }]);
+    const { results, invocations } = report([checkName('orders')], [{ path: '{a}.ts', reason: 'large' }]);
     assert.match(results[0]?.message.text ?? '', /Expected format: \{\{service\}\}\.\{\{domain\}\}\./);
     assert.deepEqual(invocations[0]?.toolExecutionNotifications, [
       { level: 'note', message: { text: 'skipped, large: {{a}}.ts' } },
@@ -139,11 +151,11 @@ describe('the SARIF report', () => {
   });
 
   it('has the worst results first, no more than GitHub accepts, and says what it left out', () => {
-    const many = Array.from({ length: maxSarifResults }, () => judged('orders'));
+    const many = Array.from({ length: maxSarifResults }, () => checkName('orders'));
     const { results, invocations } = report([
       ...many,
-      judged('a.b', {}, 'b.ts', { existing: ['a_b'] }),
-      judged('or ders'),
+      checkName('a.b', {}, 'b.ts', { existing: ['a_b'] }),
+      checkName('or ders'),
     ]);
     assert.equal(results.length, maxSarifResults);
     assert.deepEqual(
@@ -187,7 +199,7 @@ describe('the SARIF report', () => {
   it('is held to the standard by a schema that bites', () => {
     const good = JSON.parse(
       formatSarifReport(
-        { names: [judged('or ders')], topics: [], fileCount: 1, skipped: [], unreadableTargets: [] },
+        { names: [checkName('or ders')], topics: [], fileCount: 1, skipped: [], unreadableTargets: [] },
         { version: '1.2.3', directory, root: directory },
       ),
     );

@@ -13,7 +13,7 @@ function list(items: object, minItems = 0): object {
 }
 
 const text = { type: 'string', minLength: 1 };
-const fromOne = { type: 'integer', minimum: 1 };
+const positiveInteger = { type: 'integer', minimum: 1 };
 /** 3.11: plain text. */
 const message = object(['text'], { text });
 /** 3.27.10 */
@@ -22,10 +22,10 @@ const level = { enum: ['none', 'note', 'warning', 'error'] };
 const artifactLocation = object(['uri'], { uri: { type: 'string', format: 'uri-reference' } });
 /** 3.30: a text region by lines and columns. */
 const region = object(['startLine', 'startColumn', 'endLine', 'endColumn'], {
-  startLine: fromOne,
-  startColumn: fromOne,
-  endLine: fromOne,
-  endColumn: fromOne,
+  startLine: positiveInteger,
+  startColumn: positiveInteger,
+  endLine: positiveInteger,
+  endColumn: positiveInteger,
 });
 /** 3.49: reportingDescriptor. */
 const rule = object(['id', 'name', 'shortDescription', 'help'], {

@@ -7,14 +7,14 @@ import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { ScanCache } from '../../../src/lint/scanCache.ts';
-import { producerOf, TestFolder } from './files.ts';
+import { producerSource, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
 const project = {
   // A smaller folder is not cached.
   ...Object.fromEntries(Array.from({ length: 200 }, (_, id) => [`other/${id}.ts`, 'export {};\n'])),
-  'alone.ts': producerOf('alone'),
-  'bus.ts': `${producerOf()}export function publish(topic) { producer.send({ topic, messages: [] }); }\n`,
+  'alone.ts': producerSource('alone'),
+  'bus.ts': `${producerSource()}export function publish(topic) { producer.send({ topic, messages: [] }); }\n`,
   'names.ts': "export const PAID = 'paid';\n",
   'till.ts': "import { publish } from './bus';\nimport { PAID } from './names';\npublish(PAID);\n",
 };
@@ -25,8 +25,8 @@ describe('the cache of a scan', () => {
   const cacheFolder = new TestFolder();
   const cacheFile = () => join(cacheFolder.root, readdirSync(cacheFolder.root)[0] ?? '');
   beforeEach(async () => {
-    folder.make();
-    cacheFolder.make();
+    folder.create();
+    cacheFolder.create();
     folder.write(project);
     assert.deepEqual(await analysedFiles(), allAnalysed);
   });
@@ -73,7 +73,7 @@ describe('the cache of a scan', () => {
   it('does not keep a result for content that the file had only during a scan', async () => {
     const scan = new FolderScan(folder.root, installedGrammars);
     const progress = ({ path }: ScanProgress) =>
-      path === 'alone.ts' && folder.write({ 'alone.ts': producerOf('other') });
+      path === 'alone.ts' && folder.write({ 'alone.ts': producerSource('other') });
     await scan.scan({ progress });
     folder.write({ 'alone.ts': project['alone.ts'] });
     assert.equal((await scan.scan()).files[0]?.names[0]?.name, 'alone');

@@ -6,16 +6,16 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runLintCommand } from '../../../src/lint/command.ts';
-import { producerOf, TestFolder } from './files.ts';
+import { producerSource, TestFolder } from './files.ts';
 import { scannerInThisThread } from './installedGrammars.ts';
 
-function consumerOf(topic: string): string {
+function consumerSource(topic: string): string {
   return `import { Kafka } from 'kafkajs';\nawait new Kafka({}).consumer({}).subscribe({ topic: '${topic}' });\n`;
 }
 
 describe('suggested names in a project', () => {
   const folder = new TestFolder();
-  beforeEach(() => folder.make());
+  beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
   async function lint(files: Record<string, string>, format = 'text', path = ''): Promise<string> {
@@ -55,28 +55,37 @@ describe('suggested names in a project', () => {
     };
     for (const [source, files] of Object.entries(modules)) {
       it(`is ${source}`, async () => {
-        assert.deepEqual(await suggestions({ ...files, 'm/a.ts': producerOf('invoice-created') }), expected);
+        assert.deepEqual(
+          await suggestions({ ...files, 'm/a.ts': producerSource('invoice-created') }),
+          expected,
+        );
       });
     }
 
     for (const path of ['billing-service', 'cmd/billing', 'apps/billing/src/services/mail']) {
       it(`is taken from the folder ${path} without a manifest`, async () => {
-        assert.deepEqual(await suggestions({ [`${path}/a.ts`]: producerOf('invoice-created') }), expected);
+        assert.deepEqual(
+          await suggestions({ [`${path}/a.ts`]: producerSource('invoice-created') }),
+          expected,
+        );
       });
     }
 
     it('is the folder above a module with a generic name', async () => {
-      const files = { 'billing/api/package.json': '{', 'billing/api/a.ts': producerOf('invoice-created') };
+      const files = {
+        'billing/api/package.json': '{',
+        'billing/api/a.ts': producerSource('invoice-created'),
+      };
       assert.deepEqual(await suggestions(files), expected);
     });
 
     const project = {
       '.git/HEAD': '',
       'billing/package.json': '{}',
-      'billing/src/a.ts': producerOf('invoice-created'),
+      'billing/src/a.ts': producerSource('invoice-created'),
       'mail/package.json': '{}',
-      'mail/a.ts': consumerOf('invoice-created'),
-      'mail/a.test.ts': producerOf('invoice-created'),
+      'mail/a.ts': consumerSource('invoice-created'),
+      'mail/a.test.ts': producerSource('invoice-created'),
     };
 
     it('is the publisher at every place, also in consumers and tests', async () => {
@@ -93,12 +102,12 @@ describe('suggested names in a project', () => {
     });
 
     it('does not replace the domain of the same name', async () => {
-      const files = { 'order-service/a.ts': producerOf('order-created') };
+      const files = { 'order-service/a.ts': producerSource('order-created') };
       assert.deepEqual(await suggestions(files), ['order.order.event.created.v1']);
     });
 
     it('is the module that the name starts with if no publisher is found', async () => {
-      const files = { 'acme-invoices/go.mod': '', 'mail-service/a.ts': consumerOf('invoice-created') };
+      const files = { 'acme-invoices/go.mod': '', 'mail-service/a.ts': consumerSource('invoice-created') };
       assert.deepEqual(await suggestions(files), ['acme-invoices.invoice.event.created.v1']);
     });
 
@@ -114,19 +123,19 @@ describe('suggested names in a project', () => {
       const files = {
         ...project,
         'package.json': '{ "name": "acme" }',
-        'mail/b.ts': producerOf('acme-mails'),
+        'mail/b.ts': producerSource('acme-mails'),
       };
       assert.deepEqual(await suggestions(files), [...expected, 'acme.mails.event.<description>.v1']);
     });
 
     it('is the project if versioned topics already use it as their service', async () => {
-      const existing = producerOf('acme.mail.event.sent.v1');
+      const existing = producerSource('acme.mail.event.sent.v1');
       const files = { ...project, 'package.json': '{ "name": "acme" }', 'mail/b.ts': existing };
       assert.deepEqual(await suggestions(files), ['acme.invoice.event.created.v1']);
     });
 
     it('is not a service that only reads the topic', async () => {
-      const files = { 'package.json': '{ "name": "mail" }', 'a.ts': consumerOf('invoice-created') };
+      const files = { 'package.json': '{ "name": "mail" }', 'a.ts': consumerSource('invoice-created') };
       assert.deepEqual(await suggestions(files), ['<service>.invoice.event.created.v1']);
     });
   });
@@ -160,7 +169,7 @@ describe('suggested names in a project', () => {
     ];
     for (const [name, files, advice] of cases) {
       it(`${name} gets advice instead of a rename: ${advice.source}`, async () => {
-        const output = await lint({ ...files, 'a.ts': consumerOf(name) });
+        const output = await lint({ ...files, 'a.ts': consumerSource(name) });
         assert.match(output, advice);
         assert.match(output, /\[derived-name\]/);
         assert.doesNotMatch(output, /Suggested name/);
@@ -170,20 +179,20 @@ describe('suggested names in a project', () => {
     it('is not a name that the code publishes to', async () => {
       const files = {
         'cdc.properties': `${debezium}topic.prefix=erp`,
-        'a.ts': producerOf('erp.order.created'),
+        'a.ts': producerSource('erp.order.created'),
       };
       assert.deepEqual(await suggestions(files), ['erp.order.event.created.v1']);
     });
 
     it('is not reported if it follows the convention', async () => {
       const router = `${debezium}route.topic.replacement=erp.\${routedByValue}.event.changed.v1`;
-      const files = { 'cdc.properties': router, 'a.ts': consumerOf('erp.order.event.changed.v1') };
+      const files = { 'cdc.properties': router, 'a.ts': consumerSource('erp.order.event.changed.v1') };
       assert.deepEqual(await suggestions(files), []);
     });
   });
 
   it('SARIF has no fix that inserts a placeholder', async () => {
-    const sarif = await lint({ 'billing-service/a.ts': producerOf('invoices') }, 'sarif');
+    const sarif = await lint({ 'billing-service/a.ts': producerSource('invoices') }, 'sarif');
     assert.deepEqual(
       JSON.parse(sarif).runs[0].results.map(({ fixes }: { fixes?: unknown }) => fixes),
       [undefined],

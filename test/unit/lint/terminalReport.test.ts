@@ -14,8 +14,8 @@ interface Use {
   readonly through?: CheckedName['through'];
 }
 
-function judged(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedName[] {
-  const judge = new NameLinter({
+function checkNames(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedName[] {
+  const linter = new NameLinter({
     conventionFor: () => defaultConvention,
     baseline: new Set(),
     service: 'shop',
@@ -24,20 +24,20 @@ function judged(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedN
   const all = uses.map(({ name, file = 'a.ts', mention = false, through }) => {
     return { name, path: file, mention, through };
   });
-  for (const one of all) judge.add(one);
-  return all.map((one, line) => ({
-    file: one.path,
-    through: one.through,
+  for (const use of all) linter.add(use);
+  return all.map((use, line) => ({
+    file: use.path,
+    through: use.through,
     hasTeamConfig,
     location: {
-      name: one.name,
+      name: use.name,
       line,
       start: 4,
-      end: 4 + one.name.length,
+      end: 4 + use.name.length,
       isVerbatim: true,
-      mention: one.mention,
+      mention: use.mention,
     },
-    ...judge.evaluate(one),
+    ...linter.evaluate(use),
   }));
 }
 
@@ -48,7 +48,7 @@ function report(
 ): string {
   return formatTerminalReport(
     {
-      names: judged(uses, hasTeamConfig),
+      names: checkNames(uses, hasTeamConfig),
       topics: [],
       fileCount: 1200,
       skipped: [{ path: 'b', reason: 'binary' }],
@@ -63,8 +63,10 @@ function report(
   );
 }
 
-const good = 'shop.order.event.created.v1';
-const some = ['order.created', good, 'or ders', 'order.created', 'orders-dlt'].map((name) => ({ name }));
+const conforming = 'shop.order.event.created.v1';
+const sampleUses = ['order.created', conforming, 'or ders', 'order.created', 'orders-dlt'].map((name) => ({
+  name,
+}));
 
 describe('the report in a terminal', () => {
   it('says how a name was found whose file says nothing of Kafka', () => {
@@ -87,7 +89,7 @@ describe('the report in a terminal', () => {
   });
 
   it('has a line a name with its places, the worst first, and a summary', () => {
-    assert.deepEqual(report(some).split('\n'), [
+    assert.deepEqual(report(sampleUses).split('\n'), [
       'Errors: 1',
       'or ders  a.ts:3:5  topic names cannot contain " " → shop.or.event.ders.v1',
       '',
@@ -112,7 +114,7 @@ describe('the report in a terminal', () => {
       '  b.ts:5:5',
       '  c.ts:6:5',
       'src/topics.ts',
-      `  1:5  order.created  lacks service, type, version → ${good}  also 3:5`,
+      `  1:5  order.created  lacks service, type, version → ${conforming}  also 3:5`,
       '  2:5  order.paid     lacks service, type, version → shop.order.event.paid.v1',
     ]);
   });
@@ -133,17 +135,17 @@ describe('the report in a terminal', () => {
   });
 
   it('uses the width that is there, and breaks lines between their parts', () => {
-    const wide = report(some, { columns: 140 }).split('\n');
-    assert.ok(wide.includes(`order.created  a.ts:1:5, 4:5  lacks service, type, version → ${good}`));
+    const wide = report(sampleUses, { columns: 140 }).split('\n');
+    assert.ok(wide.includes(`order.created  a.ts:1:5, 4:5  lacks service, type, version → ${conforming}`));
     const names = ['Order.Created', 'order_created', 'order.created', 'prod.orders', 'cart.events'];
     const through = { name: 'CheckoutTopics.ORDERS_CREATED', file: 'src/main/java/CheckoutPublisher.java' };
-    const far = ['src/main/java/CheckoutTopics.java', 'b.ts'].map((file) => ({
+    const distantUses = ['src/main/java/CheckoutTopics.java', 'b.ts'].map((file) => ({
       name: 'users',
       file,
       through,
     }));
     for (const columns of [80, 100]) {
-      const lines = report([...names.map((name) => ({ name })), ...far], { columns }).split('\n');
+      const lines = report([...names.map((name) => ({ name })), ...distantUses], { columns }).split('\n');
       assert.deepEqual(
         lines.filter((line) => line.length > columns),
         [],
@@ -152,10 +154,10 @@ describe('the report in a terminal', () => {
   });
 
   it('lists every name with --all', () => {
-    const lines = report(some, {}, { all: true }).split('\n');
+    const lines = report(sampleUses, {}, { all: true }).split('\n');
     assert.deepEqual(lines.slice(lines.indexOf('Conforming: 1'), -4), [
       'Conforming: 1',
-      `${good}  a.ts:2:5`,
+      `${conforming}  a.ts:2:5`,
       '',
       'Not checked: 1',
       'orders-dlt  a.ts:5:5',
@@ -168,8 +170,8 @@ describe('the report in a terminal', () => {
     const lines = report([{ name: 'orders' }, ...many]).split('\n');
     assert.match(lines[1] ?? '', /^payments {2}12 places /);
     assert.deepEqual(lines.slice(2, 5), ['  0.ts:2:5, 4:5, 6:5', '  1.ts:3:5, 5:5', '  and 7 more']);
-    const inOne = report(many.map(({ name }) => ({ name })));
-    assert.match(inOne, /^payments {2}a\.ts:1:5, 2:5, 3:5, 4:5, 5:5 and 7 more$/m);
+    const singleFileReport = report(many.map(({ name }) => ({ name })));
+    assert.match(singleFileReport, /^payments {2}a\.ts:1:5, 2:5, 3:5, 4:5, 5:5 and 7 more$/m);
   });
 
   it('has a name once that is graver in code than in documentation', () => {
@@ -182,12 +184,12 @@ describe('the report in a terminal', () => {
     const format = 'Naming convention: {service}.{domain}.{type}.{description}.{version} (default)';
 
     it('says once which one is used, and how to set another', () => {
-      const lines = report(some, {}, { hasTeamConfig: false }).split('\n');
+      const lines = report(sampleUses, {}, { hasTeamConfig: false }).split('\n');
       assert.ok(lines.includes('order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1'));
       const note = lines.slice(lines.indexOf(format));
       assert.match(note.join(' '), /Adopt Naming Convention….*create \.eddy\/naming\.json/);
       assert.ok('config' in readTeamConfig(note.at(-2) ?? '', defaultConvention));
-      assert.ok(!report(some).includes(format));
+      assert.ok(!report(sampleUses).includes(format));
       assert.ok(!report([], {}, { hasTeamConfig: false }).includes(format));
     });
 
@@ -221,9 +223,9 @@ describe('the report in a terminal', () => {
   });
 
   it('says the same with colours', () => {
-    const coloured = report(some, { isColoured: true });
-    assert.notEqual(coloured, report(some));
-    assert.equal(stripVTControlCharacters(coloured), report(some));
+    const coloured = report(sampleUses, { isColoured: true });
+    assert.notEqual(coloured, report(sampleUses));
+    assert.equal(stripVTControlCharacters(coloured), report(sampleUses));
   });
 
   it('lets nothing out of a name or path steer the terminal', () => {

@@ -3,19 +3,19 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { type SkippedFile, walkFiles } from '../../../src/lint/walk.ts';
-import { TestFolder, whileClosed } from './files.ts';
+import { TestFolder, whileUnreadable } from './files.ts';
 
 describe('the files below a folder', () => {
   const folder = new TestFolder();
-  beforeEach(() => folder.make());
+  beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
   async function walk(
-    below = '',
+    subfolder = '',
   ): Promise<{ readonly paths: readonly string[]; readonly skipped: SkippedFile[] }> {
     const skipped: SkippedFile[] = [];
     const paths: string[] = [];
-    const files = walkFiles(join(folder.root, below), (one) => skipped.push(one));
+    const files = walkFiles(join(folder.root, subfolder), (file) => skipped.push(file));
     for await (const path of files) paths.push(path);
     return { paths, skipped };
   }
@@ -111,7 +111,7 @@ describe('the files below a folder', () => {
   it('say which folder cannot be read, and go on', async function () {
     if (process.platform === 'win32') this.skip();
     folder.write({ 'closed/a.ts': '', 'open/a.ts': '' });
-    const { paths, skipped } = await whileClosed(join(folder.root, 'closed'), () => walk());
+    const { paths, skipped } = await whileUnreadable(join(folder.root, 'closed'), () => walk());
     assert.deepEqual(paths, ['open/a.ts']);
     assert.deepEqual(
       skipped.map(({ path, reason }) => [path, reason]),

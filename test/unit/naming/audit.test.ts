@@ -9,10 +9,10 @@ import { checkTopicName, getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import type { NamingPolicy } from '../../../src/naming/policy.ts';
 
-const rules: NamingPolicy = { convention: defaultConvention, service: 'shop' };
+const defaultPolicy: NamingPolicy = { convention: defaultConvention, service: 'shop' };
 
-function audited(names: readonly string[], given: NamingPolicy = rules): NamingAudit {
-  const work = auditNames(names, given);
+function runAudit(names: readonly string[], policy: NamingPolicy = defaultPolicy): NamingAudit {
+  const work = auditNames(names, policy);
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
@@ -21,8 +21,16 @@ function audited(names: readonly string[], given: NamingPolicy = rules): NamingA
 
 describe('an audit', () => {
   it('puts the worst first, and counts each verdict', () => {
-    const good = 'shop.order.event.created.v1';
-    const { names, counts } = audited([good, 'orders', '__consumer_offsets', 'a.b', 'bad name', 'a_b', good]);
+    const conforming = 'shop.order.event.created.v1';
+    const { names, counts } = runAudit([
+      conforming,
+      'orders',
+      '__consumer_offsets',
+      'a.b',
+      'bad name',
+      'a_b',
+      conforming,
+    ]);
     assert.deepEqual(
       names.map(({ name, verdict }) => [name, verdict]),
       [
@@ -30,7 +38,7 @@ describe('an audit', () => {
         ['a.b', 'collision'],
         ['a_b', 'collision'],
         ['orders', 'convention'],
-        [good, 'conforming'],
+        [conforming, 'conforming'],
         ['__consumer_offsets', 'ignored'],
       ],
     );
@@ -38,7 +46,7 @@ describe('an audit', () => {
   });
 
   it('finds collisions, versions and names one letter apart, each once', () => {
-    const { collisions, versions, nearDuplicates } = audited([
+    const { collisions, versions, nearDuplicates } = runAudit([
       'a.b.c',
       'a_b.c',
       'a_b_c',
@@ -56,13 +64,16 @@ describe('an audit', () => {
   });
 
   it('leaves alone what was there when the convention was adopted, but for what Kafka says', () => {
-    const { counts } = audited(['orders', 'a.b', 'a_b'], { ...rules, baseline: new Set(['orders', 'a.b']) });
+    const { counts } = runAudit(['orders', 'a.b', 'a_b'], {
+      ...defaultPolicy,
+      baseline: new Set(['orders', 'a.b']),
+    });
     assert.deepEqual(counts, { illegal: 0, collision: 2, convention: 0, conforming: 0, ignored: 1 });
   });
 
   it('tells of departures also where the linter is switched off', () => {
-    const { names } = audited(['orders'], {
-      ...rules,
+    const { names } = runAudit(['orders'], {
+      ...defaultPolicy,
       convention: { ...defaultConvention, severity: 'off' },
     });
     assert.equal(names[0]?.verdict, 'convention');
@@ -74,13 +85,13 @@ describe('an audit', () => {
     const separator = fastCheck.constantFrom('.', '_', '-');
     const name = fastCheck
       .tuple(fastCheck.array(part, { minLength: 1, maxLength: 5 }), separator)
-      .map(([parts, between]) => parts.join(between));
+      .map(([parts, delimiter]) => parts.join(delimiter));
     fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(name, { maxLength: 25 }), (all) => {
         const context = { service: 'shop', existing: all.toSorted() };
-        for (const { name: one, verdict, findings } of audited(all).names) {
-          assert.deepEqual(findings, checkTopicName(one, defaultConvention, context));
-          assert.equal(verdict, getVerdict(one, defaultConvention, context));
+        for (const { name: topicName, verdict, findings } of runAudit(all).names) {
+          assert.deepEqual(findings, checkTopicName(topicName, defaultConvention, context));
+          assert.equal(verdict, getVerdict(topicName, defaultConvention, context));
         }
       }),
       { numRuns: 60 },
@@ -88,7 +99,7 @@ describe('an audit', () => {
   });
 
   it('can be left after any step, and takes two for each name', () => {
-    const work = auditNames(['a', 'b', 'c'], rules);
+    const work = auditNames(['a', 'b', 'c'], defaultPolicy);
     let steps = 0;
     while (work.next().done !== true) steps += 1;
     assert.equal(steps, 6);

@@ -11,7 +11,7 @@ import { defaultConvention } from '../../../src/naming/convention.ts';
 const head = { cluster: 'staging', time: 'November 27, 2026', template: defaultConvention.template };
 const source = { cluster: 'staging', at: '2026-11-27T02:00:00.000Z', convention: defaultConvention };
 
-function audited(...names: readonly string[]): NamingAudit {
+function runAudit(...names: readonly string[]): NamingAudit {
   const work = auditNames(names, { convention: defaultConvention, service: 'shop' });
   for (;;) {
     const step = work.next();
@@ -19,7 +19,7 @@ function audited(...names: readonly string[]): NamingAudit {
   }
 }
 
-const reported = (audit: NamingAudit) =>
+const formatReport = (audit: NamingAudit) =>
   formatAuditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
 
 describe('the report of an audit', () => {
@@ -28,7 +28,7 @@ describe('the report of an audit', () => {
     const others = ['created.v2', 'create.v1', 'canceled.v1', 'cancelled.v1'].map(
       (end) => `shop.order.event.${end}`,
     );
-    const text = reported(audited(...names, ...others));
+    const text = formatReport(runAudit(...names, ...others));
     assert.equal(
       text,
       `# Topic Names on staging
@@ -77,13 +77,13 @@ Kafka or a framework created these names, or your team excluded them from the na
   });
 
   it('says so when there is nothing to find', () => {
-    assert.match(reported(audited('shop.order.event.created.v1')), /## Problems\n\nNo problems found\./);
-    assert.doesNotMatch(reported(audited()), /## (?!Problems)/);
+    assert.match(formatReport(runAudit('shop.order.event.created.v1')), /## Problems\n\nNo problems found\./);
+    assert.doesNotMatch(formatReport(runAudit()), /## (?!Problems)/);
   });
 
   it('keeps what a table would take for its own', () => {
-    const odd = audited('a|b', 'a`b');
-    const [first = '', second = ''] = reported(odd)
+    const odd = runAudit('a|b', 'a`b');
+    const [first = '', second = ''] = formatReport(odd)
       .split('\n')
       .filter((line) => line.includes('invalid'));
     assert.match(`${first}\n${second}`, /`a\\\|b`/);
@@ -91,20 +91,20 @@ Kafka or a framework created these names, or your team excluded them from the na
   });
 
   it('shows a thousand findings and says how many more there are', () => {
-    const text = reported(audited(...Array.from({ length: 1_203 }, (_, index) => `orders-${index}-x`)));
+    const text = formatReport(runAudit(...Array.from({ length: 1_203 }, (_, index) => `orders-${index}-x`)));
     assert.equal(text.split('\n').filter((line) => line.startsWith('| `orders-')).length, 1_000);
     assert.match(text, /\n203 more problems are not shown/);
   });
 
   it('lists what was left alone shortly', () => {
-    const text = reported(audited(...Array.from({ length: 60 }, (_, index) => `__internal${index}`)));
+    const text = formatReport(runAudit(...Array.from({ length: 60 }, (_, index) => `__internal${index}`)));
     assert.match(text, /, `__internal53`, and 10 more\n/);
   });
 });
 
 describe('an audit for programs', () => {
   it('is a CSV of a line a finding, which no spreadsheet takes for formulas', () => {
-    const [header, first, ...others] = exportAudit(audited('-orders', '__offsets'), source, 'csv').split(
+    const [header, first, ...others] = exportAudit(runAudit('-orders', '__offsets'), source, 'csv').split(
       '\r\n',
     );
     assert.equal(header, 'name,verdict,code,severity,segment,message,suggestion');
@@ -116,19 +116,19 @@ describe('an audit for programs', () => {
   });
 
   it('is one JSON object, complete', () => {
-    const audit = audited('orders', 'a.b', 'a_b');
-    const read = JSON.parse(exportAudit(audit, source, 'json'));
-    assert.deepEqual(Object.keys(read).slice(0, 3), ['cluster', 'at', 'convention']);
-    assert.deepEqual(read.counts, audit.counts);
-    assert.deepEqual(read.collisions, [['a.b', 'a_b']]);
+    const audit = runAudit('orders', 'a.b', 'a_b');
+    const parsed = JSON.parse(exportAudit(audit, source, 'json'));
+    assert.deepEqual(Object.keys(parsed).slice(0, 3), ['cluster', 'at', 'convention']);
+    assert.deepEqual(parsed.counts, audit.counts);
+    assert.deepEqual(parsed.collisions, [['a.b', 'a_b']]);
     assert.deepEqual(
-      read.names.map(({ name, verdict }: { name: string; verdict: string }) => [name, verdict]),
+      parsed.names.map(({ name, verdict }: { name: string; verdict: string }) => [name, verdict]),
       [
         ['a.b', 'collision'],
         ['a_b', 'collision'],
         ['orders', 'convention'],
       ],
     );
-    assert.equal(read.names[2].findings[0].code, 'missing-segment');
+    assert.equal(parsed.names[2].findings[0].code, 'missing-segment');
   });
 });

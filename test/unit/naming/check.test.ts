@@ -49,8 +49,8 @@ describe('illegal names: exactly what Kafka refuses', () => {
   it('points at the first character that is wrong, a surrogate pair as one', () => {
     const [space] = findings('order created');
     assert.deepEqual([space?.start, space?.end], [5, 6]);
-    const [face] = findings('ab😀c');
-    assert.deepEqual([face?.start, face?.end], [2, 4]);
+    const [emoji] = findings('ab😀c');
+    assert.deepEqual([emoji?.start, emoji?.end], [2, 4]);
   });
 
   it('suggests the conventional name when the words suffice, else a legal one', () => {
@@ -73,8 +73,8 @@ describe('collisions', () => {
   });
 
   it('does not collide with itself, nor with a name that differs otherwise', () => {
-    const found = checkTopicName('a.b', defaultConvention, { existing: ['a.b', 'a-b', 'ab'] });
-    assert.ok(!found.some((finding) => finding.level === 'collision'));
+    const results = checkTopicName('a.b', defaultConvention, { existing: ['a.b', 'a-b', 'ab'] });
+    assert.ok(!results.some((finding) => finding.level === 'collision'));
   });
 
   it('holds for names the convention ignores', () => {
@@ -138,12 +138,12 @@ describe('the convention', () => {
   });
 
   it('says "lowercase" only of upper-case letters', () => {
-    const said = (name: string) => findings(name).map(({ message }) => message);
-    assert.deepEqual(said('ecommerce.order.event.order-created.v1'), [
+    const messages = (name: string) => findings(name).map(({ message }) => message);
+    assert.deepEqual(messages('ecommerce.order.event.order-created.v1'), [
       'The description "order-created" must have "_" between its words.',
     ]);
-    assert.deepEqual(said('ecommerce.2.event.created.v1'), ['The domain "2" must contain a letter.']);
-    assert.deepEqual(said('Shop.order.event.created.v1'), ['The service "Shop" must be lowercase.']);
+    assert.deepEqual(messages('ecommerce.2.event.created.v1'), ['The domain "2" must contain a letter.']);
+    assert.deepEqual(messages('Shop.order.event.created.v1'), ['The service "Shop" must be lowercase.']);
     assert.deepEqual(
       findings('test').map(({ code }) => code),
       ['missing-segment'],
@@ -322,7 +322,7 @@ describe('suggestions', () => {
           if (finding.suggestion !== undefined && isCompleteSuggestion(finding.suggestion)) {
             const again = checkTopicName(finding.suggestion, defaultConvention, { service });
             assert.deepEqual(
-              again.filter((each) => each.severity !== 'hint'),
+              again.filter((result) => result.severity !== 'hint'),
               [],
               finding.suggestion,
             );
@@ -368,12 +368,12 @@ describe('suggestions', () => {
     );
     const pattern =
       /^[a-z0-9]+([_-][a-z0-9]+)*\.[a-z0-9]+([_-][a-z0-9]+)*\.(event|cmd|log)\.[a-z0-9]+(_[a-z0-9]+)*\.v[1-9]\d*$/;
-    const oneDigit = (name: string) => name.split('.').some((text) => /^\d+$/.test(text));
+    const hasNumericSegment = (name: string) => name.split('.').some((text) => /^\d+$/.test(text));
     const environment = (name: string) => /^dev\.|^[^.]*\.dev\./.test(name);
     fastCheck.assert(
       fastCheck.property(fastCheck.array(segment, { minLength: 5, maxLength: 5 }), (segments) => {
         const name = segments.join('.');
-        const expected = pattern.test(name) && !oneDigit(name) && !environment(name);
+        const expected = pattern.test(name) && !hasNumericSegment(name) && !environment(name);
         assert.equal(getVerdict(name, defaultConvention) === 'conforming', expected, name);
       }),
       { numRuns: 3000 },
@@ -409,11 +409,11 @@ describe('neighbours', () => {
     checkTopicName(name, defaultConvention, { existing }).map((finding) => finding.code);
 
   it('notices a name one letter away', () => {
-    const found = checkTopicName('shop.order.event.creatd.v1', defaultConvention, {
+    const results = checkTopicName('shop.order.event.creatd.v1', defaultConvention, {
       existing: ['shop.order.event.created.v1'],
     });
     assert.deepEqual(
-      [found[0]?.code, found[0]?.suggestion],
+      [results[0]?.code, results[0]?.suggestion],
       ['near-duplicate', 'shop.order.event.created.v1'],
     );
     assert.deepEqual(codes('shop.order.event.craeted.v1', ['shop.order.event.created.v1']), [
@@ -425,7 +425,7 @@ describe('neighbours', () => {
     assert.deepEqual(codes('a.b.event.created.v2', ['a.b.event.created.v1']), ['several-versions']);
   });
 
-  const twins: readonly (readonly [string, string, string])[] = [
+  const nearDuplicates: readonly (readonly [string, string, string])[] = [
     ['a doubled letter', 'order-shipped', 'order-shiped'],
     ['a dropped letter', 'order-created', 'order-creatd'],
     ['swapped letters', 'order-created', 'order-craeted'],
@@ -433,14 +433,14 @@ describe('neighbours', () => {
     ['separators', 'order-created', 'order.created'],
     ['case', 'orderCreated', 'order-created'],
   ];
-  for (const [what, one, other] of twins) {
-    it(`notices a twin by ${what}`, () => {
-      assert.ok(codes(one, [other]).includes('near-duplicate'));
-      assert.ok(codes(other, [one]).includes('near-duplicate'));
+  for (const [difference, first, other] of nearDuplicates) {
+    it(`notices a twin by ${difference}`, () => {
+      assert.ok(codes(first, [other]).includes('near-duplicate'));
+      assert.ok(codes(other, [first]).includes('near-duplicate'));
     });
   }
 
-  const strangers: readonly (readonly [string, string, string])[] = [
+  const distinctNames: readonly (readonly [string, string, string])[] = [
     ['command and event', 'letter_create', 'letter_created'],
     ['single letters', 'region_a', 'region_b'],
     ['singular and plural', 'order.placed', 'orders.placed'],
@@ -455,10 +455,10 @@ describe('neighbours', () => {
     ['short names', 'a1', 'ab'],
     ['nothing', 'orders', 'orders'],
   ];
-  for (const [what, one, other] of strangers) {
-    it(`leaves alone names that differ in ${what}`, () => {
-      assert.ok(!codes(one, [other]).includes('near-duplicate'));
-      assert.ok(!codes(other, [one]).includes('near-duplicate'));
+  for (const [difference, first, other] of distinctNames) {
+    it(`leaves alone names that differ in ${difference}`, () => {
+      assert.ok(!codes(first, [other]).includes('near-duplicate'));
+      assert.ok(!codes(other, [first]).includes('near-duplicate'));
     });
   }
 });

@@ -13,109 +13,139 @@ import {
 
 const conforming = 'ecommerce.order.event.created.v1';
 
-function used(name: string, path = 'src/Orders.java', mention = false): UsedName {
+function usedName(name: string, path = 'src/Orders.java', mention = false): UsedName {
   return { name, path, mention };
 }
 
 /** The judgement of the first of some names. */
-function judged(
+function evaluateFirst(
   names: readonly [UsedName, ...UsedName[]],
-  agreement: Partial<LintConfig> = {},
+  config: Partial<LintConfig> = {},
 ): NameEvaluation {
-  const judge = new NameLinter({
+  const linter = new NameLinter({
     conventionFor: () => defaultConvention,
     baseline: new Set(),
     service: undefined,
     hasTeamConfig: false,
-    ...agreement,
+    ...config,
   });
-  for (const name of names) judge.add(name);
-  return judge.evaluate(names[0]);
+  for (const name of names) linter.add(name);
+  return linter.evaluate(names[0]);
 }
 
-function said({ verdict, findings }: NameEvaluation): readonly string[] {
+function summarize({ verdict, findings }: NameEvaluation): readonly string[] {
   return [verdict, ...findings.map(({ code, severity }) => `${severity} ${code}`)];
 }
 
 describe('the judgement of a name where it stands', () => {
   it('only informs of the convention in source files as long as nobody follows it', () => {
-    assert.deepEqual(said(judged([used('orders')])), ['convention', 'information missing-segment']);
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders')])), [
+      'convention',
+      'information missing-segment',
+    ]);
   });
 
   it('warns in .kafka files from the start', () => {
-    assert.deepEqual(said(judged([used('orders', 'a.kafka')])), ['convention', 'warning missing-segment']);
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders', 'a.kafka')])), [
+      'convention',
+      'warning missing-segment',
+    ]);
   });
 
   it('warns everywhere once some name conforms, wherever that one stands', () => {
-    const names: readonly [UsedName, UsedName] = [used('orders'), used(conforming, 'deploy/topics.yml')];
-    assert.deepEqual(said(judged(names)), ['convention', 'warning missing-segment']);
+    const names: readonly [UsedName, UsedName] = [
+      usedName('orders'),
+      usedName(conforming, 'deploy/topics.yml'),
+    ];
+    assert.deepEqual(summarize(evaluateFirst(names)), ['convention', 'warning missing-segment']);
   });
 
   it('takes a document that explains the convention for no adoption of it', () => {
-    const names: readonly [UsedName, UsedName] = [used('orders'), used(conforming, 'README.md', true)];
-    assert.deepEqual(said(judged(names)), ['convention', 'information missing-segment']);
+    const names: readonly [UsedName, UsedName] = [
+      usedName('orders'),
+      usedName(conforming, 'README.md', true),
+    ];
+    assert.deepEqual(summarize(evaluateFirst(names)), ['convention', 'information missing-segment']);
   });
 
   it('warns once it is agreed on, as loudly as was agreed', () => {
-    assert.deepEqual(said(judged([used('orders')], { hasTeamConfig: true })), [
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders')], { hasTeamConfig: true })), [
       'convention',
       'warning missing-segment',
     ]);
     const convention: NamingConvention = { ...defaultConvention, severity: 'error' };
-    const agreement = { hasTeamConfig: true, conventionFor: () => convention };
-    assert.deepEqual(said(judged([used('orders')], agreement)), ['convention', 'error missing-segment']);
+    const config = { hasTeamConfig: true, conventionFor: () => convention };
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders')], config)), [
+      'convention',
+      'error missing-segment',
+    ]);
   });
 
   it('only hints in documentation, whatever is agreed', () => {
-    const agreed = judged([used('orders', 'README.md', true)], { hasTeamConfig: true });
-    assert.deepEqual(said(agreed), ['convention', 'hint missing-segment']);
+    const evaluation = evaluateFirst([usedName('orders', 'README.md', true)], { hasTeamConfig: true });
+    assert.deepEqual(summarize(evaluation), ['convention', 'hint missing-segment']);
   });
 
   it('speaks of illegal names and collisions everywhere', () => {
-    const mention = used('or ders', 'README.md', true);
-    assert.deepEqual(said(judged([mention])), ['illegal', 'error illegal']);
-    const [verdict, first] = said(judged([used('a.b'), used('a_b')]));
+    const mention = usedName('or ders', 'README.md', true);
+    assert.deepEqual(summarize(evaluateFirst([mention])), ['illegal', 'error illegal']);
+    const [verdict, first] = summarize(evaluateFirst([usedName('a.b'), usedName('a_b')]));
     assert.deepEqual([verdict, first], ['collision', 'warning collision']);
   });
 
   it('says nothing of the convention about names that were there before it, and all else', () => {
     const baseline = new Set(['orders', 'a.b', 'or ders', 'order']);
-    const agreement = { hasTeamConfig: true, baseline };
-    assert.deepEqual(said(judged([used('orders')], agreement)), ['ignored']);
-    assert.deepEqual(said(judged([used('orders'), used('order')], agreement)), ['ignored']);
-    assert.deepEqual(said(judged([used('or ders')], agreement)), ['illegal', 'error illegal']);
-    assert.deepEqual(said(judged([used('a.b'), used('a_b')], agreement)), ['collision', 'warning collision']);
-    assert.deepEqual(said(judged([used('items')], agreement)), ['convention', 'warning missing-segment']);
+    const config = { hasTeamConfig: true, baseline };
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders')], config)), ['ignored']);
+    assert.deepEqual(summarize(evaluateFirst([usedName('orders'), usedName('order')], config)), ['ignored']);
+    assert.deepEqual(summarize(evaluateFirst([usedName('or ders')], config)), ['illegal', 'error illegal']);
+    assert.deepEqual(summarize(evaluateFirst([usedName('a.b'), usedName('a_b')], config)), [
+      'collision',
+      'warning collision',
+    ]);
+    assert.deepEqual(summarize(evaluateFirst([usedName('items')], config)), [
+      'convention',
+      'warning missing-segment',
+    ]);
   });
 
   it('asks for the convention of each file', () => {
     const off: NamingConvention = { ...defaultConvention, severity: 'off' };
     const conventionFor = (path: string) => (path.startsWith('legacy/') ? off : defaultConvention);
-    const agreement = { hasTeamConfig: true, conventionFor };
-    assert.deepEqual(judged([used('orders', 'legacy/a.java'), used('orders')], agreement).findings, []);
-    assert.equal(judged([used('orders'), used('orders', 'legacy/a.java')], agreement).findings.length, 1);
+    const config = { hasTeamConfig: true, conventionFor };
+    assert.deepEqual(
+      evaluateFirst([usedName('orders', 'legacy/a.java'), usedName('orders')], config).findings,
+      [],
+    );
+    assert.equal(
+      evaluateFirst([usedName('orders'), usedName('orders', 'legacy/a.java')], config).findings.length,
+      1,
+    );
   });
 
   it('does not take one file’s following of a convention for that of another name', () => {
     const other: NamingConvention = { ...defaultConvention, template: '{domain}-{event}' };
     const conventionFor = (path: string) => (path.startsWith('other/') ? other : defaultConvention);
     const names: readonly [UsedName, UsedName] = [
-      used('order-created'),
-      used('order-created', 'other/a.java'),
+      usedName('order-created'),
+      usedName('order-created', 'other/a.java'),
     ];
-    assert.deepEqual(said(judged(names, { conventionFor }))[1], 'warning missing-segment');
+    assert.deepEqual(summarize(evaluateFirst(names, { conventionFor }))[1], 'warning missing-segment');
   });
 
   it('suggests the service that was agreed on', () => {
-    const { findings } = judged([used('order.created')], { service: 'ecommerce' });
+    const { findings } = evaluateFirst([usedName('order.created')], { service: 'ecommerce' });
     assert.equal(findings[0]?.suggestion, conforming);
   });
 
   it('says that two versions are in use, and that names differ in one letter', () => {
-    const versions = judged([used(conforming), used('ecommerce.order.event.created.v2')]);
-    assert.deepEqual(said(versions), ['conforming', 'information several-versions']);
-    const twins = judged([used(conforming), used('ecommerce.order.event.creatde.v1')]);
-    assert.deepEqual(said(twins), ['conforming', 'information near-duplicate']);
+    const versions = evaluateFirst([usedName(conforming), usedName('ecommerce.order.event.created.v2')]);
+    assert.deepEqual(summarize(versions), ['conforming', 'information several-versions']);
+    const nearDuplicates = evaluateFirst([
+      usedName(conforming),
+      usedName('ecommerce.order.event.creatde.v1'),
+    ]);
+    assert.deepEqual(summarize(nearDuplicates), ['conforming', 'information near-duplicate']);
   });
 });
 
@@ -127,11 +157,13 @@ describe('the index of names', () => {
     fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(name, { minLength: 2, maxLength: 40 }), (names) => {
         const index = new NameIndex();
-        for (const one of names) index.add(one);
+        for (const topicName of names) index.add(topicName);
         const existing = names.toSorted();
-        for (const one of names) {
-          const near = checkTopicName(one, defaultConvention, { existing: index.findRelated(one) });
-          assert.deepEqual(near, checkTopicName(one, defaultConvention, { existing }), one);
+        for (const topicName of names) {
+          const near = checkTopicName(topicName, defaultConvention, {
+            existing: index.findRelated(topicName),
+          });
+          assert.deepEqual(near, checkTopicName(topicName, defaultConvention, { existing }), topicName);
         }
       }),
     );
@@ -155,11 +187,13 @@ describe('the index of names', () => {
     fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(names, { minLength: 2, maxLength: 30 }), (all) => {
         const index = new NameIndex();
-        for (const one of all) index.add(one);
+        for (const topicName of all) index.add(topicName);
         const existing = all.toSorted();
-        for (const one of all) {
-          const near = checkTopicName(one, defaultConvention, { existing: index.findRelated(one) });
-          assert.deepEqual(near, checkTopicName(one, defaultConvention, { existing }), one);
+        for (const topicName of all) {
+          const near = checkTopicName(topicName, defaultConvention, {
+            existing: index.findRelated(topicName),
+          });
+          assert.deepEqual(near, checkTopicName(topicName, defaultConvention, { existing }), topicName);
         }
       }),
     );

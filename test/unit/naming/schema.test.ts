@@ -28,7 +28,7 @@ interface Schema {
 const root = join(import.meta.dirname, '..', '..', '..');
 const schema = JSON.parse(readFileSync(join(root, 'media', 'naming.schema.json'), 'utf8')) as Schema;
 
-const editorsKeywords = [
+const vsCodeKeywords = [
   'allowComments',
   'allowTrailingCommas',
   'defaultSnippets',
@@ -36,7 +36,7 @@ const editorsKeywords = [
   'patternErrorMessage',
 ];
 const ajv = new Ajv({ allErrors: true, allowMatchingProperties: true });
-for (const keyword of editorsKeywords) ajv.addKeyword(keyword);
+for (const keyword of vsCodeKeywords) ajv.addKeyword(keyword);
 ajv.addFormat('regex', (text) => {
   try {
     return new RegExp(text) instanceof RegExp;
@@ -45,19 +45,19 @@ ajv.addFormat('regex', (text) => {
   }
 });
 const isValid = ajv.compile(schema);
-const taken = (text: string): boolean => 'config' in readTeamConfig(text, defaultConvention);
+const isAcceptedByReader = (text: string): boolean => 'config' in readTeamConfig(text, defaultConvention);
 
-function definitionOf(name: string): Schema | undefined {
+function getDefinition(name: string): Schema | undefined {
   return schema.definitions?.[name];
 }
 
 /** A key with what is said of it, its own or that of its definition. */
 function withDefinition({ $ref, ...own }: Schema): Schema {
   const name = $ref?.slice('#/definitions/'.length);
-  return { ...(name === undefined ? {} : definitionOf(name)), ...own };
+  return { ...(name === undefined ? {} : getDefinition(name)), ...own };
 }
 
-function keysOf({
+function listKeys({
   properties = {},
   items,
   additionalProperties,
@@ -65,15 +65,15 @@ function keysOf({
   const inner = [items, typeof additionalProperties === 'object' ? additionalProperties : undefined];
   return [
     ...Object.entries(properties).flatMap(([key, value]) => {
-      const whole = withDefinition(value);
-      return [[key, whole] as const, ...keysOf(whole)];
+      const resolved = withDefinition(value);
+      return [[key, resolved] as const, ...listKeys(resolved)];
     }),
-    ...inner.flatMap((one) => (one === undefined ? [] : keysOf(one))),
+    ...inner.flatMap((child) => (child === undefined ? [] : listKeys(child))),
   ];
 }
 
 describe('the schema of .eddy/naming.json', () => {
-  const good = [
+  const validConfigs = [
     '{}',
     ...Object.keys(presets).map((preset) => JSON.stringify({ preset })),
     ...Object.values(presets).map((preset) => JSON.stringify(preset)),
@@ -84,23 +84,23 @@ describe('the schema of .eddy/naming.json', () => {
     '{ "template": "{data-center}_{domain}_topic" }',
     '{ "template": "my-team.{domain}" }',
   ];
-  for (const text of good) {
+  for (const text of validConfigs) {
     it(`takes ${text}`, () => {
       assert.ok(isValid(parse(text)), JSON.stringify(isValid.errors));
-      assert.ok(taken(text), 'readTeamConfig rejects it');
+      assert.ok(isAcceptedByReader(text), 'readTeamConfig rejects it');
     });
   }
 
-  for (const { what, text, onlyRead } of brokenConfigs) {
-    if (onlyRead === true) continue;
-    it(`refuses ${what}`, () => {
+  for (const { description, text, isReaderOnly } of brokenConfigs) {
+    if (isReaderOnly === true) continue;
+    it(`refuses ${description}`, () => {
       assert.ok(!isValid(parse(text)), 'the schema accepts it');
-      assert.ok(!taken(text), 'readTeamConfig accepts it');
+      assert.ok(!isAcceptedByReader(text), 'readTeamConfig accepts it');
     });
   }
 
   it('knows the presets of the product, and what each makes', () => {
-    const { enum: names, enumDescriptions = [] } = definitionOf('preset') ?? {};
+    const { enum: names, enumDescriptions = [] } = getDefinition('preset') ?? {};
     assert.deepEqual(names, Object.keys(presets));
     const templates = Object.values(presets).map(({ template }) => template);
     assert.deepEqual(
@@ -110,18 +110,18 @@ describe('the schema of .eddy/naming.json', () => {
   });
 
   it('describes every key', () => {
-    const keys = keysOf(schema);
+    const keys = listKeys(schema);
     assert.ok(keys.length > 20, `${keys.length} keys`);
-    const bare = keys.filter(([, { description = '' }]) => description.length < 10);
-    assert.deepEqual(bare, []);
+    const undescribed = keys.filter(([, { description = '' }]) => description.length < 10);
+    assert.deepEqual(undescribed, []);
   });
 
   it('shows the defaults of the product, and examples that hold', () => {
-    assert.equal(definitionOf('template')?.default, defaultConvention.template);
-    assert.deepEqual(definitionOf('types')?.default, defaultConvention.types);
-    assert.equal(definitionOf('severity')?.default, defaultConvention.severity);
+    assert.equal(getDefinition('template')?.default, defaultConvention.template);
+    assert.deepEqual(getDefinition('types')?.default, defaultConvention.types);
+    assert.equal(getDefinition('severity')?.default, defaultConvention.severity);
     for (const example of schema.examples ?? []) assert.ok(isValid(example), JSON.stringify(example));
-    for (const [key, { examples = [] }] of keysOf({ properties: schema.properties ?? {} })) {
+    for (const [key, { examples = [] }] of listKeys({ properties: schema.properties ?? {} })) {
       if (schema.properties?.[key] === undefined) continue;
       for (const example of examples)
         assert.ok(isValid({ [key]: example }), `${key}: ${JSON.stringify(example)}`);

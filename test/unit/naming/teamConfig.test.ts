@@ -23,9 +23,9 @@ const settings: NamingConvention = {
 };
 
 function read(text: string, base: NamingConvention = settings): TeamConfig {
-  const reading = readTeamConfig(text, base);
-  assert.ok('config' in reading, JSON.stringify(reading));
-  return reading.config;
+  const result = readTeamConfig(text, base);
+  assert.ok('config' in result, JSON.stringify(result));
+  return result.config;
 }
 
 describe('a team config', () => {
@@ -75,11 +75,11 @@ describe('a team config', () => {
   it('has an example of every preset', () => {
     assert.deepEqual(Object.keys(examples), Object.keys(presets));
   });
-  for (const [preset, [conforming, departing]] of Object.entries(examples)) {
+  for (const [preset, [conforming, violating]] of Object.entries(examples)) {
     it(`knows the preset ${preset}`, () => {
       const { convention } = read(JSON.stringify({ preset }), defaultConvention);
       assert.equal(getVerdict(conforming, convention), 'conforming');
-      assert.equal(getVerdict(departing, convention), 'convention');
+      assert.equal(getVerdict(violating, convention), 'convention');
     });
   }
 });
@@ -97,7 +97,7 @@ describe('segments of a team config', () => {
     defaultConvention,
   );
   const conforming = ['eu.order.created.ga', 'us.order.line_item_added.beta'];
-  const departing = [
+  const violating = [
     'apac.order.created.ga',
     'eu.order.a_b_c_d.ga',
     'eu.order.created2.ga',
@@ -105,7 +105,7 @@ describe('segments of a team config', () => {
   ];
   for (const name of conforming)
     it(`allow ${name}`, () => assert.equal(getVerdict(name, convention), 'conforming'));
-  for (const name of departing)
+  for (const name of violating)
     it(`do not allow ${name}`, () => assert.equal(getVerdict(name, convention), 'convention'));
 
   it('count in an override, too, where its template has them', () => {
@@ -117,22 +117,22 @@ describe('segments of a team config', () => {
 });
 
 describe('a team config that cannot be used', () => {
-  for (const { what, text, path, at, says } of brokenConfigs) {
-    it(`says where and why: ${what}`, () => {
-      const reading = readTeamConfig(text, settings);
-      assert.ok('problems' in reading, 'the config was accepted');
-      const [problem, ...others] = reading.problems;
-      assert.ok(problem !== undefined && others.length === 0, `${reading.problems.length} problems`);
+  for (const { description, text, path, underlined, message } of brokenConfigs) {
+    it(`says where and why: ${description}`, () => {
+      const result = readTeamConfig(text, settings);
+      assert.ok('problems' in result, 'the config was accepted');
+      const [problem, ...others] = result.problems;
+      assert.ok(problem !== undefined && others.length === 0, `${result.problems.length} problems`);
       assert.equal(problem.path, path);
-      if (at !== undefined) assert.equal(text.slice(problem.start, problem.end), at);
-      assert.match(toEnglish(problem.sentence), says);
+      if (underlined !== undefined) assert.equal(text.slice(problem.start, problem.end), underlined);
+      assert.match(toEnglish(problem.sentence), message);
       assert.ok(problem.end > problem.start, 'the range is empty');
     });
   }
 
   it('says everything at once', () => {
-    const reading = readTeamConfig('{ "typs": [], "severity": "loud", "enforce": 1 }', settings);
-    assert.deepEqual('problems' in reading && reading.problems.map(({ path }) => path), [
+    const result = readTeamConfig('{ "typs": [], "severity": "loud", "enforce": 1 }', settings);
+    assert.deepEqual('problems' in result && result.problems.map(({ path }) => path), [
       'typs',
       'severity',
       'enforce',

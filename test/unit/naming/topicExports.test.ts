@@ -90,11 +90,11 @@ describe('topics as a Mermaid diagram', () => {
 });
 
 it('services of topics leave out names that Kafka does not allow', () => {
-  const place = { path: 'a.ts', line: 0, act: 'writes', service: 'shop' } as const;
+  const location = { path: 'a.ts', line: 0, act: 'writes', service: 'shop' } as const;
   assert.deepEqual(
     serviceTopics([
-      { ...place, name: 'or ders' },
-      { ...place, name: 'orders' },
+      { ...location, name: 'or ders' },
+      { ...location, name: 'orders' },
     ]),
     [{ name: 'orders', writers: ['shop'], readers: [], unknownDirection: [] }],
   );

@@ -4,7 +4,7 @@ import { isManifest, ServiceResolver } from '../../../src/naming/services.ts';
 import { buildTopicMap, isTestPath, topicLocations } from '../../../src/naming/topicMap.ts';
 import { unresolvedLocations } from '../../../src/naming/unresolvedLocations.ts';
 
-const written = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
+const occurrence = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
 const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({
   name: 'orders',
   path,
@@ -12,15 +12,15 @@ const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({
   role,
 });
 
-function placesOf(...given: Parameters<typeof topicLocations>): readonly string[] {
-  return topicLocations(...given).map(({ act, path, line }) => `${act} ${path}:${line}`);
+function listLocations(...args: Parameters<typeof topicLocations>): readonly string[] {
+  return topicLocations(...args).map(({ act, path, line }) => `${act} ${path}:${line}`);
 }
 
 describe('the map of topics', () => {
   it('has programs by what they do, and configuration as what names a topic', () => {
     assert.deepEqual(
-      placesOf(
-        [written('Topics.java'), written('shop.js', 5), written('application.yml', 3)],
+      listLocations(
+        [occurrence('Topics.java'), occurrence('shop.js', 5), occurrence('application.yml', 3)],
         [use('Shop.java', 'writes'), use('shop.js', 'reads')],
       ),
       ['writes Shop.java:5', 'reads shop.js:5', 'named Topics.java:0', 'named application.yml:3'],
@@ -29,24 +29,23 @@ describe('the map of topics', () => {
 
   it('does not list the constant of a program that writes to the topic, nor the same line twice', () => {
     const uses = [use('Shop.java', 'writes'), use('Shop.java', 'writes')];
-    assert.deepEqual(placesOf([written('Shop.java')], uses), ['writes Shop.java:5']);
+    assert.deepEqual(listLocations([occurrence('Shop.java')], uses), ['writes Shop.java:5']);
   });
 
   it('takes tests, and uses that do not tell, for references; leaves out documentation', () => {
     const uses = [use('src/test/java/ShopTest.java', 'reads'), use('admin.go', undefined)];
-    assert.deepEqual(placesOf([written('README.md', 0, true)], uses), [
+    assert.deepEqual(listLocations([occurrence('README.md', 0, true)], uses), [
       'named src/test/java/ShopTest.java:5',
       'named admin.go:5',
     ]);
   });
 
   it('has the topics in the order of their names', () => {
-    const places = topicLocations([{ ...written('b.yml'), name: 'parcels' }, written('a.yml')], []);
+    const locations = topicLocations([{ ...occurrence('b.yml'), name: 'parcels' }, occurrence('a.yml')], []);
     assert.deepEqual(
-      buildTopicMap(places.map((place) => ({ ...place, service: 'shop' }))).map(({ name, named }) => [
-        name,
-        named.length,
-      ]),
+      buildTopicMap(locations.map((location) => ({ ...location, service: 'shop' }))).map(
+        ({ name, named }) => [name, named.length],
+      ),
       [
         ['orders', 1],
         ['parcels', 1],
@@ -64,9 +63,9 @@ describe('the map of topics', () => {
       'k8s/topics.yaml',
       'main.tf',
     ];
-    const places = unresolvedLocations([...shown, ...hidden].map((path) => use(path, undefined)));
+    const locations = unresolvedLocations([...shown, ...hidden].map((path) => use(path, undefined)));
     assert.deepEqual(
-      places.map(({ path }) => path),
+      locations.map(({ path }) => path),
       shown,
     );
   });
@@ -92,9 +91,14 @@ describe('the map of topics', () => {
 describe('services', () => {
   it('are the nearest folders with a build file, else the folder that is looked through', () => {
     const services = new ServiceResolver(['/work/shop', '/work/shop/services/orders', '/work/shop/web']);
-    const of = (path: string) => services.serviceForFile(`/work/shop/${path}`);
+    const serviceOf = (path: string) => services.serviceForFile(`/work/shop/${path}`);
     assert.deepEqual(
-      [of('services/orders/src/A.java'), of('web/a.js'), of('services/a.py'), of('a.py')],
+      [
+        serviceOf('services/orders/src/A.java'),
+        serviceOf('web/a.js'),
+        serviceOf('services/a.py'),
+        serviceOf('a.py'),
+      ],
       ['orders', 'web', 'shop', 'shop'],
     );
   });

@@ -20,27 +20,27 @@ function uses(...topics: readonly string[]): readonly UsedTopic[] {
   });
 }
 
-const whole = ['a: writes reads', 'b: writes reads', 'c: reads writes'];
+const completeTopics = ['a: writes reads', 'b: writes reads', 'c: reads writes'];
 
-function found(...topics: readonly string[]): readonly string[] {
-  return [...oneSidedTopics(uses(...whole, ...topics))].map(([name, side]) => `${name} ${side}`);
+function findOneSided(...topics: readonly string[]): readonly string[] {
+  return [...oneSidedTopics(uses(...completeTopics, ...topics))].map(([name, side]) => `${name} ${side}`);
 }
 
 describe('topics with one side', () => {
   it('are those that are only published to, or only read', () => {
-    assert.deepEqual(found('orders: writes writes', 'parcels: reads'), [
+    assert.deepEqual(findOneSided('orders: writes writes', 'parcels: reads'), [
       'orders never-read',
       'parcels never-written',
     ]);
   });
 
   it('are none where something else is done with them, or only tests do it', () => {
-    assert.deepEqual(found('orders: writes ?'), []);
+    assert.deepEqual(findOneSided('orders: writes ?'), []);
     const test = { name: 'orders', role: 'writes', path: 'src/test/java/A.java', line: 0 } as const;
-    assert.deepEqual([...oneSidedTopics([...uses(...whole), test])], []);
+    assert.deepEqual([...oneSidedTopics([...uses(...completeTopics), test])], []);
     const read = { ...test, role: 'reads' } as const;
     assert.deepEqual(
-      [...oneSidedTopics([...uses(...whole, 'orders: writes'), read])],
+      [...oneSidedTopics([...uses(...completeTopics, 'orders: writes'), read])],
       [['orders', 'never-read']],
     );
   });
@@ -51,52 +51,55 @@ describe('topics with one side', () => {
   });
 
   it('are none where a program reads a topic that nobody knows', () => {
-    assert.deepEqual(found('orders: writes', ': reads'), []);
-    assert.deepEqual(found('orders: writes', ': writes'), ['orders never-read']);
+    assert.deepEqual(findOneSided('orders: writes', ': reads'), []);
+    assert.deepEqual(findOneSided('orders: writes', ': writes'), ['orders never-read']);
   });
 
   it('are no dead letters, which wait for a person', () => {
-    assert.deepEqual(found('orders-dlq: writes', 'orders.retry.5m: writes'), []);
+    assert.deepEqual(findOneSided('orders-dlq: writes', 'orders.retry.5m: writes'), []);
   });
 });
 
 describe('the use of a topic', () => {
   const name = 'shop.order.event.created.v1';
-  function said(change: Partial<typeof defaultConvention>, place: { path?: string; mention?: boolean } = {}) {
+  function getMessages(
+    change: Partial<typeof defaultConvention>,
+    location: { path?: string; mention?: boolean } = {},
+  ) {
     const convention = { ...defaultConvention, ...change };
-    const judge = new NameLinter({
+    const linter = new NameLinter({
       conventionFor: () => convention,
       baseline: new Set([name]),
       service: undefined,
       hasTeamConfig: true,
     });
     const configured = { name: 'orders', path: 'src/main/resources/application.yml' };
-    const used = { name, path: 'src/A.java', mention: false, ...place };
-    judge.add(used);
-    return judge
+    const used = { name, path: 'src/A.java', mention: false, ...location };
+    linter.add(used);
+    return linter
       .evaluate({ ...used, oneSided: 'never-read', configured })
       .findings.map(({ message }) => message);
   }
   const unread = `"${name}" is published to, but never read in this workspace.`;
-  const other = `The default "${name}" differs from "orders" in application.yml. Use one name.`;
+  const differentDefault = `The default "${name}" differs from "orders" in application.yml. Use one name.`;
 
   it('is told of names that conform, and of those that were there before the convention', () => {
-    assert.deepEqual(said({}), [unread, other]);
+    assert.deepEqual(getMessages({}), [unread, differentDefault]);
   });
 
   it('can be left out by a setting each', () => {
-    assert.deepEqual(said({ unusedTopics: false }), [other]);
-    assert.deepEqual(said({ differentDefaults: false }), [unread]);
+    assert.deepEqual(getMessages({ unusedTopics: false }), [differentDefault]);
+    assert.deepEqual(getMessages({ differentDefaults: false }), [unread]);
   });
 
   it('is told where a program has the name, and not again in its configuration', () => {
-    assert.deepEqual(said({}, { path: 'src/main/resources/application.yml' }), [other]);
+    assert.deepEqual(getMessages({}, { path: 'src/main/resources/application.yml' }), [differentDefault]);
   });
 
   it('is not told where the team wants to hear nothing, in tests and in documentation', () => {
-    assert.deepEqual(said({ severity: 'off' }), []);
-    assert.deepEqual(said({ ignore: ['shop.*'] }), []);
-    assert.deepEqual(said({}, { path: 'src/test/java/ATest.java' }), []);
-    assert.deepEqual(said({}, { mention: true }), []);
+    assert.deepEqual(getMessages({ severity: 'off' }), []);
+    assert.deepEqual(getMessages({ ignore: ['shop.*'] }), []);
+    assert.deepEqual(getMessages({}, { path: 'src/test/java/ATest.java' }), []);
+    assert.deepEqual(getMessages({}, { mention: true }), []);
   });
 });

@@ -17,11 +17,11 @@ describe('a program that a program has written', () => {
     ['contains the webpack runtime', `/******/ (() => {\nfunction __webpack_require__(id) {}\n${source}`],
     ['contains esbuild helpers', `var __commonJS = (cb, mod) => function __require() {};\n${source}`],
   ];
-  for (const [what, text] of generated) it(what, () => assert.equal(isGenerated(text), true));
+  for (const [title, text] of generated) it(title, () => assert.equal(isGenerated(text), true));
 });
 
 describe('a program that somebody has written', () => {
-  const written: readonly (readonly [what: string, text: string])[] = [
+  const handWritten: readonly (readonly [what: string, text: string])[] = [
     ['is short', source],
     ['is a single line', source.replaceAll('\n', ' ')],
     ['contains an embedded image', `${source}const logo = '${'iVBORw0KGgo'.repeat(1_000)}';\n`],
@@ -29,5 +29,5 @@ describe('a program that somebody has written', () => {
     ['mentions source maps', `${source}const end = '//# sourceMappingURL=';\n${source}`],
     ['has one long line of code', `${source.repeat(100)}${minified}`],
   ];
-  for (const [what, text] of written) it(what, () => assert.equal(isGenerated(text), false));
+  for (const [title, text] of handWritten) it(title, () => assert.equal(isGenerated(text), false));
 });

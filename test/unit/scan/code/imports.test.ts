@@ -32,13 +32,13 @@ const syntaxes = {
   scala: scalaSyntax,
 } satisfies Record<GrammarName, LanguageSyntax>;
 
-function programOf(grammar: GrammarName, text: string): Promise<Program> {
+function parseProgram(grammar: GrammarName, text: string): Promise<Program> {
   return installedGrammars.parse(grammar, text).then((tree) => readProgram(tree, syntaxes[grammar]));
 }
 
 /** `local = module`, `* = module` for a wildcard. */
-async function importsIn(grammar: GrammarName, text: string): Promise<readonly string[]> {
-  const { imports } = await programOf(grammar, text);
+async function listImports(grammar: GrammarName, text: string): Promise<readonly string[]> {
+  const { imports } = await parseProgram(grammar, text);
   return imports.map(({ module, local = '*' }) => `${local} = ${module}`);
 }
 
@@ -59,7 +59,7 @@ describe('the package of a file', () => {
   ];
   for (const [grammar, text, expected] of packages) {
     it(`${grammar}: ${text.split('\n').join(' ')}`, async () => {
-      assert.equal((await programOf(grammar, text)).package, expected);
+      assert.equal((await parseProgram(grammar, text)).package, expected);
     });
   }
 });
@@ -104,7 +104,7 @@ describe('the imports of a file', () => {
   ];
   for (const [grammar, text, expected] of imports) {
     it(`${grammar}: ${text.split('\n').join(' ')}`, async () => {
-      assert.deepEqual(await importsIn(grammar, text), expected);
+      assert.deepEqual(await listImports(grammar, text), expected);
     });
   }
 });
@@ -120,7 +120,7 @@ describe('what a file of JavaScript exports by another name', () => {
   ];
   for (const [grammar, text, name] of exports_) {
     it(text, async () => {
-      const [declaration] = (await programOf(grammar, text)).declarations.get(name) ?? [];
+      const [declaration] = (await parseProgram(grammar, text)).declarations.get(name) ?? [];
       assert.notEqual(declaration?.value?.kind ?? 'other', 'other');
     });
   }

@@ -6,76 +6,80 @@ import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
-async function count(path: string, lines: readonly string[]): Promise<number> {
+async function countNames(path: string, lines: readonly string[]): Promise<number> {
   const source = { path, text: lines.join('\n'), topicProperties: new Set<string>() };
   return (await findNamesInFile(installedGrammars, source)).names.length;
 }
 
-const times = (length: number, line: (index: number) => string) => Array.from({ length }, (_, i) => line(i));
+const generateLines = (length: number, line: (index: number) => string) =>
+  Array.from({ length }, (_, i) => line(i));
 
 describe('names in very large programs', () => {
   it('thousands of lists of one name, each filled and subscribed to', async () => {
-    const methods = times(
+    const methods = generateLines(
       3_000,
       (i) => `void m${i}(KafkaConsumer<String, String> consumer) {
       List<String> list = new ArrayList<>(); list.add("t${i}"); consumer.subscribe(list); }`,
     );
-    const opening = ['import org.apache.kafka.clients.consumer.KafkaConsumer;', 'class A {'];
-    assert.equal(await count('A.java', [...opening, ...methods, '}']), 3_000);
+    const header = ['import org.apache.kafka.clients.consumer.KafkaConsumer;', 'class A {'];
+    assert.equal(await countNames('A.java', [...header, ...methods, '}']), 3_000);
   });
 
   it('one map with thousands of entries, each looked up', async () => {
-    const lines = times(3_000, (i) => `m["k${i}"] = "t${i}"\nconsumer.subscribe(listOf(m["k${i}"]))`);
-    const opening = [
+    const lines = generateLines(3_000, (i) => `m["k${i}"] = "t${i}"\nconsumer.subscribe(listOf(m["k${i}"]))`);
+    const header = [
       'import org.apache.kafka.clients.consumer.KafkaConsumer',
       'fun f(consumer: KafkaConsumer<String, String>) {',
       'val m = mutableMapOf<String, String>()',
     ];
-    assert.ok((await count('A.kt', [...opening, ...lines, '}'])) > 100);
+    assert.ok((await countNames('A.kt', [...header, ...lines, '}'])) > 100);
   });
 
   it('a table with thousands of rows of a struct', async () => {
-    const opening = [
+    const header = [
       'package a',
       'import "github.com/segmentio/kafka-go"',
       'type T struct { A, Topic string }',
     ];
-    const rows = times(3_000, (i) => `{"a", "t${i}"},`);
+    const rows = generateLines(3_000, (i) => `{"a", "t${i}"},`);
     const use = 'func f() { for _, t := range x { _ = kafka.Message{Topic: t.Topic} } }';
-    assert.ok((await count('a.go', [...opening, 'var x = []T{', ...rows, '}', use])) > 100);
+    assert.ok((await countNames('a.go', [...header, 'var x = []T{', ...rows, '}', use])) > 100);
   });
 
   it('one variable that is given thousands of names, each sent to', async () => {
-    const opening = ["import { Kafka } from 'kafkajs';", 'let topic = "t";'];
-    const lines = times(2_000, (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`);
-    assert.equal(await count('a.ts', [...opening, ...lines]), 2_000);
+    const header = ["import { Kafka } from 'kafkajs';", 'let topic = "t";'];
+    const lines = generateLines(2_000, (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`);
+    assert.equal(await countNames('a.ts', [...header, ...lines]), 2_000);
   });
 
   it('functions that hand a name on thousands of times', async () => {
-    const opening = [
+    const header = [
       "import { Kafka } from 'kafkajs';",
       'const producer = new Kafka({ brokers: [] }).producer();',
       'function f3000(topic: string) { producer.send({ topic, messages: [] }); }',
     ];
-    const chain = times(3_000, (i) => `function f${i}(topic: string) { return f${i + 1}(topic); }`);
-    assert.ok((await count('a.ts', [...opening, ...chain, "f0('a');"])) <= 1);
+    const chain = generateLines(3_000, (i) => `function f${i}(topic: string) { return f${i + 1}(topic); }`);
+    assert.ok((await countNames('a.ts', [...header, ...chain, "f0('a');"])) <= 1);
   });
 
   it('classes that hand on to each other by the same method, as middleware does', async () => {
-    const opening = [
+    const header = [
       "import { Kafka } from 'kafkajs';",
       'const producer = new Kafka({ brokers: [] }).producer();',
     ];
-    const chain = times(
+    const chain = generateLines(
       40,
       (i) => `class H${i} { handle(ctx, next) { ctx.set('k', 1); return next.handle(ctx); } }`,
     );
     const last = 'class P { handle(ctx, next) { producer.send({ topic: ctx.topic, messages: [] }); } }';
-    assert.equal(await count('a.js', [...opening, ...chain, last]), 0);
+    assert.equal(await countNames('a.js', [...header, ...chain, last]), 0);
   });
 
   it('a script that gives variables what they have, again and again', async () => {
-    const lines = times(60, (i) => `REPLICAS="\${REPLICAS:-3}"\nkafka-topics.sh --create --topic t${i}`);
-    assert.equal(await count('a.sh', lines), 60);
+    const lines = generateLines(
+      60,
+      (i) => `REPLICAS="\${REPLICAS:-3}"\nkafka-topics.sh --create --topic t${i}`,
+    );
+    assert.equal(await countNames('a.sh', lines), 60);
   });
 });

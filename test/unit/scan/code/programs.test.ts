@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
-async function namesIn(path: string, text: string): Promise<readonly string[]> {
+async function findNames(path: string, text: string): Promise<readonly string[]> {
   const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });
   return names.map(({ name }) => name);
 }
@@ -258,9 +258,9 @@ class A { void f(LetterTemplate template) { template.send("letters", "hello"); }
   ],
 };
 
-const sender = (how: string) => `using Confluent.Kafka;
+const sender = (expression: string) => `using Confluent.Kafka;
 class Post(IProducer<string, string> producer) {
-  Task Send(object letter) { var topic = ${how}; return producer.ProduceAsync(topic, new Message<string, string>()); }
+  Task Send(object letter) { var topic = ${expression}; return producer.ProduceAsync(topic, new Message<string, string>()); }
 }
 `;
 
@@ -355,7 +355,7 @@ const all = {
 };
 for (const [title, programs] of Object.entries(all)) {
   describe(title, () => {
-    for (const [what, [path, text, names]] of Object.entries(programs))
-      it(what, async () => assert.deepEqual(await namesIn(path, text), names));
+    for (const [description, [path, text, names]] of Object.entries(programs))
+      it(description, async () => assert.deepEqual(await findNames(path, text), names));
   });
 }

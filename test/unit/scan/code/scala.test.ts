@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
-async function namesIn(text: string): Promise<readonly string[]> {
+async function findNames(text: string): Promise<readonly string[]> {
   const { names } = await findNamesInFile(installedGrammars, {
     path: 'Main.scala',
     text,
@@ -243,14 +243,14 @@ ${send('topic')}}
 
 describe('topic names in Scala', () => {
   for (const [title, [text, names]] of Object.entries(programs)) {
-    it(title, async () => assert.deepEqual(await namesIn(text), names));
+    it(title, async () => assert.deepEqual(await findNames(text), names));
   }
   for (const [title, text] of Object.entries(noNames)) {
-    it(`not in: ${title}`, async () => assert.deepEqual(await namesIn(text), []));
+    it(`not in: ${title}`, async () => assert.deepEqual(await findNames(text), []));
   }
 
   it('text that is being typed is read up to any place', async () => {
     const [text] = programs['lists, maps and loops'] ?? [''];
-    for (let length = 0; length <= text.length; length += 7) await namesIn(text.slice(0, length));
+    for (let length = 0; length <= text.length; length += 7) await findNames(text.slice(0, length));
   });
 });

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { type Scope, ScopeTree } from '../../../../src/scan/code/scopeTree.ts';
 
-interface Known {
+interface ScopedItem {
   readonly name: string;
   readonly from: number;
   readonly to: number;
 }
 
-const known: readonly Known[] = [
+const items: readonly ScopedItem[] = [
   { name: 'late in the file', from: 0, to: 100 },
   { name: 'function', from: 10, to: 40 },
   { name: 'file', from: 0, to: 100 },
@@ -16,15 +16,15 @@ const known: readonly Known[] = [
   { name: 'other function', from: 40, to: 60 },
 ];
 
-function names(scope: Scope<Known> | undefined): readonly string[] {
+function names(scope: Scope<ScopedItem> | undefined): readonly string[] {
   return scope === undefined ? [] : [...scope.items.map(({ name }) => name), ...names(scope.outer)];
 }
 
 describe('scopes', () => {
-  const tree = new ScopeTree(known);
+  const tree = new ScopeTree(items);
   const file = ['late in the file', 'file'];
 
-  const places: readonly (readonly [at: number, names: readonly string[]])[] = [
+  const positions: readonly (readonly [at: number, names: readonly string[]])[] = [
     [5, file],
     [10, ['function', ...file]],
     [25, ['block', 'function', ...file]],
@@ -33,9 +33,9 @@ describe('scopes', () => {
     [60, file],
     [100, []],
   ];
-  for (const [at, expected] of places) {
-    it(`around ${at} are ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
-      assert.deepEqual(names(tree.findInnermost(at)), expected);
+  for (const [offset, expected] of positions) {
+    it(`around ${offset} are ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
+      assert.deepEqual(names(tree.findInnermost(offset)), expected);
     });
   }
 

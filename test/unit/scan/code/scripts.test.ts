@@ -6,52 +6,52 @@ import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
-async function occurrences(path: string, text: string) {
+async function findOccurrences(path: string, text: string) {
   return (await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() })).names;
 }
 
-async function namesIn(path: string, text: string): Promise<readonly string[]> {
-  return (await occurrences(path, text)).map(({ name }) => name);
+async function findNames(path: string, text: string): Promise<readonly string[]> {
+  return (await findOccurrences(path, text)).map(({ name }) => name);
 }
 
 interface Sample {
   readonly path: string;
   /** A client by the name of `producer`, and before it the import that opens the file. */
-  readonly opening: string;
+  readonly header: string;
   readonly send: (topic: string) => string;
 }
 
 const samples: readonly Sample[] = [
   {
     path: 'a.ts',
-    opening: "import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [] }).producer();\n",
+    header: "import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [] }).producer();\n",
     send: (topic) => `producer.send({ topic: ${topic}, messages: [] });\n`,
   },
   {
     path: 'a.py',
-    opening: 'from kafka import KafkaProducer\nproducer = KafkaProducer()\n',
+    header: 'from kafka import KafkaProducer\nproducer = KafkaProducer()\n',
     send: (topic) => `producer.send(${topic}, b"x")\n`,
   },
   {
     path: 'a.rb',
-    opening: "require 'kafka'\nproducer = Kafka.new([]).producer\n",
+    header: "require 'kafka'\nproducer = Kafka.new([]).producer\n",
     send: (topic) => `producer.produce('x', topic: ${topic})\n`,
   },
   {
     path: 'a.php',
-    opening: '<?php\nuse RdKafka\\Producer;\n$producer = new Producer();\n',
+    header: '<?php\nuse RdKafka\\Producer;\n$producer = new Producer();\n',
     send: (topic) => `$producer->newTopic(${topic});\n`,
   },
 ];
 
-for (const { path, opening, send } of samples) {
+for (const { path, header, send } of samples) {
   describe(`topic names in ${path}`, () => {
     const variable = path === 'a.php' ? '$topic' : 'topic';
     const end = path === 'a.py' || path === 'a.rb' ? '\n' : ';\n';
 
     it('a name that is used twice is found once, where it is written', async () => {
-      const text = `${opening}${variable} = 'orders'${end}${send(variable)}${send(variable)}`;
-      const found = await occurrences(path, text);
+      const text = `${header}${variable} = 'orders'${end}${send(variable)}${send(variable)}`;
+      const found = await findOccurrences(path, text);
       assert.deepEqual(
         found.map(({ start }) => start),
         [text.indexOf("'orders'") + 1],
@@ -59,11 +59,11 @@ for (const { path, opening, send } of samples) {
     });
 
     it('offsets count UTF-16 units, with any line ends', async () => {
-      const text = `${opening}${variable} = 'größe-😀'${end}${send(variable)}${send("'after'")}`.replaceAll(
+      const text = `${header}${variable} = 'größe-😀'${end}${send(variable)}${send("'after'")}`.replaceAll(
         '\n',
         '\r\n',
       );
-      const found = await occurrences(path, text);
+      const found = await findOccurrences(path, text);
       assert.deepEqual(
         found.map(({ start, end: to }) => text.slice(start, to)),
         ['größe-😀', 'after'],
@@ -71,20 +71,20 @@ for (const { path, opening, send } of samples) {
     });
 
     it('without the import nothing is found', async () => {
-      const text = `${opening.replace(/kafka/gi, 'mail')}# kafka\n${send("'orders'")}`;
-      assert.deepEqual(await namesIn(path, text), []);
+      const text = `${header.replace(/kafka/gi, 'mail')}# kafka\n${send("'orders'")}`;
+      assert.deepEqual(await findNames(path, text), []);
     });
 
     it('a name that leads to itself ends', async () => {
       const other = path === 'a.php' ? '$other' : 'other';
-      const text = `${opening}${variable} = ${other}${end}${other} = ${variable}${end}${send(variable)}`;
-      assert.deepEqual(await namesIn(path, text), []);
+      const text = `${header}${variable} = ${other}${end}${other} = ${variable}${end}${send(variable)}`;
+      assert.deepEqual(await findNames(path, text), []);
     });
 
     it('text that is being typed is read up to any place', async () => {
-      const text = `${opening}${variable} = 'orders'${end}${send(variable)}`;
+      const text = `${header}${variable} = 'orders'${end}${send(variable)}`;
       for (let length = 0; length <= text.length; length += 1) {
-        const found = await namesIn(path, text.slice(0, length));
+        const found = await findNames(path, text.slice(0, length));
         assert.ok(found.length <= 1, `${found} after ${length} characters`);
       }
     });
@@ -95,18 +95,18 @@ for (const { path, opening, send } of samples) {
         ['[', ']'],
       ] as const) {
         const nested = `${open.repeat(3000)}'orders'${close.repeat(3000)}`;
-        const found = await namesIn(path, `${opening}${send(nested)}${send("'after'")}`);
+        const found = await findNames(path, `${header}${send(nested)}${send("'after'")}`);
         assert.ok(found.includes('after') || found.length === 0);
       }
       const sum = Array.from({ length: 3000 }, () => "'a'").join(path === 'a.php' ? ' . ' : ' + ');
-      assert.ok((await namesIn(path, `${opening}${send(sum)}`)).length <= 1);
+      assert.ok((await findNames(path, `${header}${send(sum)}`)).length <= 1);
     });
   });
 }
 
 describe('topic names in TypeScript', () => {
-  const opening = samples[0]?.opening ?? '';
-  const names = (text: string) => namesIn('a.ts', opening + text);
+  const opening = samples[0]?.header ?? '';
+  const names = (text: string) => findNames('a.ts', opening + text);
 
   it('a parameter is what its own function is called with, not every function of that name', async () => {
     const text = `class Bus { send(topic: string) { return producer.send({ topic, messages: [] }); } }
@@ -156,7 +156,7 @@ parser.add_argument('--group', default='readers')
 args = parser.parse_args()
 KafkaProducer().send(args.topic)
 `;
-    assert.deepEqual(await namesIn('a.py', text), ['orders']);
+    assert.deepEqual(await findNames('a.py', text), ['orders']);
   });
 
   it('a list that grows by itself ends', async () => {
@@ -165,6 +165,6 @@ topics = ['a']
 topics = topics + ['b']
 consumer = KafkaConsumer(*topics)
 `;
-    assert.deepEqual(await namesIn('a.py', text), ['a', 'b']);
+    assert.deepEqual(await findNames('a.py', text), ['a', 'b']);
   });
 });

@@ -182,16 +182,16 @@ describe('topic names in texts that are not written as they read', () => {
 });
 
 describe('properties that code has for topics', () => {
-  const found = (path: string, text: string, ...keys: readonly string[]): readonly string[] =>
+  const findNames = (path: string, text: string, ...keys: readonly string[]): readonly string[] =>
     (findRecogniser(path)?.find({ path, text, topicProperties: new Set(keys) }).names ?? []).map(
       ({ name }) => name,
     );
 
   it('are topics in all spellings, also in a file within a file', () => {
     const text = 'shop:\n  order-channel: letters\n  orderChannel: parcels\n  other: b1\n';
-    assert.deepEqual(found('application.yml', text, 'shop.orderChannel'), ['letters', 'parcels']);
+    assert.deepEqual(findNames('application.yml', text, 'shop.orderChannel'), ['letters', 'parcels']);
     const map = `data:\n  application.yml: |\n${text.replace(/^/gm, '    ')}`;
-    assert.deepEqual(found('map.yaml', map, 'shop.order-channel'), ['letters', 'parcels']);
-    assert.deepEqual(found('app.properties', 'SHOP_ORDERCHANNEL=letters\n', 'other.key'), []);
+    assert.deepEqual(findNames('map.yaml', map, 'shop.order-channel'), ['letters', 'parcels']);
+    assert.deepEqual(findNames('app.properties', 'SHOP_ORDERCHANNEL=letters\n', 'other.key'), []);
   });
 });

@@ -45,7 +45,7 @@ describe('a long configuration', () => {
 });
 
 describe('a text whose marks are never closed', () => {
-  const most = 256 * 1024;
+  const sizeBytes = 256 * 1024;
   const texts: readonly (readonly [path: string, first: string, mark: string])[] = [
     ['chart.yml', 'topic: orders', 'x{{ '],
     ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '\\"'],
@@ -75,9 +75,9 @@ describe('a text whose marks are never closed', () => {
     ['app.yml', 'a: "', '\\ '],
     ['app.yml', 'topic: orders\nb: "', '\n '],
   ];
-  for (const [path, first, mark] of texts) {
-    it(`is read once: ${JSON.stringify(mark)} in ${path}`, () => {
-      const text = `kafka:\n${first}\n${mark.repeat(most / mark.length)}`;
+  for (const [path, first, delimiter] of texts) {
+    it(`is read once: ${JSON.stringify(delimiter)} in ${path}`, () => {
+      const text = `kafka:\n${first}\n${delimiter.repeat(sizeBytes / delimiter.length)}`;
       assert.ok(namesInText(path, text).length <= 1);
     });
   }
