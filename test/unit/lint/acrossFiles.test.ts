@@ -1,4 +1,7 @@
-/** Names that one file uses and another one holds, by each language's own rules, and what an edit changes. */
+/**
+ * Tests names that are declared in one file and used in another, with each language's import rules, and how
+ * edits update them.
+ */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { TestFolder } from './files.ts';
@@ -196,7 +199,7 @@ class Post(producer: KafkaProducer[String, String]) {
   ],
 };
 
-/** Variables of the environment, which configuration sets. */
+/** Environment variables and settings whose values come from configuration files. */
 const lookups: Readonly<Record<string, readonly [Files, readonly string[]]>> = {
   'Python and an env file, with any variable name': [
     {
@@ -288,7 +291,7 @@ describe('topic names across files', () => {
     });
   }
 
-  it('are asked for only where they are declared, however many files use them', async () => {
+  it('resolves a function at its declaration, however many files call it', async () => {
     const user = (index: number) => `package main\nfunc use${index}() {\n\ttopicOf("x")\n}\n`;
     folder.write({
       ...Object.fromEntries([1, 2, 3, 4, 5, 6].map((index) => [`use${index}.go`, user(index)])),
@@ -299,7 +302,7 @@ describe('topic names across files', () => {
     assert.deepEqual(await scanNames(), ['names.go:2 orders']);
   });
 
-  it('say how they were found', async () => {
+  it('reports the reference through which each name was found', async () => {
     folder.write({
       'send.ts': `${producerTs}import { Topics } from './topics';\n${sendTs('Topics.letters')}`,
       'topics.ts': "export const Topics = { letters: 'letters' };\n",
@@ -315,7 +318,7 @@ describe('topic names across files', () => {
     ]);
   });
 
-  it('say who writes to a topic and who reads it, wherever its name is', async () => {
+  it('reports producers and consumers of a name that is declared in another file', async () => {
     folder.write({
       'send.ts': `${producerTs}import { LETTERS } from './topics';\n${sendTs('LETTERS')}`,
       'topics.ts': "export const LETTERS = 'letters';\n",
@@ -330,7 +333,7 @@ describe('topic names across files', () => {
     ]);
   });
 
-  it('say so also where a setting has the name, each service its own', async () => {
+  it('resolves a setting from the configuration of each service', async () => {
     const listener = `import org.springframework.kafka.annotation.KafkaListener;
 class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) {} }
 `;
@@ -360,7 +363,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     );
   });
 
-  it('are compared with the configuration where they are defaults', async () => {
+  it('compares a default with the configured value', async () => {
     const listener = (...defaults: readonly string[]) =>
       `import org.springframework.kafka.annotation.KafkaListener;\n${defaults
         .map(
@@ -391,7 +394,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     );
   });
 
-  it('say that nobody can tell a topic that only the running program knows', async () => {
+  it('reports an unknown topic if the name is only known at runtime', async () => {
     folder.write({
       'outbox.ts': `${producerTs}for (const row of rows) ${sendTs('row.topic')}`,
       'send.ts': `${producerTs}const record = { topic: 'letters', messages: [] };\nproducer.send(record);\n`,
@@ -403,7 +406,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     );
   });
 
-  it('change with any of the files', async () => {
+  it('updates the names when any of the files changes', async () => {
     const send = (topic: string) => `${producerTs}import { A, B } from './topics';\n${sendTs(topic)}`;
     folder.write({ 'send.ts': send('A'), 'topics.ts': "export const A = 'a';\nexport const B = 'b';\n" });
     assert.deepEqual(await scanNames(), ['topics.ts:1 a']);
@@ -420,7 +423,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     assert.deepEqual(await scanNames(), []);
   });
 
-  it('are found as a constant is typed', async () => {
+  it('finds a constant in unsaved text', async () => {
     folder.write({
       'send.ts': `${producerTs}import { A } from './topics';\n${sendTs('A')}`,
       'topics.ts': "export const A = 'a';\n",
@@ -433,7 +436,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     );
   });
 
-  it('of handlers are topics where the application says so, and nowhere else', async () => {
+  it("treats NestJS patterns as topics only if Kafka is the application's only transport", async () => {
     const handler = (pattern: string) =>
       `import { EventPattern } from '@nestjs/microservices';\nclass A { @EventPattern('${pattern}') on() {} }\n`;
     const main = (transport: string) =>

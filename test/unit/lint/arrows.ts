@@ -1,4 +1,4 @@
-/** The arrows of the topic map, for tests. */
+/** A test helper that lists the arrows of the topic map. */
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { topicLocations } from '../../../src/naming/topicMap.ts';
 import { TestFolder } from './files.ts';

@@ -1,6 +1,6 @@
 /**
- * The work of a scan is linear in the size of the project, and a limit keeps what was found. Work is counted
- * in steps, not in time.
+ * Checks that the work of a scan is linear in the project size, and that reaching a limit keeps the names
+ * found so far. Work is counted in steps, not time.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
@@ -44,7 +44,7 @@ describe('the work of a scan', () => {
           result.steps <= links.length * maxStepsPerModule,
           `${result.steps} steps for ${links.length} modules`,
         );
-        // A chain through dozens of files may reach the limit of depth.
+        // A chain through dozens of files may reach the depth limit.
         assert.deepEqual(
           listProblems(result).filter((problem) => !problem.endsWith('incomplete')),
           [],

@@ -1,4 +1,4 @@
-/** `lint` as it is typed: what it prints, in which form, under which config, and how it exits. */
+/** Tests `eddy lint`: its output formats, config lookup and exit codes. */
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
@@ -35,7 +35,7 @@ async function lintInTerminal(
 
 const conforming = 'shop.order.event.created.v1';
 
-describe('lint on the command line', () => {
+describe('eddy lint', () => {
   const folder = new TestFolder();
   const pathTo = (path: string): string => join(folder.root, path);
   beforeEach(() => folder.create());
@@ -54,8 +54,8 @@ describe('lint on the command line', () => {
     assert.deepEqual([names.length, incomplete, json.stderr], [1, [pathTo('a.ts')], warning]);
   });
 
-  describe('as text', () => {
-    it('has a line a finding, with place, severity, reason, better name and code, and a summary', async () => {
+  describe('text output', () => {
+    it('prints one line per finding with location, severity, reason, suggestion and code, then a summary', async () => {
       folder.write({ 'src/a.ts': producerSource('orders', conforming), 'b.ts': 'export {};\n' });
       const { code, stdout, stderr } = await lint(folder.root);
       assert.deepEqual(stdout.split('\n'), [
@@ -66,7 +66,7 @@ describe('lint on the command line', () => {
       assert.deepEqual([code, stderr], [1, '']);
     });
 
-    it('has a line for every name with --all', async () => {
+    it('prints a line for every name with --all', async () => {
       folder.write({ 'a.ts': producerSource(conforming, 'orders-dlt') });
       const { code, stdout } = await lint('--all', folder.root);
       assert.deepEqual(stdout.split('\n'), [
@@ -78,7 +78,7 @@ describe('lint on the command line', () => {
       assert.equal(code, 0);
     });
 
-    it('has a topic that nothing reads, where most are published to and read', async () => {
+    it('reports a topic that is never read if most topics are both written and read', async () => {
       const reads = (...topics: readonly string[]) =>
         `import { Kafka } from 'kafkajs';\nnew Kafka({}).consumer().subscribe({ topics: ${JSON.stringify(topics)} });\n`;
       const topics = ['placed', 'paid', 'sent'].map((event) => `shop.order.event.${event}.v1`);
@@ -94,7 +94,7 @@ describe('lint on the command line', () => {
       assert.doesNotMatch((await lint(folder.root)).stdout, /never read/);
     });
 
-    it('says what it passed by, counted and by reason', async () => {
+    it('lists skipped files by reason, with a count', async () => {
       const vendored = Array.from({ length: 7 }, (_, index) => [`m${index}/node_modules/a.ts`, ''] as const);
       folder.write({ ...Object.fromEntries(vendored), 'a.ts': Buffer.from('\0') });
       const { code, stdout } = await lint(folder.root);
@@ -104,7 +104,7 @@ describe('lint on the command line', () => {
     });
   });
 
-  it('has a line a name where the text is read in a terminal, and the other formats as ever', async () => {
+  it('prints one line per name in a terminal, and leaves the other formats unchanged', async () => {
     folder.write({ 'a.ts': producerSource('orders', 'orders', conforming) });
     const terminal = { columns: 200, isColoured: false };
     const { code, stdout } = await lintInTerminal(terminal, [folder.root]);
@@ -124,8 +124,8 @@ describe('lint on the command line', () => {
       );
   });
 
-  describe('JSON', () => {
-    it('has exactly what scripts are promised', async () => {
+  describe('JSON output', () => {
+    it('has exactly the documented fields', async () => {
       const location = (line: number) => ({ service: basename(folder.root), file: pathTo('a.ts'), line });
       folder.write({ 'a.ts': producerSource('Order.created', conforming, 'or ders') });
       const { stdout } = await lint('--format=json', folder.root);
@@ -157,7 +157,7 @@ describe('lint on the command line', () => {
       });
     });
 
-    it('adds fields for unknown directions and topics, and keeps the place under named', async () => {
+    it('adds fields for unknown directions and topics, and keeps the location under "named"', async () => {
       folder.write({
         'shop/package.json': '{}',
         'shop/application.yml': 'kafka:\n  topic: orders\n',
@@ -174,7 +174,7 @@ describe('lint on the command line', () => {
       });
     });
 
-    it('says who writes to a topic and who reads it, of which service, and how its name was found', async () => {
+    it('lists the producers and consumers of a topic with their services, and how the name was found', async () => {
       const topics = "export const ORDERS = 'orders';\n";
       const client = "import { Kafka } from 'kafkajs';\nimport { ORDERS } from '../topics';\n";
       folder.write({
@@ -202,7 +202,7 @@ describe('lint on the command line', () => {
       ]);
     });
 
-    it('has every name with --all, and what was skipped on the standard error', async () => {
+    it('lists every name with --all, and reports skipped files on standard error', async () => {
       folder.write({ 'a.ts': producerSource(conforming), 'b.ts': Buffer.from('\0') });
       const { stdout, stderr } = await lint('--format', 'json', '--all', folder.root);
       assert.deepEqual(JSON.parse(stdout).names, [
@@ -211,14 +211,14 @@ describe('lint on the command line', () => {
       assert.match(stderr, /^eddy: skipped, binary: .*b\.ts\n$/);
     });
 
-    it('is without the names of a minified file, which is told beside it', async () => {
+    it('omits the names in a minified file, and reports the file on standard error', async () => {
       folder.write({ 'a.min.js': 'require("kafkajs").producer().send({topic:"orders"});'.repeat(100) });
       const { code, stdout, stderr } = await lint('--format=json', '--all', folder.root);
       assert.deepEqual([code, JSON.parse(stdout)], [0, { names: [], topics: [] }]);
       assert.match(stderr, /^eddy: skipped, minified, bundled or compiled: .*a\.min\.js\n$/);
     });
 
-    it('leaves out what the team wants to hear nothing of', async () => {
+    it('omits names whose severity is off', async () => {
       folder.write({ '.eddy/naming.json': '{ "severity": "off" }', 'a.ts': producerSource('orders') });
       assert.deepEqual(JSON.parse((await lint('--format=json', folder.root)).stdout).names, []);
       const all = JSON.parse((await lint('--format=json', '--all', folder.root)).stdout);
@@ -228,7 +228,7 @@ describe('lint on the command line', () => {
       );
     });
 
-    it('writes files as the paths were given, in their order', async () => {
+    it('keeps the form and order of the path arguments', async () => {
       folder.write({ 'b/b.ts': producerSource('b'), 'a/a.ts': producerSource('a') });
       const b = relative(process.cwd(), pathTo('b'));
       const a = relative(process.cwd(), pathTo('a/a.ts'));
@@ -240,13 +240,13 @@ describe('lint on the command line', () => {
     });
   });
 
-  it('writes the map of topics as AsyncAPI and as a Mermaid diagram', async () => {
+  it('exports the topic map as AsyncAPI and as a Mermaid diagram', async () => {
     folder.write({ 'shop/go.mod': '', 'shop/a.ts': producerSource('orders') });
     assert.match((await lint('--format=asyncapi', folder.root)).stdout, /^ {2}shop\.send\.orders:$/m);
     assert.match((await lint('--format=mermaid', pathTo('shop'))).stdout, /^ {2}service1 --> topic1$/m);
   });
 
-  it('writes SARIF with paths from the top of the repository that holds what is checked', async () => {
+  it('writes SARIF paths relative to the repository root', async () => {
     folder.write({ '.git/HEAD': '', 'services/shop/a.ts': producerSource('or ders') });
     const { stdout } = await lint('--format=sarif', pathTo('services/shop'));
     assert.match(stdout, /"uri": "services\/shop\/a\.ts"/);
@@ -261,7 +261,7 @@ describe('lint on the command line', () => {
       ['info', 1],
       ['hint', 1],
     ] as const) {
-      it(`is ${expected} for a remark with --fail-on ${failOn}`, async () => {
+      it(`is ${expected} for an information finding with --fail-on ${failOn}`, async () => {
         assert.equal((await lint('--fail-on', failOn, folder.root)).code, expected);
       });
     }
@@ -272,7 +272,7 @@ describe('lint on the command line', () => {
       assert.equal((await lint('--fail-on=error', folder.root)).code, 0);
     });
 
-    it('is 1 for an illegal name whatever is asked for', async () => {
+    it('is 1 for an illegal name even with --fail-on error', async () => {
       folder.write({ 'b.ts': producerSource('or ders') });
       assert.equal((await lint('--fail-on=error', folder.root)).code, 1);
     });
@@ -290,21 +290,21 @@ describe('lint on the command line', () => {
       ['a missing config', ['--config', 'nowhere.json', '.'], /cannot read the configuration nowhere\.json/],
     ];
     for (const [description, args, expectedError] of usageErrors) {
-      it(`is 2 for ${description}, and the next step is said`, async () => {
+      it(`is 2 for ${description}, with a helpful message`, async () => {
         const { code, stdout, stderr } = await lint(...args);
         assert.deepEqual([code, stdout], [2, '']);
         assert.match(stderr, expectedError);
       });
     }
 
-    it('is 2 for a link that leads nowhere', async () => {
+    it('is 2 for a broken symbolic link', async () => {
       symlinkSync(pathTo('gone'), pathTo('link'));
       const { code, stderr } = await lint(pathTo('link'));
       assert.equal(code, 2);
       assert.match(stderr, /the link .*link is broken/);
     });
 
-    it('is 3 for a folder or file that cannot be read, which is told in every format', async function () {
+    it('is 3 for an unreadable path argument, which is reported in every format', async function () {
       if (process.platform === 'win32') this.skip();
       folder.write({ 'closed/a.properties': 'kafka.topic=orders', 'b.properties': 'kafka.topic=orders' });
       for (const path of [pathTo('closed'), pathTo('b.properties')]) {
@@ -319,7 +319,7 @@ describe('lint on the command line', () => {
       }
     });
 
-    it('is that of the rest when something within a folder cannot be read, which is told', async function () {
+    it('depends on the other files if a subfolder is unreadable, which is reported', async function () {
       if (process.platform === 'win32') this.skip();
       folder.write({ 'closed/c.properties': '' });
       const { code, stdout } = await whileUnreadable(pathTo('closed'), () =>
@@ -329,7 +329,7 @@ describe('lint on the command line', () => {
       assert.match(stdout, /^skipped, unreadable: .*closed \(EACCES.*\)$/m);
     });
 
-    it('is 2 for a config that cannot be used, with line and key of every problem', async () => {
+    it('is 2 for an invalid config, with the line and key of every problem', async () => {
       folder.write({ '.eddy/naming.json': '{\n  "typs": [],\n  "severity": "loud"\n}' });
       const { code, stderr } = await lint(folder.root);
       assert.equal(code, 2);
@@ -359,7 +359,7 @@ describe('lint on the command line', () => {
       ]);
     });
 
-    it('may begin with a byte order mark, and be in UTF-16', async () => {
+    it('may start with a byte order mark or be encoded in UTF-16', async () => {
       const config = '\uFEFF{ "severity": "off" }\r\n';
       folder.write({ 'a.ts': producerSource('orders'), 'naming.json': config });
       assert.deepEqual(await lint('--config', pathTo('naming.json'), pathTo('a.ts')), {
@@ -371,7 +371,7 @@ describe('lint on the command line', () => {
       assert.equal((await lint(folder.root)).code, 0);
     });
 
-    it('is that of --config for all paths, with globs relative to its folder', async () => {
+    it('is taken from --config for all paths, with globs relative to its folder', async () => {
       folder.write({
         'rules/naming.json':
           '{ "preset": "kebab", "overrides": [{ "files": ["old/**"], "preset": "snake" }] }',
@@ -385,7 +385,7 @@ describe('lint on the command line', () => {
       );
     });
 
-    it('has overrides, a baseline and a service', async () => {
+    it('applies overrides, a baseline and a service', async () => {
       folder.write({
         '.eddy/naming.json': `{
           "service": "shop", "baseline": ["orders"],
@@ -403,7 +403,7 @@ describe('lint on the command line', () => {
       assert.match((await lint(folder.root)).stdout, /Suggested name: shop\.order\.event\.created\.v1 /);
     });
 
-    it('lets names of all paths under it collide', async () => {
+    it('detects collisions across all paths that share it', async () => {
       folder.write({
         '.eddy/naming.json': '{}',
         'a/a.ts': producerSource('a.b'),

@@ -1,4 +1,4 @@
-/** Arrows on the topic map that come from configuration, without a call in a program. */
+/** Tests arrows on the topic map that come from configuration alone, without a call in the code. */
 import assert from 'node:assert/strict';
 import { scanArrows } from './arrows.ts';
 

@@ -1,7 +1,6 @@
 /**
- * How well names are found: each project of `test/corpus` is looked through as a folder, and what is found is
- * held against what it says itself. Reports recall and precision for each kind of file. `EDDY_CORPUS=DIR`
- * reads another corpus.
+ * Scans each project of `test/corpus`, and compares the names found with the expected ones. Reports recall
+ * and precision for each kind of file. `EDDY_CORPUS=DIR` selects another corpus.
  */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
@@ -12,7 +11,7 @@ import { installedGrammars } from './installedGrammars.ts';
 const minRecall = 0.97;
 const minPrecision = 0.99;
 
-describe('the corpus of the linter', () => {
+describe('the linter corpus', () => {
   const corpus = projects(process.env.EDDY_CORPUS);
   for (const kind of new Set(corpus.map((project) => project.kind))) {
     it(kind, async () => {
@@ -54,7 +53,7 @@ async function scanProject({ name: project, files }: Project): Promise<readonly 
   }
 }
 
-/** What `some` has more of, each as often. */
+/** Returns the multiset difference: each item of `others` removes one equal item. */
 function subtract(items: readonly string[], others: readonly string[]): readonly string[] {
   const remaining = [...others];
   return items.filter((entry) => {

@@ -11,14 +11,11 @@ interface Module {
   readonly id: number;
   readonly a: number;
   readonly b: number;
-  /** The other modules, each once. */
+  /** The distinct other modules that this module refers to. */
   readonly imported: readonly number[];
 }
 
-/**
- * The client call of each language. Module 0 makes it with this literal, and every module with its own
- * values.
- */
+/** The topic that module 0 passes as a literal to the client call. A scan must always find it. */
 export const plantedTopic = 'planted';
 
 const plantedCall = ({ id }: Module, send: (topic: string) => string): string =>

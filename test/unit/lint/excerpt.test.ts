@@ -1,6 +1,6 @@
 /**
- * A long Java or Scala file is parsed only in part. It must yield the same names, at the same places, as the
- * whole file.
+ * A long Java or Scala file is only partly parsed. It must yield the same names and locations as the whole
+ * file.
  */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
@@ -58,7 +58,7 @@ class Till {
 }`;
 
 describe('the excerpt of a long file', () => {
-  it('lacks the code that cannot affect a topic name', () => {
+  it('omits code that cannot affect a topic name', () => {
     const context = { sinks: [], externalUses: [], modules: [] };
     const excerpt = findRecogniser('Till.java')?.language?.excerpt(till + padding, context);
     assert.deepEqual(excerpt?.text.match(/padding|unused|tests|import|unrelated\(\) \{\}/g), [

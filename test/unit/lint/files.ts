@@ -1,9 +1,9 @@
-/** Folders of small files for tests, made in the system's temporary directory and removed again. */
+/** Helpers for tests that need files in a temporary folder. */
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-/** Writes files by their paths, and the folders they lie in. */
+/** Writes files by relative path, and creates their parent folders. */
 function write(root: string, files: Readonly<Record<string, string | Buffer>>): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -11,7 +11,7 @@ function write(root: string, files: Readonly<Record<string, string | Buffer>>): 
   }
 }
 
-/** For `beforeEach` and `afterEach`. */
+/** A temporary folder. Call `create` in `beforeEach` and `remove` in `afterEach`. */
 export class TestFolder {
   #root = '';
 
@@ -32,12 +32,12 @@ export class TestFolder {
   }
 }
 
-/** An ordinary user without files, on the systems that have a root. */
+/** The ID of the unprivileged user `nobody`. */
 const nobodyUid = 65_534;
 
 /**
- * Does something while nobody may read what lies at the path. Root may read everything whatever its mode is,
- * and so is an ordinary user meanwhile.
+ * Runs `work` while the path is unreadable. Root ignores file modes, so a root process switches to an
+ * unprivileged user for that time.
  */
 export async function whileUnreadable<T>(path: string, work: () => Promise<T>): Promise<T> {
   const isRoot = process.geteuid?.() === 0;
@@ -52,7 +52,7 @@ export async function whileUnreadable<T>(path: string, work: () => Promise<T>): 
   }
 }
 
-/** A TypeScript program that produces to topics, one a line from line 3 on. */
+/** Returns a TypeScript program that produces to the topics, one per line, starting at line 3. */
 export function producerSource(...topics: readonly string[]): string {
   const sends = topics.map((topic) => `await producer.send({ topic: '${topic}', messages: [] });\n`);
   return `import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [] }).producer();\n${sends.join('')}`;

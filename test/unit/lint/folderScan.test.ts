@@ -1,6 +1,4 @@
-/**
- * The names of a folder: what is found, what is read again, and what is said of files that cannot be read.
- */
+/** Tests FolderScan: the names that it finds, incremental rescans, and how it reports unreadable files. */
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +12,7 @@ import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
 import { producerSource, TestFolder, whileUnreadable } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
 
-/** Grammars that tell what they have read; that of Python is not to be had. */
+/** Records the parsed texts. The Python grammar fails to load. */
 class RecordingGrammars extends Grammars {
   readonly texts: string[] = [];
 
@@ -29,13 +27,13 @@ class RecordingGrammars extends Grammars {
     return super.parseLoaded(grammar, text);
   }
 
-  /** How many texts have been read since this was last asked. */
+  /** The number of texts parsed since the last access. */
   get count(): number {
     return this.texts.splice(0).length;
   }
 }
 
-describe('the scan of a folder', () => {
+describe('FolderScan', () => {
   const folder = new TestFolder();
   let grammars: RecordingGrammars;
   let scan: FolderScan;
@@ -51,7 +49,7 @@ describe('the scan of a folder', () => {
     return files.flatMap((file) => file.names.map(({ name, line }) => `${file.path}:${line} ${name}`));
   }
 
-  it('finds the same names in the same places, whatever the encoding', async () => {
+  it('finds the same names and locations in every encoding', async () => {
     const text = producerSource('orders', 'items').replaceAll('await', '/* 주문 */ await');
     folder.write({
       'euckr.ts': iconv.encode(text, 'euckr'),
@@ -67,7 +65,7 @@ describe('the scan of a folder', () => {
     assert.deepEqual(locations, Array(4).fill(['2:39 orders', '3:39 items']));
   });
 
-  it('finds a name in the first line behind a byte order mark', async () => {
+  it('finds a name on the first line after a byte order mark', async () => {
     folder.write({
       'a.env': '\uFEFFKAFKA_TOPIC=orders\n',
       'a.kafka': '\uFEFFPRODUCER\ntopic: orders\n',
@@ -86,7 +84,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('finds names and where they stand', async () => {
+  it('finds names with their locations', async () => {
     folder.write({
       'b/send.ts': producerSource('orders', 'items'),
       'a.ts': 'export const topic = 1;\n',
@@ -105,7 +103,7 @@ describe('the scan of a folder', () => {
     assert.deepEqual([fileCount, skipped], [2, []]);
   });
 
-  it('reads only what has changed since the last time, and forgets what is gone', async () => {
+  it('parses only changed files in a rescan, and drops deleted files', async () => {
     folder.write({ 'a.ts': producerSource('a'), 'b.ts': producerSource('b'), 'c.ts': producerSource('c') });
     assert.deepEqual(await names(), ['a.ts:2 a', 'b.ts:2 b', 'c.ts:2 c']);
     assert.equal(grammars.count, 3);
@@ -117,7 +115,7 @@ describe('the scan of a folder', () => {
     assert.equal(grammars.count, 1);
   });
 
-  it('finds the names in a text that is not saved, and keeps what is on disk', async () => {
+  it('scans unsaved text without changing the results for the saved file', async () => {
     folder.write({ 'a.ts': producerSource('saved') });
     await scan.scan();
     assert.deepEqual(
@@ -128,7 +126,7 @@ describe('the scan of a folder', () => {
     assert.deepEqual(await names(), ['a.ts:2 saved']);
   });
 
-  it('says which files it did not look at and why, each time, and reads the others', async () => {
+  it('reports skipped files with their reasons in every scan, and reads the others', async () => {
     folder.write({
       'a.ts': producerSource('a'),
       'binary.ts': Buffer.from(`${producerSource('a')}\0`),
@@ -150,7 +148,7 @@ describe('the scan of a folder', () => {
     }
   });
 
-  it('says that a file is gone which was asked for', async () => {
+  it('reports a requested file that does not exist as unreadable', async () => {
     const { skipped } = await scan.scan({ paths: ['gone.ts'] });
     assert.deepEqual(
       skipped.map(({ path, reason }) => [path, reason]),
@@ -158,7 +156,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('says that a file cannot be read in a folder that nobody may enter', async () => {
+  it('reports a file in an inaccessible folder as unreadable', async () => {
     folder.write({ 'closed/a.ts': producerSource('a') });
     const paths = ['closed/a.ts'];
     const { skipped } = await whileUnreadable(join(folder.root, 'closed'), () => scan.scan({ paths }));
@@ -168,7 +166,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('looks at files that are asked for whatever the ignore files say', async () => {
+  it('scans requested files even if they are ignored', async () => {
     folder.write({ '.gitignore': '*.ts', 'a.ts': producerSource('a') });
     assert.deepEqual(await names(), []);
     const { files } = await scan.scan({ paths: ['a.ts'] });
@@ -178,7 +176,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('parses no file for the name of a function that it cannot call', async () => {
+  it('does not parse a file that only mentions a wrapper that it cannot call', async () => {
     folder.write({
       'own.ts': "import { producer } from './kafka';\nconst publish = (topic) => producer.send({ topic });\n",
       'bus.ts':
@@ -193,7 +191,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('takes no translated label for a topic', async () => {
+  it('does not treat a translated label as a topic', async () => {
     const text = '{ "kafka": { "topic": "Thema" } }';
     folder.write({ 'locales/de/views.json': text, 'l10n/de.json': text, 'settings.json': text });
     assert.deepEqual(
@@ -202,7 +200,7 @@ describe('the scan of a folder', () => {
     );
   });
 
-  it('runs one scan after the other, so that each has all names', async () => {
+  it('serializes concurrent scans, so that each returns all names', async () => {
     folder.write({ 'a.ts': producerSource('orders'), 'b.ts': producerSource('bills') });
     const [first, second] = await Promise.all([scan.scan(), scan.scan()]);
     assert.deepEqual([first.files.length, second.files.length, grammars.count], [2, 2, 2]);
@@ -227,8 +225,8 @@ describe('the scan of a folder', () => {
     assert.equal(grammars.count, 18);
   });
 
-  it('looks at configuration again once code says which of its keys name topics', async function () {
-    // Nobody reads configuration as long as no recogniser does.
+  it('rescans configuration when the code refers to different keys', async function () {
+    // Configuration files are scanned only if they have a recogniser.
     if (findRecogniser('application.yml') === undefined) this.skip();
     const placeholder = (key: string): string => `$\{${key}}`;
     const code = (topic: string): string =>
@@ -250,15 +248,15 @@ describe('the scan of a folder', () => {
     assert.deepEqual(await names(), ['src/Orders.java:2 orders']);
   });
 
-  it('does not begin when it has been ended before', async () => {
+  it('does not start if the signal is already aborted', async () => {
     folder.write({ 'a.ts': producerSource('a') });
     await assert.rejects(scan.scan({ signal: AbortSignal.abort(new Error('before')) }), /before/);
     assert.equal(grammars.count, 0);
   });
 });
 
-describe('the place of a name', () => {
-  it('is counted in lines and UTF-16 units, whatever ends the lines', () => {
+describe('locateNames', () => {
+  it('counts lines and UTF-16 code units with any line ending', () => {
     const text = 'one\r\n\r\n😀 "a" "b"\n"c"';
     const occurrence = (name: string) => ({
       name,
@@ -276,7 +274,7 @@ describe('the place of a name', () => {
     );
   });
 
-  it('may be replaced only where the name stands as it is', () => {
+  it('marks a name as verbatim only if the source text equals it', () => {
     const text = "'a\\u002eb' 'a.b'";
     const located = locateNames(text, [
       { name: 'a.b', start: 1, end: 9 },

@@ -1,6 +1,6 @@
 /**
- * What the corpus's lines do not tell of the less common forms: the exact place of a name, and texts that are
- * cut off or huge.
+ * Tests what the corpus does not cover for less common frameworks: exact name ranges, and truncated or huge
+ * files.
  */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../src/lint/findNamesInFile.ts';
@@ -18,7 +18,7 @@ async function assertRanges(path: string, text: string): Promise<number> {
 }
 
 describe('names in less common frameworks and languages', () => {
-  it('stand where a rename replaces them, with either end of line', async () => {
+  it('have exact ranges with LF and CRLF line endings', async () => {
     for (const [path, text] of files)
       assert.equal(
         await assertRanges(path, text.replaceAll('\n', '\r\n')),
@@ -27,13 +27,13 @@ describe('names in less common frameworks and languages', () => {
       );
   });
 
-  it('keep their places while a file without a grammar is typed', async () => {
+  it('have exact ranges in truncated files of languages without a grammar', async () => {
     for (const [path, text] of files.filter(([filePath]) => /\.(?:c|cpp|ex|erl|groovy|fs)$/.test(filePath)))
       for (let end = 0; end < text.length; end += 23) await assertRanges(path, text.slice(0, end));
   });
 
   for (const rest of ['(', 'a.', 'a().', '/*', 'a<', 'a = "b";\n'])
-    it(`are found before thousands of ${rest.trim()}`, async () => {
+    it(`are found in a file that ends with thousands of ${rest.trim()}`, async () => {
       assert.equal(
         await assertRanges('a.c', `rd_kafka_topic_new(rk, "orders", 0);\n${rest.repeat(10_000)}`),
         1,

@@ -1,7 +1,4 @@
-/**
- * The files that Git leaves are those that a linter looks at: Git itself is asked, in small repositories made
- * for it.
- */
+/** Checks that the linter sees the same files as `git ls-files`, in small temporary repositories. */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
@@ -20,7 +17,7 @@ const env = {
   GIT_COMMITTER_EMAIL: 'a@localhost',
 };
 
-describe('the files that Git leaves', () => {
+describe('walkFiles compared with Git', () => {
   const folder = new TestFolder();
   before(function () {
     if (spawnSync('git', ['--version']).status !== 0) this.skip();
@@ -40,7 +37,7 @@ describe('the files that Git leaves', () => {
     });
   }
 
-  /** What is tracked, and what would be added. */
+  /** Returns the tracked files and the untracked files that are not ignored. */
   function listWithGit(subfolder = '.'): readonly string[] {
     const listed = git('-C', subfolder, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
     return [...new Set(listed.split('\0'))].filter((path) => path !== '').sort();
@@ -52,7 +49,7 @@ describe('the files that Git leaves', () => {
     return paths.sort();
   }
 
-  it('are there again where a deeper file takes back a folder', async () => {
+  it('includes a folder that a nested .gitignore re-includes', async () => {
     folder.write({
       '.gitignore': 'build\n*.log\n',
       'build/a.ts': '',
@@ -66,19 +63,19 @@ describe('the files that Git leaves', () => {
     assert.deepEqual(await listWithWalk('src/build'), listWithGit('src/build'));
   });
 
-  it('are not there again in a folder that is ignored itself', async () => {
+  it('does not re-include a file in an ignored folder', async () => {
     folder.write({ '.gitignore': 'build/\n!build/a.ts\n', 'build/a.ts': '', 'build/.gitignore': '!a.ts\n' });
     assert.deepEqual(await listWithWalk(), listWithGit());
     assert.deepEqual(await listWithWalk(), ['.gitignore']);
   });
 
   for (const version of ['2', '3', '4']) {
-    it(`are there when they are tracked, by an index of version ${version}`, async () => {
+    it(`includes tracked files that match an ignore rule, with index version ${version}`, async () => {
       const names = ['a', 'ab', 'abc', 'abcd', 'abcde', 'abcdef', 'abcdefg', 'Ünï', 'x'.repeat(200)];
       const files = names.flatMap((name) => [`examples/${name}.tf`, `examples/${name}/deep/main.tf`]);
       folder.write(Object.fromEntries(files.map((file) => [file, ''])));
       git('add', '.');
-      // Version 3 is for entries with a mark of their own.
+      // Git writes version 3 only if an entry has extended flags.
       if (version === '3') git('update-index', '--skip-worktree', 'examples/ab.tf');
       else git('update-index', '--index-version', version);
       folder.write({
@@ -93,7 +90,7 @@ describe('the files that Git leaves', () => {
     });
   }
 
-  it('are without what info/exclude of the repository says, also in a linked work tree', async () => {
+  it('applies info/exclude, also in a linked worktree', async () => {
     folder.write({ 'main/a.ts': '', 'main/secret.ts': '', 'main/kept.tf': '' });
     git('init', '--quiet', 'main');
     git('-C', 'main', 'add', 'a.ts', 'kept.tf');
@@ -109,7 +106,7 @@ describe('the files that Git leaves', () => {
     assert.deepEqual(await listWithWalk('main'), listWithGit('main'));
   });
 
-  it('are all there when the index is damaged, but for those that are ignored', async () => {
+  it('falls back to the ignore rules if the index is corrupt', async () => {
     folder.write({ 'a.ts': '', 'b.ts': '' });
     git('add', '.');
     folder.write({ '.gitignore': 'b.ts\n' });
@@ -118,7 +115,7 @@ describe('the files that Git leaves', () => {
     assert.deepEqual(await listWithWalk(), ['.gitignore', 'a.ts']);
   });
 
-  it('are the same whatever the patterns are', async () => {
+  it('lists the same files for random patterns', async () => {
     const name = fastCheck.constantFrom('a', 'b', 'ab', 'B');
     const part = fastCheck.oneof(name, fastCheck.constantFrom('*', '**', 'a*', '?', '[ab]', '*b'));
     const pattern = fastCheck
@@ -140,7 +137,7 @@ describe('the files that Git leaves', () => {
       fastCheck.asyncProperty(patterns, patterns, patterns, async (top, a, b) => {
         folder.write({ '.gitignore': top, 'a/.gitignore': a, 'b/.gitignore': b });
         assert.deepEqual(await listWithWalk(), listWithGit());
-        // A folder that is ignored is looked at when it is asked for.
+        // Skips an ignored folder, because the linter scans it when it is requested explicitly.
         const checkIgnore = spawnSync('git', ['check-ignore', '--no-index', '-q', 'b'], {
           cwd: folder.root,
           env,

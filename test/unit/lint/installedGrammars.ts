@@ -1,4 +1,4 @@
-/** The grammars as they lie in `node_modules`, for tests of the sources. */
+/** Loads the grammars from `node_modules`, so that tests do not need a build. */
 import { join } from 'node:path';
 import type { Scanner } from '../../../src/lint/command.ts';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
@@ -6,7 +6,7 @@ import { Grammars } from '../../../src/lint/grammars.ts';
 
 const modules = join(import.meta.dirname, '..', '..', '..', 'node_modules');
 
-/** Grammars that VS Code does not use come from their makers. */
+/** Grammars that VS Code does not ship come from their own packages. */
 const separatePackages: Readonly<Record<string, string>> = {
   'tree-sitter-kotlin.wasm': '@tree-sitter-grammars/tree-sitter-kotlin',
   'tree-sitter-scala.wasm': 'tree-sitter-scala',
@@ -21,7 +21,7 @@ export function installedGrammarFile(file: string): string {
 
 export const installedGrammars = new Grammars(installedGrammarFile);
 
-/** A scanner for `lintCommand` that needs no bundle. */
+/** Creates a scanner for `runLintCommand` that needs no bundled worker. */
 export function scannerInThisThread(): Scanner {
   return {
     scan: (folder, options) => new FolderScan(folder, installedGrammars).scan(options),

@@ -1,7 +1,4 @@
-/**
- * The report as SARIF: what the standard asks for, places that editors find, and fixes that may be carried
- * out.
- */
+/** Tests the SARIF report: conformance to the standard, locations and fixes. */
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -88,7 +85,7 @@ function report(names: readonly CheckedName[], skipped: LintReport['skipped'] = 
 }
 
 describe('the SARIF report', () => {
-  it('has a result for each finding, with its rule, level and region from 1 on', () => {
+  it('has a result for each finding, with its rule, level and 1-based region', () => {
     const { results, tool } = report([
       checkName('or ders'),
       checkName('a.b', {}, 'b.ts', { existing: ['a_b'] }),
@@ -108,12 +105,12 @@ describe('the SARIF report', () => {
     });
   });
 
-  it('has no results, but all rules, when there is nothing to say', () => {
+  it('lists all rules even if there are no results', () => {
     const { results, tool } = report([]);
     assert.deepEqual([results.length, tool.driver.rules.length], [0, 14]);
   });
 
-  it('has a fix where the suggestion is whole and what stands there is the name', () => {
+  it('has a fix only if the suggestion is complete and the name is verbatim', () => {
     const getFixes = (name: CheckedName) => report([name]).results[0]?.fixes;
     const [fix] = getFixes(checkName('shop.order.event.created')) ?? [];
     assert.deepEqual(fix?.artifactChanges[0]?.replacements, [
@@ -126,7 +123,7 @@ describe('the SARIF report', () => {
     assert.equal(getFixes(checkName('orders')), undefined, 'the suggestion contains a placeholder');
   });
 
-  it('has relative paths for files below the directory, encoded, and whole addresses for others', () => {
+  it('uses encoded relative paths inside the directory, and file URIs outside it', () => {
     const getUri = (file: string) =>
       report([checkName('or ders', {}, file)]).results[0]?.locations[0]?.physicalLocation.artifactLocation
         .uri;
@@ -137,12 +134,12 @@ describe('the SARIF report', () => {
     assert.equal(getUri('..a/b.ts'), '..a/b.ts');
   });
 
-  it('has paths from the top of the repository, wherever it was called', () => {
+  it('uses paths relative to the repository root from any working directory', () => {
     const { results } = report([checkName('or ders', {}, 'src/a.ts')], [], resolve(directory, '..'));
     assert.equal(results[0]?.locations[0]?.physicalLocation.artifactLocation.uri, 'shop/src/a.ts');
   });
 
-  it('doubles braces, which would be places for arguments', () => {
+  it('escapes braces, which SARIF uses for placeholders', () => {
     const { results, invocations } = report([checkName('orders')], [{ path: '{a}.ts', reason: 'large' }]);
     assert.match(results[0]?.message.text ?? '', /Expected format: \{\{service\}\}\.\{\{domain\}\}\./);
     assert.deepEqual(invocations[0]?.toolExecutionNotifications, [
@@ -150,7 +147,7 @@ describe('the SARIF report', () => {
     ]);
   });
 
-  it('has the worst results first, no more than GitHub accepts, and says what it left out', () => {
+  it("sorts results by severity, truncates them at GitHub's limit, and reports how many were omitted", () => {
     const many = Array.from({ length: maxSarifResults }, () => checkName('orders'));
     const { results, invocations } = report([
       ...many,
@@ -182,7 +179,7 @@ describe('the SARIF report', () => {
     ]);
   });
 
-  it('tells what was skipped', () => {
+  it('reports skipped files', () => {
     const { invocations } = report(
       [],
       [
@@ -196,7 +193,7 @@ describe('the SARIF report', () => {
     ]);
   });
 
-  it('is held to the standard by a schema that bites', () => {
+  it('is validated by a schema that rejects invalid reports', () => {
     const good = JSON.parse(
       formatSarifReport(
         { names: [checkName('or ders')], topics: [], fileCount: 1, skipped: [], unreadableTargets: [] },

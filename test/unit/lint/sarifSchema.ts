@@ -1,7 +1,7 @@
 /**
- * The part of SARIF 2.1.0 (OASIS Standard, 27 March 2020) that the report uses, as a JSON schema: required
- * members, types and closed sets of values as the standard has them in the sections named. Stricter in one
- * thing: nothing else may occur.
+ * A JSON schema for the part of SARIF 2.1.0 (OASIS Standard, 27 March 2020) that the report uses. Required
+ * properties, types and enumerations follow the cited sections. Unlike the standard, it allows no other
+ * properties.
  */
 
 function object(required: readonly string[], properties: Readonly<Record<string, object>>): object {

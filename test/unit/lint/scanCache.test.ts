@@ -1,6 +1,6 @@
 /**
- * A scan that uses the cache on disk has the same result as one that does not, and repeats only what a change
- * affects.
+ * Checks that a scan with the disk cache has the same result as one without it, and reanalyses only the files
+ * that a change affects.
  */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ const project = {
 };
 const allAnalysed = ['alone.ts', 'bus.ts', 'till.ts', 'names.ts'];
 
-describe('the cache of a scan', () => {
+describe('ScanCache', () => {
   const folder = new TestFolder();
   const cacheFolder = new TestFolder();
   const cacheFile = () => join(cacheFolder.root, readdirSync(cacheFolder.root)[0] ?? '');
@@ -47,23 +47,23 @@ describe('the cache of a scan', () => {
     return analysed;
   }
 
-  it('makes a second scan analyse nothing, also after a checkout has changed the times of the files', async () => {
+  it('avoids all analysis in a second scan, even if modification times have changed', async () => {
     assert.deepEqual(await analysedFiles(), []);
     for (const path of Object.keys(project)) utimesSync(join(folder.root, path), 1_000, 1_000);
     assert.deepEqual(await analysedFiles(), []);
   });
 
-  it('repeats a changed constant and the file that uses it', async () => {
+  it('reanalyses a changed constant and the file that uses it', async () => {
     folder.write({ 'names.ts': "export const PAID = 'lost';\n" });
     assert.deepEqual(await analysedFiles(), ['till.ts', 'names.ts']);
   });
 
-  it('drops the names that a deleted wrapper led to', async () => {
+  it('drops the names that were found through a deleted wrapper', async () => {
     rmSync(join(folder.root, 'bus.ts'));
     assert.deepEqual(await analysedFiles(), []);
   });
 
-  it('repeats a file when a new file declares a name that it uses', async () => {
+  it('reanalyses a file when a new file declares a name that it uses', async () => {
     folder.write({ 'names.ts': "export * from './more';\n" });
     await analysedFiles();
     folder.write({ 'more.ts': "export const PAID = 'settled';\n" });

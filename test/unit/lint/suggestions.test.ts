@@ -29,7 +29,7 @@ describe('suggested names in a project', () => {
     return output;
   }
 
-  /** Returns the distinct suggestions of all places. */
+  /** Returns the distinct suggestions for all occurrences. */
   async function suggestions(files: Record<string, string>, path = ''): Promise<readonly unknown[]> {
     const names: { readonly suggestion?: string }[] = JSON.parse(await lint(files, 'json', path)).names;
     return [...new Set(names.map(({ suggestion }) => suggestion))];
@@ -88,7 +88,7 @@ describe('suggested names in a project', () => {
       'mail/a.test.ts': producerSource('invoice-created'),
     };
 
-    it('is the publisher at every place, also in consumers and tests', async () => {
+    it('is the publisher for every occurrence, including those in consumers and tests', async () => {
       assert.deepEqual(await suggestions(project), expected);
     });
 

@@ -1,4 +1,7 @@
-/** What `lint` prints where somebody reads it: each name once, the worst first, in lines that fit. */
+/**
+ * Tests the terminal output of `lint`: each name appears once, the most severe first, within the terminal
+ * width.
+ */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import type { CheckedName } from '../../../src/lint/report/lintReport.ts';
@@ -68,8 +71,8 @@ const sampleUses = ['order.created', conforming, 'or ders', 'order.created', 'or
   name,
 }));
 
-describe('the report in a terminal', () => {
-  it('says how a name was found whose file says nothing of Kafka', () => {
+describe('formatTerminalReport', () => {
+  it('shows the reference through which a name in another file was found', () => {
     const through = { name: 'Topics.ORDERS', file: 'src/main/java/Post.java' };
     assert.match(
       report([{ name: 'orders', file: 'Topics.java', through }], { columns: 140 }),
@@ -77,7 +80,7 @@ describe('the report in a terminal', () => {
     );
   });
 
-  it('says as much of the path as tells files of one name apart', () => {
+  it('shows enough of the path to distinguish files with the same name', () => {
     const uses = ['a', 'b'].map((app) => ({
       name: `${app}-orders`,
       file: 'topics.ts',
@@ -88,7 +91,7 @@ describe('the report in a terminal', () => {
     assert.match(text, /b-orders .* in b\/src\/auth\.handler\.ts$/m);
   });
 
-  it('has a line a name with its places, the worst first, and a summary', () => {
+  it('prints one line per name with its locations, ordered by severity, then a summary', () => {
     assert.deepEqual(report(sampleUses).split('\n'), [
       'Errors: 1',
       'or ders  a.ts:3:5  topic names cannot contain " " → shop.or.event.ders.v1',
@@ -103,7 +106,7 @@ describe('the report in a terminal', () => {
     ]);
   });
 
-  it('has the path of a file once for all names that are in it alone', () => {
+  it('groups the names that occur in a single file under its path', () => {
     const file = 'src/topics.ts';
     const names = ['order.created', 'order.paid', 'order.created', 'users'].map((name) => ({ name, file }));
     const users = ['b.ts', 'c.ts'].map((other) => ({ name: 'users', file: other }));
@@ -119,7 +122,7 @@ describe('the report in a terminal', () => {
     ]);
   });
 
-  it('says once how names were found where lines have no room for it', () => {
+  it('prints the references once per file if they do not fit on the lines', () => {
     const uses = ['created', 'paid', 'sent'].map((event) => ({
       name: `order.${event}`,
       file: 'topics.ts',
@@ -134,7 +137,7 @@ describe('the report in a terminal', () => {
     ]);
   });
 
-  it('uses the width that is there, and breaks lines between their parts', () => {
+  it('uses the available width, and wraps lines between their parts', () => {
     const wide = report(sampleUses, { columns: 140 }).split('\n');
     assert.ok(wide.includes(`order.created  a.ts:1:5, 4:5  lacks service, type, version → ${conforming}`));
     const names = ['Order.Created', 'order_created', 'order.created', 'prod.orders', 'cart.events'];
@@ -165,7 +168,7 @@ describe('the report in a terminal', () => {
     ]);
   });
 
-  it('counts the places that it does not list, and puts names with many of them first', () => {
+  it('counts the omitted locations, and lists frequent names first', () => {
     const many = Array.from({ length: 12 }, (_, index) => ({ name: 'payments', file: `${index % 2}.ts` }));
     const lines = report([{ name: 'orders' }, ...many]).split('\n');
     assert.match(lines[1] ?? '', /^payments {2}12 places /);
@@ -174,16 +177,16 @@ describe('the report in a terminal', () => {
     assert.match(singleFileReport, /^payments {2}a\.ts:1:5, 2:5, 3:5, 4:5, 5:5 and 7 more$/m);
   });
 
-  it('has a name once that is graver in code than in documentation', () => {
+  it('lists a name once if its severity differs between code and documentation', () => {
     const text = report([{ name: 'orders', file: 'README.md', mention: true }, { name: 'orders' }]);
     assert.match(text, /^Warnings: 1\norders {2}2 places /);
     assert.doesNotMatch(text, /Hints/);
   });
 
-  describe('where no team has agreed on a convention', () => {
+  describe('without a team config', () => {
     const format = 'Naming convention: {service}.{domain}.{type}.{description}.{version} (default)';
 
-    it('says once which one is used, and how to set another', () => {
+    it('shows the default convention once, and how to change it', () => {
       const lines = report(sampleUses, {}, { hasTeamConfig: false }).split('\n');
       assert.ok(lines.includes('order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1'));
       const note = lines.slice(lines.indexOf(format));
@@ -193,7 +196,7 @@ describe('the report in a terminal', () => {
       assert.ok(!report([], {}, { hasTeamConfig: false }).includes(format));
     });
 
-    it('only lists the names where none follows the default, and what Kafka does not allow', () => {
+    it('reports only illegal names if no name follows the default convention', () => {
       const names = ['orders', 'or ders', 'payment-done'].map((name) => ({ name }));
       const lines = report(names, {}, { hasTeamConfig: false }).split('\n');
       assert.deepEqual(lines.slice(0, 9), [
@@ -210,7 +213,7 @@ describe('the report in a terminal', () => {
       assert.ok(lines.includes('No name follows it, so names are only listed.'));
     });
 
-    it('still says what is a warning, or makes it fail', () => {
+    it('still reports warnings and findings that fail the run', () => {
       const text = report(
         [{ name: 'orders', file: 'a.kafka' }, { name: 'users' }],
         {},
@@ -222,13 +225,13 @@ describe('the report in a terminal', () => {
     });
   });
 
-  it('says the same with colours', () => {
+  it('prints the same text with colours', () => {
     const coloured = report(sampleUses, { isColoured: true });
     assert.notEqual(coloured, report(sampleUses));
     assert.equal(stripVTControlCharacters(coloured), report(sampleUses));
   });
 
-  it('lets nothing out of a name or path steer the terminal', () => {
+  it('removes control characters from names and paths', () => {
     const text = report([{ name: 'a\u001b[2Jb', file: 'a\u0007.ts' }]);
     assert.doesNotMatch(text.replaceAll('\n', ''), /\p{Cc}/u);
   });

@@ -1,11 +1,11 @@
-/** Which files a linter may look at, and that it says what it passed by. */
+/** Tests which files the linter visits, and which ones it reports as skipped. */
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { type SkippedFile, walkFiles } from '../../../src/lint/walk.ts';
 import { TestFolder, whileUnreadable } from './files.ts';
 
-describe('the files below a folder', () => {
+describe('walkFiles', () => {
   const folder = new TestFolder();
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
@@ -20,14 +20,14 @@ describe('the files below a folder', () => {
     return { paths, skipped };
   }
 
-  it('come in an order that does not depend on the disk, folder by folder', async () => {
+  it('yields files in a deterministic order, folder by folder', async () => {
     folder.write({ 'b/z.ts': '', 'b/a.ts': '', 'a/b/c.ts': '', 'a.ts': '', '.env': '' });
     const { paths, skipped } = await walk();
     assert.deepEqual(paths, ['.env', 'a.ts', 'a/b/c.ts', 'b/a.ts', 'b/z.ts']);
     assert.deepEqual(skipped, []);
   });
 
-  it('are without what .gitignore says, the one nearest to a file last', async () => {
+  it('applies .gitignore files, with the nearest taking precedence', async () => {
     folder.write({
       '.gitignore': '*.log\n/build/\n!keep.log\n# a comment\n',
       'a.log': '',
@@ -49,23 +49,23 @@ describe('the files below a folder', () => {
     ]);
   });
 
-  it('are without what .ignore says, which outranks .gitignore beside it', async () => {
+  it('gives .ignore precedence over .gitignore in the same folder', async () => {
     folder.write({ '.gitignore': 'a.ts', '.ignore': '!a.ts\nb.ts', 'a.ts': '', 'b.ts': '' });
     assert.deepEqual((await walk()).paths, ['.gitignore', '.ignore', 'a.ts']);
   });
 
-  it('are without what an ignore file says that PowerShell has written', async () => {
+  it('reads an ignore file in UTF-16, as PowerShell writes it', async () => {
     const rules = Buffer.from('\uFEFFa.ts\r\nb.ts\r\n', 'utf16le');
     folder.write({ '.gitignore': rules, 'a.ts': '', 'b.ts': '' });
     assert.deepEqual((await walk()).paths, ['.gitignore']);
   });
 
-  it('tell upper from lower case, as Git does', async () => {
+  it('matches case-sensitively, as Git does', async () => {
     folder.write({ '.gitignore': 'Out/', 'out/a.ts': '', 'Out2/a.ts': '' });
     assert.deepEqual((await walk()).paths, ['.gitignore', 'Out2/a.ts', 'out/a.ts']);
   });
 
-  it('obey the ignore files of the repository above the folder, and Git’s own', async () => {
+  it('applies info/exclude and the ignore files of parent folders in the repository', async () => {
     folder.write({
       '.git/info/exclude': 'secret.ts\n',
       '.gitignore': 'target/\n/service/api/gen.ts\n',
@@ -81,18 +81,18 @@ describe('the files below a folder', () => {
     assert.deepEqual((await walk()).paths, ['.gitignore', 'service/.gitignore', 'service/api/a.ts']);
   });
 
-  it('obey no ignore file above the repository', async () => {
+  it('does not apply ignore files above the repository', async () => {
     folder.write({ '.gitignore': '*.ts', 'repository/.git/HEAD': '', 'repository/a.ts': '' });
     assert.deepEqual((await walk('repository')).paths, ['a.ts']);
   });
 
-  it('are there in a folder that is to be ignored, once it is asked for', async () => {
+  it('walks an ignored folder that is requested explicitly', async () => {
     folder.write({ '.git/HEAD': '', '.gitignore': 'build/', 'build/deep/a.ts': '' });
     assert.deepEqual((await walk('build')).paths, ['deep/a.ts']);
     assert.deepEqual((await walk('build/deep')).paths, ['a.ts']);
   });
 
-  it('are without the work of others, which is said; Git’s own folder goes without saying', async () => {
+  it('reports vendored folders as skipped, and skips .git silently', async () => {
     folder.write({ 'node_modules/a/a.ts': '', 'go/vendor/a.go': '', '.git/hooks/a.py': '', 'a.ts': '' });
     const { paths, skipped } = await walk();
     assert.deepEqual(paths, ['a.ts']);
@@ -102,13 +102,13 @@ describe('the files below a folder', () => {
     ]);
   });
 
-  it('do not follow links, so that there is an end', async () => {
+  it('does not follow symbolic links, which could form a cycle', async () => {
     folder.write({ 'a/a.ts': '' });
     symlinkSync(folder.root, join(folder.root, 'a', 'again'));
     assert.deepEqual((await walk()).paths, ['a/a.ts']);
   });
 
-  it('say which folder cannot be read, and go on', async function () {
+  it('reports an unreadable folder and continues', async function () {
     if (process.platform === 'win32') this.skip();
     folder.write({ 'closed/a.ts': '', 'open/a.ts': '' });
     const { paths, skipped } = await whileUnreadable(join(folder.root, 'closed'), () => walk());
@@ -119,7 +119,7 @@ describe('the files below a folder', () => {
     );
   });
 
-  it('of a folder that is gone are none, and it says so', async () => {
+  it('reports a missing folder as unreadable', async () => {
     const { paths, skipped } = await walk('nowhere');
     assert.deepEqual([paths, skipped[0]?.reason], [[], 'unreadable']);
   });

@@ -1,6 +1,6 @@
 /**
- * A whole cluster's names at once: the verdicts are those of `checkTopicName` with all names beside each, and
- * companions are found.
+ * Tests the audit of all topic names in a cluster. Its verdicts must match `checkTopicName`, and it must find
+ * related names.
  */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
@@ -19,8 +19,8 @@ function runAudit(names: readonly string[], policy: NamingPolicy = defaultPolicy
   }
 }
 
-describe('an audit', () => {
-  it('puts the worst first, and counts each verdict', () => {
+describe('auditNames', () => {
+  it('sorts names by severity, and counts each verdict', () => {
     const conforming = 'shop.order.event.created.v1';
     const { names, counts } = runAudit([
       conforming,
@@ -45,7 +45,7 @@ describe('an audit', () => {
     assert.deepEqual(counts, { illegal: 1, collision: 2, convention: 1, conforming: 1, ignored: 1 });
   });
 
-  it('finds collisions, versions and names one letter apart, each once', () => {
+  it('reports each group of collisions, versions and near-duplicates once', () => {
     const { collisions, versions, nearDuplicates } = runAudit([
       'a.b.c',
       'a_b.c',
@@ -63,7 +63,7 @@ describe('an audit', () => {
     assert.deepEqual(nearDuplicates, [['shop.order.event.shiped.v1', 'shop.order.event.shipped.v1']]);
   });
 
-  it('leaves alone what was there when the convention was adopted, but for what Kafka says', () => {
+  it('ignores baseline names, except for collisions', () => {
     const { counts } = runAudit(['orders', 'a.b', 'a_b'], {
       ...defaultPolicy,
       baseline: new Set(['orders', 'a.b']),
@@ -71,7 +71,7 @@ describe('an audit', () => {
     assert.deepEqual(counts, { illegal: 0, collision: 2, convention: 0, conforming: 0, ignored: 1 });
   });
 
-  it('tells of departures also where the linter is switched off', () => {
+  it('reports violations even if the severity is off', () => {
     const { names } = runAudit(['orders'], {
       ...defaultPolicy,
       convention: { ...defaultConvention, severity: 'off' },
@@ -80,7 +80,7 @@ describe('an audit', () => {
     assert.equal(names[0]?.findings[0]?.severity, 'warning');
   });
 
-  it('says of no name anything else than check does with all names beside it', () => {
+  it('returns the same findings as checkTopicName with all names as context', () => {
     const part = fastCheck.constantFrom('shop', 'order', 'orders', 'event', 'created', 'v1', 'v2', 'prod');
     const separator = fastCheck.constantFrom('.', '_', '-');
     const name = fastCheck
@@ -98,7 +98,7 @@ describe('an audit', () => {
     );
   });
 
-  it('can be left after any step, and takes two for each name', () => {
+  it('yields twice for each name, so that it can be interrupted', () => {
     const work = auditNames(['a', 'b', 'c'], defaultPolicy);
     let steps = 0;
     while (work.next().done !== true) steps += 1;

@@ -1,4 +1,4 @@
-/** The audit as people and programs read it. */
+/** Tests the Markdown report and the CSV and JSON exports of a naming audit. */
 
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
@@ -22,8 +22,8 @@ function runAudit(...names: readonly string[]): NamingAudit {
 const formatReport = (audit: NamingAudit) =>
   formatAuditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
 
-describe('the report of an audit', () => {
-  it('reads from the sum to the single name', () => {
+describe('formatAuditReport', () => {
+  it('prints the summary first, then the details', () => {
     const names = ['orders', '__consumer_offsets', 'a.b', 'a_b', 'shop.order.event.created.v1'];
     const others = ['created.v2', 'create.v1', 'canceled.v1', 'cancelled.v1'].map(
       (end) => `shop.order.event.${end}`,
@@ -76,12 +76,12 @@ Kafka or a framework created these names, or your team excluded them from the na
     );
   });
 
-  it('says so when there is nothing to find', () => {
+  it('states that there are no problems', () => {
     assert.match(formatReport(runAudit('shop.order.event.created.v1')), /## Problems\n\nNo problems found\./);
     assert.doesNotMatch(formatReport(runAudit()), /## (?!Problems)/);
   });
 
-  it('keeps what a table would take for its own', () => {
+  it('escapes vertical bars and backticks in table cells', () => {
     const odd = runAudit('a|b', 'a`b');
     const [first = '', second = ''] = formatReport(odd)
       .split('\n')
@@ -90,20 +90,20 @@ Kafka or a framework created these names, or your team excluded them from the na
     assert.match(`${first}\n${second}`, /`` a`b ``/);
   });
 
-  it('shows a thousand findings and says how many more there are', () => {
+  it('shows 1,000 findings and counts the rest', () => {
     const text = formatReport(runAudit(...Array.from({ length: 1_203 }, (_, index) => `orders-${index}-x`)));
     assert.equal(text.split('\n').filter((line) => line.startsWith('| `orders-')).length, 1_000);
     assert.match(text, /\n203 more problems are not shown/);
   });
 
-  it('lists what was left alone shortly', () => {
+  it('truncates the list of ignored names', () => {
     const text = formatReport(runAudit(...Array.from({ length: 60 }, (_, index) => `__internal${index}`)));
     assert.match(text, /, `__internal53`, and 10 more\n/);
   });
 });
 
-describe('an audit for programs', () => {
-  it('is a CSV of a line a finding, which no spreadsheet takes for formulas', () => {
+describe('exportAudit', () => {
+  it('writes one CSV row per finding, and escapes spreadsheet formulas', () => {
     const [header, first, ...others] = exportAudit(runAudit('-orders', '__offsets'), source, 'csv').split(
       '\r\n',
     );
@@ -115,7 +115,7 @@ describe('an audit for programs', () => {
     assert.deepEqual(others.slice(-2), ['"__offsets",ignored,,,,,', '']);
   });
 
-  it('is one JSON object, complete', () => {
+  it('writes the complete audit as one JSON object', () => {
     const audit = runAudit('orders', 'a.b', 'a_b');
     const parsed = JSON.parse(exportAudit(audit, source, 'json'));
     assert.deepEqual(Object.keys(parsed).slice(0, 3), ['cluster', 'at', 'convention']);

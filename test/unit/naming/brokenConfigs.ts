@@ -1,16 +1,18 @@
 /**
- * A config for each kind of problem: `readTeamConfig` must point at it, and the schema must see it in the
- * editor.
+ * An invalid config for each kind of problem. `readTeamConfig` must locate the problem, and the JSON schema
+ * must detect it in the editor.
  */
 
 interface BrokenConfig {
   readonly description: string;
   readonly text: string;
   readonly path: string;
-  /** What is underlined; undefined = somewhere. */
+  /** The text that must be underlined. Undefined if any range is acceptable. */
   readonly underlined?: string;
   readonly message: RegExp;
-  /** A schema cannot see it: only the reader, which knows the whole file and the settings. */
+  /**
+   * Whether only `readTeamConfig` can detect the problem, because it needs the whole file or the settings.
+   */
   readonly isReaderOnly?: true;
 }
 

@@ -1,4 +1,6 @@
-/** The judgement of one topic name: the three levels, what they point at and what they suggest. */
+/**
+ * Tests the check of a single topic name: the three levels of findings, their ranges and their suggestions.
+ */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import {
@@ -19,7 +21,7 @@ function findings(name: string, convention: NamingConvention = defaultConvention
   return checkTopicName(name, convention, context);
 }
 
-/** `code segment "text"` of each finding: what a reader of the editor would see underlined. */
+/** Returns the code, the segment and the underlined text of each finding. */
 function summary(name: string, convention: NamingConvention = defaultConvention): readonly string[] {
   return findings(name, convention).map((finding) =>
     [finding.code, finding.segment ?? '-', name.slice(finding.start, finding.end)].join(' '),
@@ -30,12 +32,12 @@ function suggestion(name: string, service?: string): string | undefined {
   return checkTopicName(name, defaultConvention, { service })[0]?.suggestion;
 }
 
-describe('illegal names: exactly what Kafka refuses', () => {
+describe('names that Kafka rejects', () => {
   const illegal = ['', '.', '..', 'a b', 'a/b', '주문', 'a\u0000', 'é', 'a:b', '😀', 'x'.repeat(250)];
   const legal = ['...', '-', '_', '.a', 'A', '0', 'a..b', 'x'.repeat(249)];
 
   for (const name of illegal) {
-    it(`refuses ${JSON.stringify(name.slice(0, 12))} with one error`, () => {
+    it(`rejects ${JSON.stringify(name.slice(0, 12))} with one error`, () => {
       const [finding, ...others] = findings(name);
       assert.deepEqual([finding?.level, finding?.severity, others.length], ['illegal', 'error', 0]);
     });
@@ -46,38 +48,38 @@ describe('illegal names: exactly what Kafka refuses', () => {
     });
   }
 
-  it('points at the first character that is wrong, a surrogate pair as one', () => {
+  it('underlines the first invalid character, including both halves of a surrogate pair', () => {
     const [space] = findings('order created');
     assert.deepEqual([space?.start, space?.end], [5, 6]);
     const [emoji] = findings('ab😀c');
     assert.deepEqual([emoji?.start, emoji?.end], [2, 4]);
   });
 
-  it('suggests the conventional name when the words suffice, else a legal one', () => {
+  it('suggests a conforming name if there are enough words, and a legal name otherwise', () => {
     assert.equal(suggestion('order created', 'ecommerce'), 'ecommerce.order.event.created.v1');
     assert.equal(suggestion('orders#1', 'ecommerce'), 'orders-1');
     assert.equal(suggestion('주문', 'ecommerce'), undefined);
   });
 
-  it('speaks even when the convention is switched off', () => {
+  it('reports the error even if the severity is off', () => {
     assert.equal(findings('a b', { ...defaultConvention, severity: 'off' }).length, 1);
   });
 });
 
 describe('collisions', () => {
-  it('warns of a name that is equal after "." became "_", and names the other', () => {
+  it('warns about a name that equals another after replacing "." with "_", and names the other', () => {
     const [finding] = checkTopicName('a_b', defaultConvention, { existing: ['a_b', 'c', 'a.b'] });
     assert.equal(finding?.level, 'collision');
     assert.equal(finding?.severity, 'warning');
     assert.match(finding?.message ?? '', /a_b" collides with "a\.b":/);
   });
 
-  it('does not collide with itself, nor with a name that differs otherwise', () => {
+  it('does not report the name itself or names with other differences', () => {
     const results = checkTopicName('a.b', defaultConvention, { existing: ['a.b', 'a-b', 'ab'] });
     assert.ok(!results.some((finding) => finding.level === 'collision'));
   });
 
-  it('holds for names the convention ignores', () => {
+  it('also reports names that the convention ignores', () => {
     const [finding] = checkTopicName('__a.b', defaultConvention, { existing: ['__a_b'] });
     assert.equal(finding?.level, 'collision');
   });
@@ -130,14 +132,14 @@ describe('the convention', () => {
     assert.match(finding?.message ?? '', /orderCreated" is missing service, type, version\./);
   });
 
-  it('accepts the dead letters of a topic that conforms, and other places for the word', () => {
+  it('accepts dead-letter topics of conforming names, and "dlq" inside a segment', () => {
     assert.deepEqual(summary('ecommerce.order.event.created.v1-dlq'), []);
     assert.deepEqual(summary('ecommerce.order.event.created_dlq.v1'), []);
     const kebab = { ...defaultConvention, template: '{domain}-{entity}-{event}' };
     assert.deepEqual(checkTopicName('sales-order-dlq', kebab), []);
   });
 
-  it('says "lowercase" only of upper-case letters', () => {
+  it('mentions "lowercase" only if the segment has uppercase letters', () => {
     const messages = (name: string) => findings(name).map(({ message }) => message);
     assert.deepEqual(messages('ecommerce.order.event.order-created.v1'), [
       'The description "order-created" must have "_" between its words.',
@@ -150,7 +152,7 @@ describe('the convention', () => {
     );
   });
 
-  it('keeps to the listed domains and suggests the one meant', () => {
+  it('allows only the listed domains, and suggests a close match', () => {
     const convention = { ...defaultConvention, domains: ['order', 'pay'] };
     assert.deepEqual(summary('ecommerce.order.event.created.v1', convention), []);
     const [near] = findings('ecommerce.orders.event.created.v1', convention);
@@ -160,14 +162,14 @@ describe('the convention', () => {
     assert.equal(far?.suggestion, 'ecommerce.<domain>.event.created.v1');
   });
 
-  it('reports with the severity of the convention, moods as hints', () => {
+  it('uses the configured severity, but reports verb forms as hints', () => {
     const convention = { ...defaultConvention, severity: 'information' } as const;
     assert.equal(findings('orderCreated', convention)[0]?.severity, 'information');
     assert.equal(findings('ecommerce.order.event.create.v1', convention)[0]?.severity, 'hint');
     assert.deepEqual(findings('orderCreated', { ...defaultConvention, severity: 'off' }), []);
   });
 
-  it('turns an event into the past and a command into the imperative', () => {
+  it('suggests the past tense for events and the imperative for commands', () => {
     assert.equal(suggestion('ecommerce.order.event.create.v1'), 'ecommerce.order.event.created.v1');
     assert.equal(
       suggestion('ecommerce.mail.event.send_reminder.v1'),
@@ -177,11 +179,11 @@ describe('the convention', () => {
     assert.equal(suggestion('ecommerce.order.cmd.paid.v1'), 'ecommerce.order.cmd.pay.v1');
   });
 
-  it('takes no reply for a command', () => {
+  it('does not treat a reply as a command', () => {
     assert.deepEqual(summary('ecommerce.order.event.create_reply.v1'), []);
   });
 
-  it('follows another template', () => {
+  it('supports a custom template', () => {
     const kebab = { ...defaultConvention, template: '{domain}-{entity}-{event}-v1' };
     assert.deepEqual(checkTopicName('shop-order-created-v1', kebab), []);
     assert.equal(checkTopicName('shop-orderCreated-v1', kebab)[0]?.suggestion, 'shop-order-created-v1');
@@ -190,7 +192,7 @@ describe('the convention', () => {
     assert.equal(checkTopicName('cdc.Sales.orders', data)[0]?.segment, 'dataset');
   });
 
-  it('has nothing to say when its template cannot be read', () => {
+  it('reports nothing if the template is invalid', () => {
     for (const template of ['', 'a.b', '{a}{b}', '{a}.{a}', '{a}.{b', '{a b}']) {
       assert.deepEqual(checkTopicName('orderCreated', { ...defaultConvention, template }), [], template);
     }
@@ -234,7 +236,7 @@ describe('suggestions', () => {
     ['test', '<service>.<domain>.event.<description>.v1'],
     ['v1-imports', '<service>.imports.event.<description>.v1'],
     ['order-v2-created', '<service>.order.event.created.v2'],
-    // Requests that ask for something, and what comes back.
+    // Requests and their replies.
     ...['get', 'find', 'list', 'fetch', 'query', 'check', 'validate', 'search', 'create'].flatMap(
       (verb) =>
         [
@@ -244,7 +246,7 @@ describe('suggestions', () => {
           [`city-${verb}-result`, `<service>.city.cmd.${verb}_result.v1`],
         ] as const,
     ),
-    // Verbs that double as nouns.
+    // Verbs that are also nouns.
     ['payment.refund', '<service>.payment.cmd.refund.v1'],
     ['payment-refund-result', '<service>.payment.cmd.refund_result.v1'],
     ['file-upload', '<service>.file.cmd.upload.v1'],
@@ -286,7 +288,7 @@ describe('suggestions', () => {
     ['pay.product.purchased', 'pay.product.event.purchased.v1'],
     ['com.acme.news.article.published', 'news.article.event.published.v1'],
     ['delete-history', '<service>.history.cmd.delete.v1'],
-    // "topic" says nothing, wherever it stands.
+    // The word "topic" is dropped unless a segment needs it.
     ['fx-account-topic.withdrawal.cancel', 'fx-account.withdrawal.cmd.cancel.v1'],
     ['topic.city.create', '<service>.city.cmd.create.v1'],
     ['city-topic-created', '<service>.city.event.created.v1'],
@@ -297,7 +299,7 @@ describe('suggestions', () => {
     it(`${name} → ${expected}`, () => assert.equal(suggestion(name), expected));
   }
 
-  it('fills in the service it is told of, and recognises it in the name', () => {
+  it('fill in the configured service, and recognise it in the name', () => {
     assert.equal(suggestion('orderCreated', 'ecommerce'), 'ecommerce.order.event.created.v1');
     assert.equal(
       suggestion('order_payment_requested', 'ecommerce'),
@@ -315,7 +317,7 @@ describe('suggestions', () => {
 
   const anyName = fastCheck.stringMatching(/^[a-zA-Z0-9._-]{1,40}$/);
 
-  it('conform themselves, when complete, whatever the name was', () => {
+  it('conform to the convention whenever they are complete', () => {
     fastCheck.assert(
       fastCheck.property(anyName, fastCheck.constantFrom(undefined, 'ecommerce'), (name, service) => {
         for (const finding of checkTopicName(name, defaultConvention, { service })) {
@@ -333,7 +335,7 @@ describe('suggestions', () => {
     );
   });
 
-  it('are what the ruler spells, and every finding points into the name', () => {
+  it('match the ruler, and every finding has a range inside the name', () => {
     fastCheck.assert(
       fastCheck.property(anyName, (name) => {
         const cells = getRulerSegments(name, defaultConvention);
@@ -351,7 +353,7 @@ describe('suggestions', () => {
     );
   });
 
-  it('a name conforms exactly when the pattern of the convention says so', () => {
+  it('treat a name as conforming exactly if it matches the pattern of the convention', () => {
     const segment = fastCheck.constantFrom(
       'order',
       'event',
@@ -382,7 +384,7 @@ describe('suggestions', () => {
 });
 
 describe('the ruler', () => {
-  it('marks what is kept and what is added', () => {
+  it('marks kept and added segments', () => {
     assert.deepEqual(getRulerSegments('orderCreated', defaultConvention, context), [
       { segment: 'service', text: 'ecommerce', state: 'added' },
       { segment: 'domain', text: 'order', state: 'kept' },
@@ -392,7 +394,7 @@ describe('the ruler', () => {
     ]);
   });
 
-  it('marks what is wrong, and keeps a conforming name whole', () => {
+  it('marks wrong segments, and keeps every segment of a conforming name', () => {
     const states = (name: string) => getRulerSegments(name, defaultConvention).map((cell) => cell.state);
     assert.deepEqual(states('Shop.order.evt.created.v1'), ['wrong', 'kept', 'wrong', 'kept', 'kept']);
     assert.deepEqual(states('shop.order.event.created.v1'), ['kept', 'kept', 'kept', 'kept', 'kept']);
@@ -404,11 +406,11 @@ describe('the ruler', () => {
   });
 });
 
-describe('neighbours', () => {
+describe('similar names', () => {
   const codes = (name: string, existing: readonly string[]) =>
     checkTopicName(name, defaultConvention, { existing }).map((finding) => finding.code);
 
-  it('notices a name one letter away', () => {
+  it('reports a name that is one edit away from another', () => {
     const results = checkTopicName('shop.order.event.creatd.v1', defaultConvention, {
       existing: ['shop.order.event.created.v1'],
     });
@@ -421,7 +423,7 @@ describe('neighbours', () => {
     ]);
   });
 
-  it('notices two versions at once, which are no near-duplicates', () => {
+  it('reports two versions of a topic as versions, not as near-duplicates', () => {
     assert.deepEqual(codes('a.b.event.created.v2', ['a.b.event.created.v1']), ['several-versions']);
   });
 
@@ -434,7 +436,7 @@ describe('neighbours', () => {
     ['case', 'orderCreated', 'order-created'],
   ];
   for (const [difference, first, other] of nearDuplicates) {
-    it(`notices a twin by ${difference}`, () => {
+    it(`reports a near-duplicate that differs by ${difference}`, () => {
       assert.ok(codes(first, [other]).includes('near-duplicate'));
       assert.ok(codes(other, [first]).includes('near-duplicate'));
     });
@@ -456,7 +458,7 @@ describe('neighbours', () => {
     ['nothing', 'orders', 'orders'],
   ];
   for (const [difference, first, other] of distinctNames) {
-    it(`leaves alone names that differ in ${difference}`, () => {
+    it(`does not report names that differ in ${difference}`, () => {
       assert.ok(!codes(first, [other]).includes('near-duplicate'));
       assert.ok(!codes(other, [first]).includes('near-duplicate'));
     });

@@ -1,4 +1,4 @@
-/** Names the convention must never flag, and names that merely look like them. */
+/** Tests names that the convention must never flag, and names that only resemble them. */
 import assert from 'node:assert/strict';
 import { checkTopicName, getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
@@ -46,7 +46,7 @@ describe('names that are never flagged', () => {
     });
   }
 
-  it('regular expressions, where a subscription may hold one', () => {
+  it('ignores regular expressions where a subscription accepts a pattern', () => {
     for (const name of ['^orders.*', 'orders-.*', 'a|b']) {
       assert.deepEqual(checkTopicName(name, defaultConvention, { pattern: true }), []);
       assert.equal(getVerdict(name, defaultConvention, { pattern: true }), 'ignored');
@@ -54,12 +54,12 @@ describe('names that are never flagged', () => {
     }
   });
 
-  it('but the team’s own names, which may speak of the same things', () => {
+  it('still checks conforming names that contain the same words', () => {
     assert.equal(getVerdict('shop.device.event.connect_status.v1', defaultConvention), 'conforming');
     assert.equal(getVerdict('shop.database.event.schema_changes.v1', defaultConvention), 'conforming');
   });
 
-  it('what the globs of the team excuse', () => {
+  it("ignores names that match the team's globs", () => {
     const convention = { ...defaultConvention, ignore: ['legacy-*', 'a.?.created', 'exact'] };
     for (const name of ['legacy-orders', 'a.b.created', 'exact']) {
       assert.equal(getVerdict(name, convention), 'ignored');
@@ -70,13 +70,13 @@ describe('names that are never flagged', () => {
   });
 });
 
-describe('names that only look like a framework’s', () => {
+describe('names that only resemble framework topics', () => {
   const flagged = ['retry', 'dlt', 'connect', 'changelog', '_orders', 'orders-retries', 'strimzi'];
   for (const name of flagged) {
     it(name, () => assert.equal(getVerdict(name, defaultConvention), 'convention'));
   }
 
-  it('three parts without a sign of a database are not Debezium’s', () => {
+  it('does not treat three segments without a database term as a Debezium topic', () => {
     for (const name of [
       'com.acme.orders',
       'vehicle.telemetry.raw',
@@ -92,7 +92,7 @@ describe('names that only look like a framework’s', () => {
     }
   });
 
-  it('three parts of which the team uses one are not Debezium’s', () => {
+  it("does not treat a name with the team's service or domain as a Debezium topic", () => {
     const name = 'shop.public.lines';
     assert.equal(getVerdict(name, defaultConvention), 'ignored');
     assert.equal(getVerdict(name, defaultConvention, { service: 'shop' }), 'convention');

@@ -1,4 +1,7 @@
-/** How loudly names are judged where they stand, and that many names are judged as a few would be. */
+/**
+ * Tests how the severity of a finding depends on its file and the config, and that NameIndex does not change
+ * the findings.
+ */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { checkTopicName } from '../../../src/naming/check.ts';
@@ -17,7 +20,7 @@ function usedName(name: string, path = 'src/Orders.java', mention = false): Used
   return { name, path, mention };
 }
 
-/** The judgement of the first of some names. */
+/** Adds all names to a linter, and evaluates the first. */
 function evaluateFirst(
   names: readonly [UsedName, ...UsedName[]],
   config: Partial<LintConfig> = {},
@@ -37,22 +40,22 @@ function summarize({ verdict, findings }: NameEvaluation): readonly string[] {
   return [verdict, ...findings.map(({ code, severity }) => `${severity} ${code}`)];
 }
 
-describe('the judgement of a name where it stands', () => {
-  it('only informs of the convention in source files as long as nobody follows it', () => {
+describe('NameLinter', () => {
+  it('reports violations in source files as information while no name conforms', () => {
     assert.deepEqual(summarize(evaluateFirst([usedName('orders')])), [
       'convention',
       'information missing-segment',
     ]);
   });
 
-  it('warns in .kafka files from the start', () => {
+  it('always warns in .kafka files', () => {
     assert.deepEqual(summarize(evaluateFirst([usedName('orders', 'a.kafka')])), [
       'convention',
       'warning missing-segment',
     ]);
   });
 
-  it('warns everywhere once some name conforms, wherever that one stands', () => {
+  it('warns in every file once any name conforms', () => {
     const names: readonly [UsedName, UsedName] = [
       usedName('orders'),
       usedName(conforming, 'deploy/topics.yml'),
@@ -60,7 +63,7 @@ describe('the judgement of a name where it stands', () => {
     assert.deepEqual(summarize(evaluateFirst(names)), ['convention', 'warning missing-segment']);
   });
 
-  it('takes a document that explains the convention for no adoption of it', () => {
+  it('does not count a conforming name in documentation as adoption', () => {
     const names: readonly [UsedName, UsedName] = [
       usedName('orders'),
       usedName(conforming, 'README.md', true),
@@ -68,7 +71,7 @@ describe('the judgement of a name where it stands', () => {
     assert.deepEqual(summarize(evaluateFirst(names)), ['convention', 'information missing-segment']);
   });
 
-  it('warns once it is agreed on, as loudly as was agreed', () => {
+  it('uses the configured severity if there is a team config', () => {
     assert.deepEqual(summarize(evaluateFirst([usedName('orders')], { hasTeamConfig: true })), [
       'convention',
       'warning missing-segment',
@@ -81,19 +84,19 @@ describe('the judgement of a name where it stands', () => {
     ]);
   });
 
-  it('only hints in documentation, whatever is agreed', () => {
+  it('reports only hints in documentation, even with a team config', () => {
     const evaluation = evaluateFirst([usedName('orders', 'README.md', true)], { hasTeamConfig: true });
     assert.deepEqual(summarize(evaluation), ['convention', 'hint missing-segment']);
   });
 
-  it('speaks of illegal names and collisions everywhere', () => {
+  it('reports illegal names and collisions in every file', () => {
     const mention = usedName('or ders', 'README.md', true);
     assert.deepEqual(summarize(evaluateFirst([mention])), ['illegal', 'error illegal']);
     const [verdict, first] = summarize(evaluateFirst([usedName('a.b'), usedName('a_b')]));
     assert.deepEqual([verdict, first], ['collision', 'warning collision']);
   });
 
-  it('says nothing of the convention about names that were there before it, and all else', () => {
+  it('reports only illegal names and collisions for baseline names', () => {
     const baseline = new Set(['orders', 'a.b', 'or ders', 'order']);
     const config = { hasTeamConfig: true, baseline };
     assert.deepEqual(summarize(evaluateFirst([usedName('orders')], config)), ['ignored']);
@@ -109,7 +112,7 @@ describe('the judgement of a name where it stands', () => {
     ]);
   });
 
-  it('asks for the convention of each file', () => {
+  it('uses the convention of each file', () => {
     const off: NamingConvention = { ...defaultConvention, severity: 'off' };
     const conventionFor = (path: string) => (path.startsWith('legacy/') ? off : defaultConvention);
     const config = { hasTeamConfig: true, conventionFor };
@@ -123,7 +126,7 @@ describe('the judgement of a name where it stands', () => {
     );
   });
 
-  it('does not take one file’s following of a convention for that of another name', () => {
+  it("checks a name against its own file's convention, even if it conforms in another file", () => {
     const other: NamingConvention = { ...defaultConvention, template: '{domain}-{event}' };
     const conventionFor = (path: string) => (path.startsWith('other/') ? other : defaultConvention);
     const names: readonly [UsedName, UsedName] = [
@@ -133,12 +136,12 @@ describe('the judgement of a name where it stands', () => {
     assert.deepEqual(summarize(evaluateFirst(names, { conventionFor }))[1], 'warning missing-segment');
   });
 
-  it('suggests the service that was agreed on', () => {
+  it('suggests the configured service', () => {
     const { findings } = evaluateFirst([usedName('order.created')], { service: 'ecommerce' });
     assert.equal(findings[0]?.suggestion, conforming);
   });
 
-  it('says that two versions are in use, and that names differ in one letter', () => {
+  it('reports several versions and near-duplicates', () => {
     const versions = evaluateFirst([usedName(conforming), usedName('ecommerce.order.event.created.v2')]);
     assert.deepEqual(summarize(versions), ['conforming', 'information several-versions']);
     const nearDuplicates = evaluateFirst([
@@ -149,11 +152,11 @@ describe('the judgement of a name where it stands', () => {
   });
 });
 
-describe('the index of names', () => {
+describe('NameIndex', () => {
   const letters = fastCheck.constantFrom(...'ab._-v1');
   const name = fastCheck.string({ unit: letters, minLength: 1, maxLength: 9 });
 
-  it('loses nothing: a name beside its neighbours is judged as beside all names', () => {
+  it('gives the same findings with the related names as with all names', () => {
     fastCheck.assert(
       fastCheck.property(fastCheck.uniqueArray(name, { minLength: 2, maxLength: 40 }), (names) => {
         const index = new NameIndex();
@@ -169,7 +172,7 @@ describe('the index of names', () => {
     );
   });
 
-  it('loses no typo and no other spelling', () => {
+  it('finds every typo and spelling variant', () => {
     const word = fastCheck.constantFrom(
       'order',
       'odrer',
@@ -199,7 +202,7 @@ describe('the index of names', () => {
     );
   });
 
-  it('hands out few of many', () => {
+  it('returns few candidates from thousands of names', () => {
     const index = new NameIndex();
     for (let number = 0; number < 5_000; number += 1)
       index.add(`area-${number % 70}.thing-${number}.changed`);
@@ -207,13 +210,13 @@ describe('the index of names', () => {
     assert.ok(index.findRelated('area-12.thing-4212.changed').length < 60);
   });
 
-  it('hands out the first two of thousands of versions', () => {
+  it('returns only the first two of thousands of other versions', () => {
     const index = new NameIndex();
     for (let version = 0; version < 5_000; version += 1) index.add(`orders.v${version}`);
     assert.deepEqual(index.findRelated('orders.v1234'), ['orders.v0', 'orders.v1', 'orders.v1234']);
   });
 
-  it('does not choke on what is far too long for a name', () => {
+  it('handles an extremely long name', () => {
     const index = new NameIndex();
     const long = 'x'.repeat(100_000);
     index.add(long);

@@ -1,6 +1,5 @@
 /**
- * `media/naming.schema.json` says of a file what `readTeamConfig` says, and has a word on every key for
- * hovers.
+ * Checks that `media/naming.schema.json` agrees with `readTeamConfig`, and describes every key for hovers.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -51,7 +50,7 @@ function getDefinition(name: string): Schema | undefined {
   return schema.definitions?.[name];
 }
 
-/** A key with what is said of it, its own or that of its definition. */
+/** Merges a schema with the definition that it refers to. */
 function withDefinition({ $ref, ...own }: Schema): Schema {
   const name = $ref?.slice('#/definitions/'.length);
   return { ...(name === undefined ? {} : getDefinition(name)), ...own };
@@ -85,7 +84,7 @@ describe('the schema of .eddy/naming.json', () => {
     '{ "template": "my-team.{domain}" }',
   ];
   for (const text of validConfigs) {
-    it(`takes ${text}`, () => {
+    it(`accepts ${text}`, () => {
       assert.ok(isValid(parse(text)), JSON.stringify(isValid.errors));
       assert.ok(isAcceptedByReader(text), 'readTeamConfig rejects it');
     });
@@ -93,13 +92,13 @@ describe('the schema of .eddy/naming.json', () => {
 
   for (const { description, text, isReaderOnly } of brokenConfigs) {
     if (isReaderOnly === true) continue;
-    it(`refuses ${description}`, () => {
+    it(`rejects ${description}`, () => {
       assert.ok(!isValid(parse(text)), 'the schema accepts it');
       assert.ok(!isAcceptedByReader(text), 'readTeamConfig accepts it');
     });
   }
 
-  it('knows the presets of the product, and what each makes', () => {
+  it('lists every preset with its template', () => {
     const { enum: names, enumDescriptions = [] } = getDefinition('preset') ?? {};
     assert.deepEqual(names, Object.keys(presets));
     const templates = Object.values(presets).map(({ template }) => template);
@@ -116,7 +115,7 @@ describe('the schema of .eddy/naming.json', () => {
     assert.deepEqual(undescribed, []);
   });
 
-  it('shows the defaults of the product, and examples that hold', () => {
+  it("has the product's defaults and valid examples", () => {
     assert.equal(getDefinition('template')?.default, defaultConvention.template);
     assert.deepEqual(getDefinition('types')?.default, defaultConvention.types);
     assert.equal(getDefinition('severity')?.default, defaultConvention.severity);
@@ -128,7 +127,7 @@ describe('the schema of .eddy/naming.json', () => {
     }
   });
 
-  it('is given to the file of that name in any folder', () => {
+  it('is registered for that file name in any folder', () => {
     const { contributes } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
       readonly contributes: { readonly jsonValidation: readonly object[] };
     };

@@ -1,4 +1,4 @@
-/** What `.eddy/naming.json` says, what is wrong with it and where, and how it is added to. */
+/** Tests reading, validating and editing `.eddy/naming.json`. */
 import assert from 'node:assert/strict';
 import { getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
@@ -29,23 +29,23 @@ function read(text: string, base: NamingConvention = settings): TeamConfig {
 }
 
 describe('a team config', () => {
-  it('leaves to the settings what it does not say', () => {
+  it('falls back to the settings for omitted keys', () => {
     const { convention, enforce, service, baseline, overrides } = read('{ "severity": "error" }');
     assert.deepEqual(convention, { ...settings, severity: 'error', segments: {} });
     assert.deepEqual([enforce, service, baseline.size, overrides.length], [false, undefined, 0, 0]);
   });
 
-  it('may hold comments and a comma too many', () => {
+  it('may contain comments and a trailing comma', () => {
     const config = read('{\n  // ours\n  "service": "shop", /* and */ "enforce": true,\n}');
     assert.deepEqual([config.service, config.enforce], ['shop', true]);
   });
 
-  it('changes a preset by its other keys', () => {
+  it('overrides a preset with its other keys', () => {
     const { convention } = read('{ "types": ["fact"], "preset": "eddy" }');
     assert.deepEqual([convention.template, convention.types], [defaultConvention.template, ['fact']]);
   });
 
-  it('takes the last override that holds for a file', () => {
+  it('uses the last override that matches a file', () => {
     const config = read(`{ "domains": ["order"], "overrides": [
       { "files": ["legacy/**", "*.yml"], "severity": "off" },
       { "files": ["legacy/pay/**"], "domains": ["pay"] }
@@ -76,7 +76,7 @@ describe('a team config', () => {
     assert.deepEqual(Object.keys(examples), Object.keys(presets));
   });
   for (const [preset, [conforming, violating]] of Object.entries(examples)) {
-    it(`knows the preset ${preset}`, () => {
+    it(`supports the preset ${preset}`, () => {
       const { convention } = read(JSON.stringify({ preset }), defaultConvention);
       assert.equal(getVerdict(conforming, convention), 'conforming');
       assert.equal(getVerdict(violating, convention), 'convention');
@@ -108,7 +108,7 @@ describe('segments of a team config', () => {
   for (const name of violating)
     it(`do not allow ${name}`, () => assert.equal(getVerdict(name, convention), 'convention'));
 
-  it('count in an override, too, where its template has them', () => {
+  it('also apply in an override whose template has them', () => {
     const config = read(`{ "overrides": [
       { "files": ["a/**"], "template": "{area}.{version}", "segments": { "area": { "values": ["x"] } } }
     ] }`);
@@ -116,9 +116,9 @@ describe('segments of a team config', () => {
   });
 });
 
-describe('a team config that cannot be used', () => {
+describe('an invalid team config', () => {
   for (const { description, text, path, underlined, message } of brokenConfigs) {
-    it(`says where and why: ${description}`, () => {
+    it(`reports the location and reason for ${description}`, () => {
       const result = readTeamConfig(text, settings);
       assert.ok('problems' in result, 'the config was accepted');
       const [problem, ...others] = result.problems;
@@ -130,7 +130,7 @@ describe('a team config that cannot be used', () => {
     });
   }
 
-  it('says everything at once', () => {
+  it('reports all problems together', () => {
     const result = readTeamConfig('{ "typs": [], "severity": "loud", "enforce": 1 }', settings);
     assert.deepEqual('problems' in result && result.problems.map(({ path }) => path), [
       'typs',
@@ -141,13 +141,13 @@ describe('a team config that cannot be used', () => {
 });
 
 describe('adopting a convention', () => {
-  it('writes what the settings say and no more, and names in order, once', () => {
+  it('writes only non-default settings, and a sorted baseline without duplicates', () => {
     const text = addToBaseline(formatTeamConfig({ ...defaultConvention, domains: ['pay'] }), ['b', 'a', 'b']);
     assert.deepEqual(JSON.parse(text), { preset: 'eddy', domains: ['pay'], baseline: ['a', 'b'] });
     assert.deepEqual([...read(text, defaultConvention).baseline], ['a', 'b']);
   });
 
-  it('keeps a template of the settings', () => {
+  it('keeps a custom template from the settings', () => {
     const text = formatTeamConfig({ ...defaultConvention, template: '{domain}-{event}', severity: 'error' });
     assert.deepEqual(JSON.parse(text), { template: '{domain}-{event}', severity: 'error' });
   });
@@ -166,7 +166,7 @@ describe('adopting a convention', () => {
     '',
   ];
 
-  it('adds to a list without moving what is said beside its elements', () => {
+  it('adds names to a list and keeps comments next to their elements', () => {
     assert.equal(
       addToBaseline(before.join('\n'), ['e', 'a', 'c', 'b', 'f']),
       [
@@ -182,29 +182,29 @@ describe('adopting a convention', () => {
     );
   });
 
-  it('keeps the ends of lines and a comma at the end', () => {
+  it('preserves line endings and handles a trailing comma', () => {
     const text = '{\r\n  "baseline": [\r\n    "a", // last\r\n  ]\r\n}\r\n';
     const after = addToBaseline(text, ['b']);
     assert.equal(after, '{\r\n  "baseline": [\r\n    "a", // last\r\n    "b"\r\n  ]\r\n}\r\n');
     assert.deepEqual([...read(after).baseline], ['a', 'b']);
   });
 
-  it('keeps a list of one line in one line, and fills an empty one', () => {
+  it('keeps a single-line list on one line, and fills an empty list', () => {
     assert.equal(addToBaseline('{"baseline": ["a", "c"]}', ['b', 'd']), '{"baseline": ["a", "b", "c", "d"]}');
     assert.deepEqual([...read(addToBaseline('{"baseline": []}', ['b'])).baseline], ['b']);
   });
 
-  it('has nothing to change for names that are there', () => {
+  it('changes nothing for names that are already listed', () => {
     assert.equal(addToBaseline(before.join('\n'), ['d', 'b']), before.join('\n'));
     assert.equal(addToIgnoreList('{"ignore": ["x-*"]}', 'x-*'), '{"ignore": ["x-*"]}');
   });
 
-  it('excuses one name more', () => {
+  it('adds a name to the ignore list', () => {
     assert.deepEqual(read(addToIgnoreList('{"preset": "eddy"}', 'old')).convention.ignore, ['old']);
     assert.deepEqual(read(addToIgnoreList('{"ignore": ["m"]}', 'old')).convention.ignore, ['m', 'old']);
   });
 
-  it('does not slow down with thousands of names', () => {
+  it('handles thousands of names', () => {
     const old = Array.from({ length: 2_000 }, (_, index) => `shop.order-${index}`);
     const text = addToBaseline(
       addToBaseline('{}', old),

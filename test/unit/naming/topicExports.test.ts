@@ -1,4 +1,4 @@
-/** The map of topics as other programs read it: AsyncAPI and Mermaid. */
+/** Tests the exports of the topic map as AsyncAPI and Mermaid. */
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
 import { formatAsyncApi } from '../../../src/naming/asyncApiDocument.ts';
@@ -10,8 +10,8 @@ const topics: readonly ServiceTopic[] = [
   { name: 'parcels', writers: [], readers: [], unknownDirection: [] },
 ];
 
-describe('topics as AsyncAPI', () => {
-  it('have a channel each, and an operation for each service', () => {
+describe('formatAsyncApi', () => {
+  it('writes a channel for each topic, and an operation for each producer and consumer', () => {
     const document = parse(formatAsyncApi('Shop', topics));
     assert.deepEqual(
       [document.asyncapi, document.info.title, document.info.version],
@@ -40,7 +40,7 @@ describe('topics as AsyncAPI', () => {
     });
   });
 
-  it('are texts whatever their names look like', () => {
+  it('quotes names that YAML would not read as strings', () => {
     const names = ['1.0', 'true', 'No', '1e3', '2026-01-01', '-', '_x', '0x1f'];
     const document = parse(
       formatAsyncApi(
@@ -61,13 +61,13 @@ describe('topics as AsyncAPI', () => {
     );
   });
 
-  it('may be none', () => {
+  it('accepts an empty list of topics', () => {
     assert.deepEqual(parse(formatAsyncApi('Shop', [])).channels, {});
   });
 });
 
-describe('topics as a Mermaid diagram', () => {
-  it('stand between the services that write and those that read', () => {
+describe('formatMermaidDiagram', () => {
+  it('draws topics between their producers and consumers', () => {
     assert.equal(
       formatMermaidDiagram(topics),
       `flowchart LR
@@ -81,7 +81,7 @@ describe('topics as a Mermaid diagram', () => {
     );
   });
 
-  it('have labels that end where they should', () => {
+  it('escapes special characters in labels', () => {
     const [, service] = formatMermaidDiagram([
       { name: 'orders', writers: ['a "b" <c>'], readers: [], unknownDirection: [] },
     ]).split('\n');
@@ -89,7 +89,7 @@ describe('topics as a Mermaid diagram', () => {
   });
 });
 
-it('services of topics leave out names that Kafka does not allow', () => {
+it('serviceTopics omits names that Kafka does not allow', () => {
   const location = { path: 'a.ts', line: 0, act: 'writes', service: 'shop' } as const;
   assert.deepEqual(
     serviceTopics([

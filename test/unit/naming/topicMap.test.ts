@@ -1,4 +1,4 @@
-/** Who writes to a topic and who reads it, as far as the files tell, and which service they belong to. */
+/** Tests the topic map: the producers and consumers of each topic, and the services that they belong to. */
 import assert from 'node:assert/strict';
 import { isManifest, ServiceResolver } from '../../../src/naming/services.ts';
 import { buildTopicMap, isTestPath, topicLocations } from '../../../src/naming/topicMap.ts';
@@ -16,8 +16,8 @@ function listLocations(...args: Parameters<typeof topicLocations>): readonly str
   return topicLocations(...args).map(({ act, path, line }) => `${act} ${path}:${line}`);
 }
 
-describe('the map of topics', () => {
-  it('has programs by what they do, and configuration as what names a topic', () => {
+describe('the topic map', () => {
+  it('lists code as producers and consumers, and other occurrences as references', () => {
     assert.deepEqual(
       listLocations(
         [occurrence('Topics.java'), occurrence('shop.js', 5), occurrence('application.yml', 3)],
@@ -27,12 +27,12 @@ describe('the map of topics', () => {
     );
   });
 
-  it('does not list the constant of a program that writes to the topic, nor the same line twice', () => {
+  it("omits the constant in a producer's own file, and duplicate lines", () => {
     const uses = [use('Shop.java', 'writes'), use('Shop.java', 'writes')];
     assert.deepEqual(listLocations([occurrence('Shop.java')], uses), ['writes Shop.java:5']);
   });
 
-  it('takes tests, and uses that do not tell, for references; leaves out documentation', () => {
+  it('lists tests and uses of unknown direction as references, and omits documentation', () => {
     const uses = [use('src/test/java/ShopTest.java', 'reads'), use('admin.go', undefined)];
     assert.deepEqual(listLocations([occurrence('README.md', 0, true)], uses), [
       'named src/test/java/ShopTest.java:5',
@@ -40,7 +40,7 @@ describe('the map of topics', () => {
     ]);
   });
 
-  it('has the topics in the order of their names', () => {
+  it('sorts topics by name', () => {
     const locations = topicLocations([{ ...occurrence('b.yml'), name: 'parcels' }, occurrence('a.yml')], []);
     assert.deepEqual(
       buildTopicMap(locations.map((location) => ({ ...location, service: 'shop' }))).map(
@@ -70,7 +70,7 @@ describe('the map of topics', () => {
     );
   });
 
-  it('knows tests by their folders and names', () => {
+  it('recognises tests by their folders and file names', () => {
     const tests = [
       'src/test/java/A.java',
       'a/__tests__/b.ts',
@@ -88,8 +88,8 @@ describe('the map of topics', () => {
   });
 });
 
-describe('services', () => {
-  it('are the nearest folders with a build file, else the folder that is looked through', () => {
+describe('ServiceResolver', () => {
+  it('uses the nearest folder with a build file, or else the scanned folder', () => {
     const services = new ServiceResolver(['/work/shop', '/work/shop/services/orders', '/work/shop/web']);
     const serviceOf = (path: string) => services.serviceForFile(`/work/shop/${path}`);
     assert.deepEqual(
@@ -103,7 +103,7 @@ describe('services', () => {
     );
   });
 
-  it('have names that tell them apart', () => {
+  it('gives services distinct names', () => {
     const services = new ServiceResolver(['/w', '/w/orders/api', '/w/billing/api', '/w/web']);
     const names = ['/w/orders/api/a', '/w/billing/api/a', '/w/web/a'].map((file) =>
       services.serviceForFile(file),
@@ -111,7 +111,7 @@ describe('services', () => {
     assert.deepEqual(names, ['orders/api', 'billing/api', 'web']);
   });
 
-  it('are made by build files', () => {
+  it('recognises build files', () => {
     const files = ['go.mod', 'a/build.gradle.kts', 'a/Shop.csproj', 'package-lock.json', 'a/pom.xml.bak'];
     assert.deepEqual(files.filter(isManifest), files.slice(0, 3));
   });

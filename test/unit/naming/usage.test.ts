@@ -1,5 +1,6 @@
 /**
- * Topics that nothing reads or publishes to, and defaults that differ: said only where the files tell all.
+ * Tests the findings for topics that are never read or never written, and for defaults that differ from the
+ * configuration.
  */
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../src/naming/convention.ts';
@@ -7,7 +8,7 @@ import { NameLinter } from '../../../src/naming/nameLinter.ts';
 import type { UsedTopic } from '../../../src/naming/topicMap.ts';
 import { oneSidedTopics } from '../../../src/naming/usage.ts';
 
-/** `orders: writes reads` is a topic with these uses, in files of the application. */
+/** Parses descriptions such as `orders: writes reads` into uses in application code. */
 function uses(...topics: readonly string[]): readonly UsedTopic[] {
   return topics.flatMap((topic) => {
     const [name = '', roles = ''] = topic.split(': ');
@@ -26,15 +27,15 @@ function findOneSided(...topics: readonly string[]): readonly string[] {
   return [...oneSidedTopics(uses(...completeTopics, ...topics))].map(([name, side]) => `${name} ${side}`);
 }
 
-describe('topics with one side', () => {
-  it('are those that are only published to, or only read', () => {
+describe('oneSidedTopics', () => {
+  it('finds topics that are only written or only read', () => {
     assert.deepEqual(findOneSided('orders: writes writes', 'parcels: reads'), [
       'orders never-read',
       'parcels never-written',
     ]);
   });
 
-  it('are none where something else is done with them, or only tests do it', () => {
+  it('skips topics with a use of unknown direction, and does not count uses in tests', () => {
     assert.deepEqual(findOneSided('orders: writes ?'), []);
     const test = { name: 'orders', role: 'writes', path: 'src/test/java/A.java', line: 0 } as const;
     assert.deepEqual([...oneSidedTopics([...uses(...completeTopics), test])], []);
@@ -45,22 +46,22 @@ describe('topics with one side', () => {
     );
   });
 
-  it('are none unless most topics have both: the others are in another repository', () => {
+  it('finds nothing unless most topics have both sides, because the other side may be in another repository', () => {
     assert.deepEqual([...oneSidedTopics(uses('a: writes reads', 'orders: writes'))], []);
     assert.deepEqual([...oneSidedTopics(uses('orders: writes', 'parcels: writes'))], []);
   });
 
-  it('are none where a program reads a topic that nobody knows', () => {
+  it('reports no unread topic if some code reads an unknown topic', () => {
     assert.deepEqual(findOneSided('orders: writes', ': reads'), []);
     assert.deepEqual(findOneSided('orders: writes', ': writes'), ['orders never-read']);
   });
 
-  it('are no dead letters, which wait for a person', () => {
+  it('skips dead-letter and retry topics', () => {
     assert.deepEqual(findOneSided('orders-dlq: writes', 'orders.retry.5m: writes'), []);
   });
 });
 
-describe('the use of a topic', () => {
+describe('usage findings', () => {
   const name = 'shop.order.event.created.v1';
   function getMessages(
     change: Partial<typeof defaultConvention>,
@@ -83,20 +84,20 @@ describe('the use of a topic', () => {
   const unread = `"${name}" is published to, but never read in this workspace.`;
   const differentDefault = `The default "${name}" differs from "orders" in application.yml. Use one name.`;
 
-  it('is told of names that conform, and of those that were there before the convention', () => {
+  it('are reported for conforming names and baseline names', () => {
     assert.deepEqual(getMessages({}), [unread, differentDefault]);
   });
 
-  it('can be left out by a setting each', () => {
+  it('can be disabled separately', () => {
     assert.deepEqual(getMessages({ unusedTopics: false }), [differentDefault]);
     assert.deepEqual(getMessages({ differentDefaults: false }), [unread]);
   });
 
-  it('is told where a program has the name, and not again in its configuration', () => {
+  it('report an unread topic in code, but not again in configuration', () => {
     assert.deepEqual(getMessages({}, { path: 'src/main/resources/application.yml' }), [differentDefault]);
   });
 
-  it('is not told where the team wants to hear nothing, in tests and in documentation', () => {
+  it('are not reported if the severity is off, for ignored names, in tests or in documentation', () => {
     assert.deepEqual(getMessages({ severity: 'off' }), []);
     assert.deepEqual(getMessages({ ignore: ['shop.*'] }), []);
     assert.deepEqual(getMessages({}, { path: 'src/test/java/ATest.java' }), []);

@@ -1,10 +1,10 @@
-/** Splitting names into words, and telling names one edit apart. */
+/** Tests word splitting, edit distance and verb forms. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { isImperative, isPastTense, toImperative, toPastTense } from '../../../src/naming/verbs.ts';
 import { createNameSpan, splitWords, withinOneEdit } from '../../../src/naming/words.ts';
 
-describe('words', () => {
+describe('splitWords', () => {
   const table: readonly (readonly [string, readonly string[]])[] = [
     ['orderCreated', ['order', 'Created']],
     ['OrderHTTPCreated', ['Order', 'HTTP', 'Created']],
@@ -26,8 +26,8 @@ describe('words', () => {
   }
 });
 
-describe('one edit apart', () => {
-  it('insertion, deletion, substitution and swap, nothing more', () => {
+describe('withinOneEdit', () => {
+  it('accepts at most one insertion, deletion, substitution or transposition', () => {
     for (const [a, b] of [
       ['ab', 'abc'],
       ['abc', 'ac'],
@@ -61,18 +61,18 @@ describe('one edit apart', () => {
 });
 
 describe('verbs', () => {
-  it('knows pasts from words that merely end alike', () => {
+  it('distinguishes past tenses from other words that end in "ed"', () => {
     for (const word of ['created', 'paid', 'sent', 'cancelled', 'shipped'])
       assert.ok(isPastTense(word), word);
     for (const word of ['seed', 'feed', 'create', 'red', 'need']) assert.ok(!isPastTense(word), word);
   });
 
-  it('takes verbs that are nouns as verbs only when asked', () => {
+  it('treats words that are also nouns as verbs only on request', () => {
     assert.ok(isImperative('create') && !isImperative('refund') && isImperative('refund', true));
     assert.ok(!isImperative('customer', true));
   });
 
-  it('forms pasts and finds back', () => {
+  it('converts between the imperative and the past tense', () => {
     for (const [verb, past] of [
       ['create', 'created'],
       ['cancel', 'cancelled'],

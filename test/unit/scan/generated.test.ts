@@ -1,11 +1,11 @@
-/** Which programs are taken for written by a program, and which long lines people do have. */
+/** Tests the detection of generated code, and that long lines in hand-written code do not trigger it. */
 import assert from 'node:assert/strict';
 import { isGenerated } from '../../../src/scan/generated.ts';
 
 const source = "import { Kafka } from 'kafkajs';\nawait producer.send({ topic: 'orders', messages: [] });\n";
 const minified = `${'var a=require("kafkajs");a.b({topic:"orders"});'.repeat(100)}\n`;
 
-describe('a program that a program has written', () => {
+describe('generated code', () => {
   const generated: readonly (readonly [what: string, text: string])[] = [
     ['is minified', minified],
     ['is minified below a licence', `/* Copyright\n * of somebody.\n */\n${minified}`],
@@ -20,7 +20,7 @@ describe('a program that a program has written', () => {
   for (const [title, text] of generated) it(title, () => assert.equal(isGenerated(text), true));
 });
 
-describe('a program that somebody has written', () => {
+describe('hand-written code', () => {
   const handWritten: readonly (readonly [what: string, text: string])[] = [
     ['is short', source],
     ['is a single line', source.replaceAll('\n', ' ')],

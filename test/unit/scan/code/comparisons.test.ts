@@ -1,4 +1,4 @@
-/** Programs that tell topics apart: a record's topic is compared with a text, in each language's own way. */
+/** Tests code that compares the topic of a record with a string, in each language. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
@@ -59,7 +59,7 @@ class A { bool On(ConsumeResult<string, string> r) => r.Topic == "letters" || r.
   ],
 };
 
-describe('a topic that is compared with a text', () => {
+describe('a topic that is compared with a string', () => {
   for (const [path, [text, expected]] of Object.entries(programs)) {
     it(path, async () => {
       const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });

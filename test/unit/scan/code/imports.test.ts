@@ -1,7 +1,4 @@
-/**
- * What a file says of where its declarations belong and where those of others are: names across files rest on
- * it.
- */
+/** Tests the parsing of packages, imports and exports, which cross-file name resolution depends on. */
 import assert from 'node:assert/strict';
 import { csharpSyntax } from '../../../../src/scan/code/csharpSyntax.ts';
 import { goSyntax } from '../../../../src/scan/code/goSyntax.ts';
@@ -36,7 +33,7 @@ function parseProgram(grammar: GrammarName, text: string): Promise<Program> {
   return installedGrammars.parse(grammar, text).then((tree) => readProgram(tree, syntaxes[grammar]));
 }
 
-/** `local = module`, `* = module` for a wildcard. */
+/** Returns each import as `local = module`, or as `* = module` for a wildcard. */
 async function listImports(grammar: GrammarName, text: string): Promise<readonly string[]> {
   const { imports } = await parseProgram(grammar, text);
   return imports.map(({ module, local = '*' }) => `${local} = ${module}`);
@@ -109,7 +106,7 @@ describe('the imports of a file', () => {
   }
 });
 
-describe('what a file of JavaScript exports by another name', () => {
+describe('default, aliased and CommonJS exports', () => {
   const exports_: readonly (readonly [GrammarName, string, string])[] = [
     ['typescript', "export default { orders: 'shop.orders' };", 'default'],
     ['typescript', 'export default class Topics {}', 'default'],

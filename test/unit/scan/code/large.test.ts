@@ -1,7 +1,4 @@
-/**
- * Programs as large as only machines write them: if the time grew with the square of their size, these would
- * not end in time.
- */
+/** Tests very large generated programs. An analysis with quadratic time would exceed the test timeout. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
@@ -15,7 +12,7 @@ const generateLines = (length: number, line: (index: number) => string) =>
   Array.from({ length }, (_, i) => line(i));
 
 describe('names in very large programs', () => {
-  it('thousands of lists of one name, each filled and subscribed to', async () => {
+  it('handles thousands of local lists with the same name', async () => {
     const methods = generateLines(
       3_000,
       (i) => `void m${i}(KafkaConsumer<String, String> consumer) {
@@ -25,7 +22,7 @@ describe('names in very large programs', () => {
     assert.equal(await countNames('A.java', [...header, ...methods, '}']), 3_000);
   });
 
-  it('one map with thousands of entries, each looked up', async () => {
+  it('handles thousands of lookups in one map', async () => {
     const lines = generateLines(3_000, (i) => `m["k${i}"] = "t${i}"\nconsumer.subscribe(listOf(m["k${i}"]))`);
     const header = [
       'import org.apache.kafka.clients.consumer.KafkaConsumer',
@@ -35,7 +32,7 @@ describe('names in very large programs', () => {
     assert.ok((await countNames('A.kt', [...header, ...lines, '}'])) > 100);
   });
 
-  it('a table with thousands of rows of a struct', async () => {
+  it('handles a slice with thousands of structs', async () => {
     const header = [
       'package a',
       'import "github.com/segmentio/kafka-go"',
@@ -46,13 +43,13 @@ describe('names in very large programs', () => {
     assert.ok((await countNames('a.go', [...header, 'var x = []T{', ...rows, '}', use])) > 100);
   });
 
-  it('one variable that is given thousands of names, each sent to', async () => {
+  it('handles thousands of assignments to one variable', async () => {
     const header = ["import { Kafka } from 'kafkajs';", 'let topic = "t";'];
     const lines = generateLines(2_000, (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`);
     assert.equal(await countNames('a.ts', [...header, ...lines]), 2_000);
   });
 
-  it('functions that hand a name on thousands of times', async () => {
+  it('handles a chain of thousands of wrapper functions', async () => {
     const header = [
       "import { Kafka } from 'kafkajs';",
       'const producer = new Kafka({ brokers: [] }).producer();',
@@ -62,7 +59,7 @@ describe('names in very large programs', () => {
     assert.ok((await countNames('a.ts', [...header, ...chain, "f0('a');"])) <= 1);
   });
 
-  it('classes that hand on to each other by the same method, as middleware does', async () => {
+  it('handles middleware classes that call each other through the same method name', async () => {
     const header = [
       "import { Kafka } from 'kafkajs';",
       'const producer = new Kafka({ brokers: [] }).producer();',
@@ -75,7 +72,7 @@ describe('names in very large programs', () => {
     assert.equal(await countNames('a.js', [...header, ...chain, last]), 0);
   });
 
-  it('a script that gives variables what they have, again and again', async () => {
+  it('handles a script that repeatedly assigns a variable to itself', async () => {
     const lines = generateLines(
       60,
       (i) => `REPLICAS="\${REPLICAS:-3}"\nkafka-topics.sh --create --topic t${i}`,

@@ -1,4 +1,7 @@
-/** Ways of naming a topic in programs that were once missed, and texts that were once taken for one. */
+/**
+ * Regression tests for topic names in code that were once missed, and for strings that were once mistaken for
+ * topics.
+ */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';

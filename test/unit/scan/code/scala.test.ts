@@ -1,6 +1,5 @@
 /**
- * Topic names in Scala: a small program for each library, each way of saying a name, and what only looks like
- * one.
+ * Tests topic names in Scala: each library, each way to express a name, and strings that only resemble one.
  */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
@@ -246,10 +245,10 @@ describe('topic names in Scala', () => {
     it(title, async () => assert.deepEqual(await findNames(text), names));
   }
   for (const [title, text] of Object.entries(noNames)) {
-    it(`not in: ${title}`, async () => assert.deepEqual(await findNames(text), []));
+    it(`finds no name in: ${title}`, async () => assert.deepEqual(await findNames(text), []));
   }
 
-  it('text that is being typed is read up to any place', async () => {
+  it('handles source text that is truncated at any position', async () => {
     const [text] = programs['lists, maps and loops'] ?? [''];
     for (let length = 0; length <= text.length; length += 7) await findNames(text.slice(0, length));
   });

@@ -1,4 +1,4 @@
-/** What is known where, in scopes that lie in each other or apart. */
+/** Tests lookups in nested and disjoint scopes. */
 import assert from 'node:assert/strict';
 import { type Scope, ScopeTree } from '../../../../src/scan/code/scopeTree.ts';
 
@@ -20,7 +20,7 @@ function names(scope: Scope<ScopedItem> | undefined): readonly string[] {
   return scope === undefined ? [] : [...scope.items.map(({ name }) => name), ...names(scope.outer)];
 }
 
-describe('scopes', () => {
+describe('ScopeTree', () => {
   const tree = new ScopeTree(items);
   const file = ['late in the file', 'file'];
 
@@ -34,17 +34,17 @@ describe('scopes', () => {
     [100, []],
   ];
   for (const [offset, expected] of positions) {
-    it(`around ${offset} are ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
+    it(`finds at offset ${offset}: ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
       assert.deepEqual(names(tree.findInnermost(offset)), expected);
     });
   }
 
-  it('hold a whole range', () => {
+  it('finds the innermost scope that contains a whole range', () => {
     assert.deepEqual(names(tree.findInnermost(25, 40)), ['function', ...file]);
     assert.deepEqual(names(tree.findInnermost(25, 41)), file);
   });
 
-  it('are in a range or not', () => {
+  it('reports whether a range contains a scope', () => {
     const ranges: readonly (readonly [number, number, boolean])[] = [
       [10, 40, true],
       [15, 35, true],
@@ -55,7 +55,7 @@ describe('scopes', () => {
     for (const [from, to, expected] of ranges) assert.equal(tree.hasWithin({ from, to }), expected);
   });
 
-  it('are none where nothing is known', () => {
+  it('finds nothing in an empty tree', () => {
     assert.equal(new ScopeTree([]).findInnermost(1), undefined);
   });
 });

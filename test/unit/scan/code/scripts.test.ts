@@ -1,7 +1,4 @@
-/**
- * The sharp edges of TypeScript, Python, Ruby and PHP: what is told apart, what is followed, and that it
- * always ends.
- */
+/** Tests edge cases in TypeScript, Python, Ruby and PHP, and that the analysis always terminates. */
 import assert from 'node:assert/strict';
 import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
@@ -16,7 +13,7 @@ async function findNames(path: string, text: string): Promise<readonly string[]>
 
 interface Sample {
   readonly path: string;
-  /** A client by the name of `producer`, and before it the import that opens the file. */
+  /** The start of the file: the import, and a client named `producer`. */
   readonly header: string;
   readonly send: (topic: string) => string;
 }
@@ -49,7 +46,7 @@ for (const { path, header, send } of samples) {
     const variable = path === 'a.php' ? '$topic' : 'topic';
     const end = path === 'a.py' || path === 'a.rb' ? '\n' : ';\n';
 
-    it('a name that is used twice is found once, where it is written', async () => {
+    it('finds a name that is used twice only once, at its literal', async () => {
       const text = `${header}${variable} = 'orders'${end}${send(variable)}${send(variable)}`;
       const found = await findOccurrences(path, text);
       assert.deepEqual(
@@ -58,7 +55,7 @@ for (const { path, header, send } of samples) {
       );
     });
 
-    it('offsets count UTF-16 units, with any line ends', async () => {
+    it('counts offsets in UTF-16 code units, also with CRLF line endings', async () => {
       const text = `${header}${variable} = 'größe-😀'${end}${send(variable)}${send("'after'")}`.replaceAll(
         '\n',
         '\r\n',
@@ -70,18 +67,18 @@ for (const { path, header, send } of samples) {
       );
     });
 
-    it('without the import nothing is found', async () => {
+    it('finds nothing without the Kafka import', async () => {
       const text = `${header.replace(/kafka/gi, 'mail')}# kafka\n${send("'orders'")}`;
       assert.deepEqual(await findNames(path, text), []);
     });
 
-    it('a name that leads to itself ends', async () => {
+    it('terminates on circular assignments', async () => {
       const other = path === 'a.php' ? '$other' : 'other';
       const text = `${header}${variable} = ${other}${end}${other} = ${variable}${end}${send(variable)}`;
       assert.deepEqual(await findNames(path, text), []);
     });
 
-    it('text that is being typed is read up to any place', async () => {
+    it('handles source text that is truncated at any position', async () => {
       const text = `${header}${variable} = 'orders'${end}${send(variable)}`;
       for (let length = 0; length <= text.length; length += 1) {
         const found = await findNames(path, text.slice(0, length));
@@ -89,7 +86,7 @@ for (const { path, header, send } of samples) {
       }
     });
 
-    it('no nesting is too deep', async () => {
+    it('handles deeply nested expressions', async () => {
       for (const [open, close] of [
         ['(', ')'],
         ['[', ']'],
@@ -108,20 +105,20 @@ describe('topic names in TypeScript', () => {
   const opening = samples[0]?.header ?? '';
   const names = (text: string) => findNames('a.ts', opening + text);
 
-  it('a parameter is what its own function is called with, not every function of that name', async () => {
+  it('resolves a parameter from calls of its own function, not of others with the same name', async () => {
     const text = `class Bus { send(topic: string) { return producer.send({ topic, messages: [] }); } }
       response.send('hello'); new Bus().send('orders');`;
     assert.deepEqual(await names(text), ['orders']);
   });
 
-  it('a helper gives back what this call hands it', async () => {
+  it('resolves the result of a helper from the arguments of each call', async () => {
     const text = `const env = (name: string, fallback: string) => process.env[name] ?? fallback;
       const brokers = env('BROKERS', 'localhost:9092');
       producer.send({ topic: env('TOPIC', 'orders'), messages: [] });`;
     assert.deepEqual(await names(text), ['orders']);
   });
 
-  it('helpers that call each other without end are left alone', async () => {
+  it('terminates on mutually recursive helpers', async () => {
     const body = (name: string) => `{ return c ? ${name}(x) : d ? ${name}(x + 'a') : ${name}('b' + x); }`;
     const functions = Array.from({ length: 30 }, (_, i) => `function f${i}(x) ${body(`f${(i + 1) % 30}`)}`);
     assert.ok(
@@ -129,17 +126,17 @@ describe('topic names in TypeScript', () => {
     );
   });
 
-  it('a getter with a fallback needs a key before it', async () => {
+  it('treats an argument as a fallback only if a key precedes it', async () => {
     const text = `producer.send({ topic: propertyOf(block, 'topic'), messages: [] });
       producer.send({ topic: config.get('kafka.topic', 'orders'), messages: [] });`;
     assert.deepEqual(await names(text), ['orders']);
   });
 
-  it('a literal with escapes is no name', async () => {
+  it('ignores a literal with escape sequences', async () => {
     assert.deepEqual(await names("producer.send({ topic: 'a\\tb', messages: [] });"), []);
   });
 
-  it('another broker with the same words is silent beside Kafka', async () => {
+  it('ignores similar calls of other brokers in a file that uses Kafka', async () => {
     const text = `import { connect } from 'amqplib'; import { Client } from 'pulsar-client';
       const producer2 = connect('x').createChannel(); producer2.publish('exchange', 'key');
       const pulsarProducer = new Client({}).createProducer({ topic: 'pulsar', messages: [] });
@@ -149,7 +146,7 @@ describe('topic names in TypeScript', () => {
 });
 
 describe('topic names in Python', () => {
-  it('what argparse falls back to is found at its literal', async () => {
+  it('finds the default of an argparse option', async () => {
     const text = `from kafka import KafkaProducer
 parser.add_argument('--topic', default='orders')
 parser.add_argument('--group', default='readers')
@@ -159,7 +156,7 @@ KafkaProducer().send(args.topic)
     assert.deepEqual(await findNames('a.py', text), ['orders']);
   });
 
-  it('a list that grows by itself ends', async () => {
+  it('terminates on a list that is appended to itself', async () => {
     const text = `from kafka import KafkaConsumer
 topics = ['a']
 topics = topics + ['b']

@@ -1,7 +1,7 @@
 /** Infrastructure and operators in YAML: Amazon MSK, Dapr, kafka-gitops, Bitnami's chart. */
 import { itFinds } from './markedNames.ts';
 
-describe('topic names of Amazon MSK', () => {
+describe('topic names for Amazon MSK', () => {
   itFinds([
     [
       'in CloudFormation and SAM, but not SNS topics',
@@ -41,7 +41,7 @@ describe('topic names of Amazon MSK', () => {
   ]);
 });
 
-describe('topic names of operators and charts', () => {
+describe('topic names for operators and charts', () => {
   itFinds([
     [
       'in Dapr, if the pubsub name contains Kafka',

@@ -1,12 +1,12 @@
 /**
- * YAML, JSON and properties: which values are topics, in files within files and in texts that are not written
- * as they read, too.
+ * Tests which values in YAML, JSON and properties files are topics, including embedded files and escaped
+ * strings.
  */
 import assert from 'node:assert/strict';
 import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 import { itFinds } from './markedNames.ts';
 
-describe('topic names under their keys', () => {
+describe('topic names identified by their keys', () => {
   itFinds([
     [
       'with a number at the end',
@@ -79,7 +79,7 @@ jobs:
   ]);
 });
 
-describe('what is about Kafka, and no configuration of it, has no topic names', () => {
+describe('files that mention Kafka but do not configure it', () => {
   itFinds([
     [
       'a course',
@@ -103,7 +103,7 @@ describe('what is about Kafka, and no configuration of it, has no topic names', 
   ]);
 });
 
-describe('topic names in files within files', () => {
+describe('topic names in embedded files', () => {
   itFinds([
     [
       'properties in a variable',
@@ -150,7 +150,7 @@ notes: |
   ]);
 });
 
-describe('topic names in texts that are not written as they read', () => {
+describe('topic names in escaped and folded strings', () => {
   itFinds([
     [
       'YAML in double quotes with line continuations',
@@ -181,13 +181,13 @@ describe('topic names in texts that are not written as they read', () => {
   ]);
 });
 
-describe('properties that code has for topics', () => {
+describe('keys that the code uses as topics', () => {
   const findNames = (path: string, text: string, ...keys: readonly string[]): readonly string[] =>
     (findRecogniser(path)?.find({ path, text, topicProperties: new Set(keys) }).names ?? []).map(
       ({ name }) => name,
     );
 
-  it('are topics in all spellings, also in a file within a file', () => {
+  it('match in every spelling, also in an embedded file', () => {
     const text = 'shop:\n  order-channel: letters\n  orderChannel: parcels\n  other: b1\n';
     assert.deepEqual(findNames('application.yml', text, 'shop.orderChannel'), ['letters', 'parcels']);
     const map = `data:\n  application.yml: |\n${text.replace(/^/gm, '    ')}`;

@@ -1,4 +1,4 @@
-/** Connectors of Kafka Connect: their topics are Kafka's, whatever they connect. */
+/** Tests Kafka Connect connectors. Their topics are Kafka topics, whichever system they connect to. */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in a connector', () => {
@@ -73,7 +73,7 @@ spec:
   ]);
 });
 
-describe('topic names in a mirror', () => {
+describe('topic names in MirrorMaker', () => {
   itFinds([
     [
       'in patterns that contain only literal names',

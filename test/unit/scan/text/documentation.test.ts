@@ -1,10 +1,10 @@
-/** Documentation: names in its examples, whatever these are written in. */
+/** Tests topic names in the code blocks of documentation, in any language. */
 import { itFinds } from './markedNames.ts';
 
 const fenced = (language: string, body: string): string =>
   `Read this:\n\n\`\`\`${language}\n${body}\n\`\`\`\n`;
 
-describe('topic names in examples of a documentation', () => {
+describe('topic names in documentation examples', () => {
   itFinds([
     ['a command with a variable', 'a.md', fenced('sh', 'docker run -e KAFKA_TOPIC=«a1» app # topic')],
     ['a connector', 'a.md', fenced('sh', `curl -d '{"connector.class": "X", "topics": "«a1»"}' connect`)],

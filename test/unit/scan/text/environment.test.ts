@@ -1,4 +1,4 @@
-/** Variables of the environment, wherever these are set, and the defaults of those that are asked for. */
+/** Tests topic names in environment variables and in the defaults of placeholders. */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in the environment', () => {

@@ -1,14 +1,14 @@
 /**
- * Long files cost by their length, not by its square. Reads are counted, never time. What only a pattern
- * looks at cannot be counted: those texts are so long that a pattern which begins anew at each mark would run
- * for minutes.
+ * Checks that scanning is linear in the file length. Tests count reads instead of measuring time. The work of
+ * a regular expression cannot be counted, so those inputs are long enough that quadratic matching would take
+ * minutes.
  */
 import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../../src/scan/text/configTree.ts';
 import { findSettingTopics } from '../../../../src/scan/text/settings.ts';
 import { namesInText } from './namesInText.ts';
 
-/** How often each key of a flat file with so many of them is read. */
+/** Returns how often each key is read in a flat file with `count` keys. */
 function readsPerKey(count: number): number {
   let reads = 0;
   const entries = Array.from({ length: count }, (_, index): ConfigEntry => {
@@ -23,16 +23,16 @@ function readsPerKey(count: number): number {
     };
   });
   assert.equal(findSettingTopics({ kind: 'map', entries }, new Set()).length, count);
-  // What is read once for the whole file is nothing for a key.
+  // Rounding down discards the reads that happen once per file.
   return Math.floor(reads / count);
 }
 
 describe('a long configuration', () => {
-  it('has each of its keys read as often as those of a short one', () => {
+  it('reads each key as often as in a short configuration', () => {
     assert.equal(readsPerKey(1_000), readsPerKey(10));
   });
 
-  it('has its names where they stand, also in a file within it', () => {
+  it('has exact name ranges in an embedded file', () => {
     const lines = Array.from({ length: 3_000 }, (_, index) => `    app.area${index}.topic=orders-${index}`);
     const text = `data:\n  kafka.properties: |\n    kafka.acks=all\n${lines.join('\n')}\n`;
     const names = namesInText('config.yml', text);
@@ -44,7 +44,7 @@ describe('a long configuration', () => {
   });
 });
 
-describe('a text whose marks are never closed', () => {
+describe('a text with unclosed delimiters', () => {
   const sizeBytes = 256 * 1024;
   const texts: readonly (readonly [path: string, first: string, mark: string])[] = [
     ['chart.yml', 'topic: orders', 'x{{ '],
@@ -76,7 +76,7 @@ describe('a text whose marks are never closed', () => {
     ['app.yml', 'topic: orders\nb: "', '\n '],
   ];
   for (const [path, first, delimiter] of texts) {
-    it(`is read once: ${JSON.stringify(delimiter)} in ${path}`, () => {
+    it(`is scanned in linear time: ${JSON.stringify(delimiter)} in ${path}`, () => {
       const text = `kafka:\n${first}\n${delimiter.repeat(sizeBytes / delimiter.length)}`;
       assert.ok(namesInText(path, text).length <= 1);
     });
@@ -104,7 +104,7 @@ describe('a long chain of placeholders', () => {
   });
 });
 
-describe('locals of Terraform that hold each other twice', () => {
+describe('Terraform locals that each refer to the next one twice', () => {
   it('are read once each', () => {
     const locals = Array.from({ length: 25 }, (_, i) => `  a${i} = concat(local.a${i + 1}, local.a${i + 1})`);
     const text = `locals {\n${locals.join('\n')}\n  a25 = ["orders"]\n}

@@ -1,15 +1,15 @@
 /**
- * Texts in which the topic names that are to be found stand between marks: `topic: «orders»`. Without marks
- * none is to be found.
+ * Defines tests from texts in which the expected topic names are marked: `topic: «orders»`. A text without
+ * marks must yield no names.
  */
 import assert from 'node:assert/strict';
 import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 import { namesInText } from './namesInText.ts';
 
-/** What the case is about, the file's path, and its text. */
+/** The test title, the file path and the marked text. */
 export type MarkedCase = readonly [what: string, path: string, text: string];
 
-/** With any line ends. */
+/** Defines a test for each case, which runs with LF and CRLF line endings. */
 export function itFinds(cases: readonly MarkedCase[]): void {
   for (const [title, path, text] of cases) {
     it(title, () => {

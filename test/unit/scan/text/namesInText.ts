@@ -1,4 +1,4 @@
-/** The names in a text of a format that needs no syntax tree. */
+/** Finds the topic names in a file whose format needs no syntax tree. */
 import type { NameOccurrence } from '../../../../src/scan/recogniser.ts';
 import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 

@@ -1,4 +1,4 @@
-/** Topic names in a team's choices of schemas. */
+/** Tests topic names in a team's schema mappings. */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in .eddy/schemas.json', () => {

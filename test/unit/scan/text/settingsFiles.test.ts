@@ -1,4 +1,6 @@
-/** Settings with sections and blocks: INI, TOML, HOCON, HCL, and what log shippers are set up with. */
+/**
+ * Tests settings files with sections and blocks: INI, TOML, HOCON, HCL and the configuration of log shippers.
+ */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in an INI file', () => {

@@ -1,4 +1,7 @@
-/** Scripts: a name counts where a command is run, not where somebody is told of one. */
+/**
+ * Tests topic names in scripts. A name counts only in a command that runs, not in a message that mentions
+ * one.
+ */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in scripts', () => {

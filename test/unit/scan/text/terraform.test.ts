@@ -1,4 +1,4 @@
-/** Terraform: a name counts where the file itself says it whole. */
+/** Tests topic names in Terraform. A name counts only if the file contains it as a complete literal. */
 import { itFinds } from './markedNames.ts';
 
 const topics = (...names: readonly string[]): string =>

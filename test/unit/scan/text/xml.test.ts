@@ -1,4 +1,7 @@
-/** XML: only what stands beside a value says that it is Kafka's, since documents are XML, too. */
+/**
+ * Tests topic names in XML. Documents are also XML, so a value counts only if its immediate context refers to
+ * Kafka.
+ */
 import { itFinds } from './markedNames.ts';
 
 describe('topic names in XML', () => {
