@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LintThread } from '../../src/host/lintThread.ts';
 import { projects } from '../corpus/projects.ts';
-import { producerSource, TestFolder } from '../unit/lint/files.ts';
+import { producerSource, TestFolder } from '../unit/lint/testFolder.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { LintThread } from '../../../src/host/lintThread.ts';
 import type { ScanProgress } from '../../../src/lint/control.ts';
 import { useFakeClock } from '../fakeClock.ts';
-import { TestFolder } from '../lint/files.ts';
+import { TestFolder } from '../lint/testFolder.ts';
 
 const hangingWorker = `const { parentPort } = require('node:worker_threads');
 parentPort.on('message', ({ id, folder, paths, excluded }) => {

@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 const folder = new TestFolder();
 let scan: FolderScan;

@@ -1,8 +1,8 @@
 /** A test helper that lists the arrows of the topic map. */
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { topicLocations } from '../../../src/naming/topicMap.ts';
-import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 /** Returns the arrows of a project in alphabetical order, such as `writes orders`. */
 export async function scanArrows(files: Readonly<Record<string, string>>): Promise<readonly string[]> {

@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';
 import { FolderScan, type FolderScanResult } from '../../../src/lint/folderScan.ts';
 import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
-import { producerSource, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { producerSource, TestFolder } from './testFolder.ts';
 
 const maxStepsPerModule = 2_500;
 

@@ -4,8 +4,8 @@ import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { runLintCommand } from '../../../src/lint/command.ts';
 import type { TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
-import { producerSource, TestFolder, whileUnreadable } from './files.ts';
 import { scannerInThisThread } from './installedGrammars.ts';
+import { producerSource, TestFolder, whileUnreadable } from './testFolder.ts';
 
 interface CommandResult {
   readonly code: number;

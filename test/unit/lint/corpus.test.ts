@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { type Project, projects } from '../../corpus/projects.ts';
-import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 const minRecall = 0.97;
 const minPrecision = 0.99;

@@ -7,8 +7,8 @@ import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import { projects } from '../../corpus/projects.ts';
-import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 const isExcerpted = (path: string): boolean => /\.(?:java|scala)$/.test(path);
 const padding = `\n/*${' padding\n'.repeat(minExcerptedLength / 8)}*/\n`;

@@ -9,8 +9,8 @@ import { locateNames } from '../../../src/lint/locatedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
-import { producerSource, TestFolder, whileUnreadable } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
+import { producerSource, TestFolder, whileUnreadable } from './testFolder.ts';
 
 /** Records the parsed texts. The Python grammar fails to load. */
 class RecordingGrammars extends Grammars {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { unresolvedLocations } from '../../../src/naming/unresolvedLocations.ts';
-import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
 
 type Files = Readonly<Record<string, string>>;
 

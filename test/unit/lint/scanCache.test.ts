@@ -7,8 +7,8 @@ import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { ScanCache } from '../../../src/lint/scanCache.ts';
-import { producerSource, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
+import { producerSource, TestFolder } from './testFolder.ts';
 
 const project = {
   // A smaller folder is not cached.

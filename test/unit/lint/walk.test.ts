@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { type SkippedFile, walkFiles } from '../../../src/lint/walk.ts';
-import { TestFolder, whileUnreadable } from './files.ts';
+import { TestFolder, whileUnreadable } from './testFolder.ts';
 
 describe('walkFiles', () => {
   const folder = new TestFolder();
