@@ -75,7 +75,7 @@ describe('schema registry import', () => {
   for (const [line, reason] of [
     ['schema.registry.url=https://me:12/secret@registry.example', /not a valid HTTP/],
     ['schema.registry.ssl.truststore.location=trust.jks', /keytool/],
-    [`basic.auth.user.info=\${EDDY_NOT_SET}`, /set the variable/],
+    [`basic.auth.user.info=\${EDDY_NOT_SET}`, /Set the variable/],
     ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
   ] as const) {
     it(`imports the brokers but not the registry with ${line}`, async () => {
