@@ -15,17 +15,17 @@ function bytes(...parts: readonly (string | readonly number[])[]): Uint8Array {
 describe('A text', () => {
   for (const [saved, encoded, encoding, isGuessed] of [
     ['in UTF-8', Buffer.from(korean), 'utf8', false],
-    ['in UTF-8 with a mark', bytes([0xef, 0xbb, 0xbf], korean), 'utf8', false],
+    ['in UTF-8 with a BOM', bytes([0xef, 0xbb, 0xbf], korean), 'utf8', false],
     [
-      'in UTF-16, as Notepad calls Unicode',
+      'in UTF-16 LE ("Unicode" in Notepad)',
       iconv.encode(korean, 'utf16le', { addBOM: true }),
       'utf16le',
       false,
     ],
     ['in UTF-16 BE', iconv.encode(korean, 'utf16be', { addBOM: true }), 'utf16be', false],
-    ['in UTF-16 without a mark', iconv.encode(korean, 'utf16le'), 'utf16le', false],
-    ['in UTF-16 BE without a mark', iconv.encode(korean, 'utf16be'), 'utf16be', false],
-    ['in EUC-KR with the syllables of Windows', iconv.encode(korean, 'cp949'), 'euckr', true],
+    ['in UTF-16 without a BOM', iconv.encode(korean, 'utf16le'), 'utf16le', false],
+    ['in UTF-16 BE without a BOM', iconv.encode(korean, 'utf16be'), 'utf16be', false],
+    ['in EUC-KR with the Windows extensions (CP949)', iconv.encode(korean, 'cp949'), 'euckr', true],
   ] as const) {
     it(`${saved} is the same`, () => {
       assert.deepEqual(decodeText(encoded), { text: korean, encoding, isGuessed });

@@ -64,7 +64,7 @@ describe('the sessions of followers', () => {
     leader.fetch({ sessionId: 0, sessionEpoch: 0 }, 1);
     const sessionId = leader.answers[0]?.sessionId ?? 0;
     leader.fetch({ sessionId, sessionEpoch: 1 });
-    assert.equal(leader.answers.length, 1, 'it was told the high watermark');
+    assert.equal(leader.answers.length, 1, 'the follower already has the high watermark');
     leader.fetch({ sessionId, sessionEpoch: 2 }, 1);
     assert.equal(leader.answers[2]?.responses[0]?.partitions[0]?.highWatermark, 1);
   });

@@ -147,12 +147,15 @@ class History {
     for (const { key, offset, value } of last.values()) {
       const cleanedAt = this.#batchOf(offset)?.cleanedAt;
       const mayBeGone = value === '' && cleanedAt !== undefined && this.#now >= cleanedAt + deleteRetentionMs;
-      assert.ok(found.has(offset) || mayBeGone, `${key} at ${offset} is gone`);
+      assert.ok(found.has(offset) || mayBeGone, `${key} at ${offset} is missing`);
     }
     const cleaned = written.filter(({ offset }) => offset < this.log.firstDirtyOffset);
     const lastCleaned = new Map(cleaned.map(({ key, offset }) => [key, offset]));
     for (const { key, offset } of cleaned) {
-      assert.ok(!found.has(offset) || lastCleaned.get(key) === offset, `${key} at ${offset} is replaced`);
+      assert.ok(
+        !found.has(offset) || lastCleaned.get(key) === offset,
+        `${key} at ${offset} is superseded but was not removed`,
+      );
     }
   }
 
@@ -184,7 +187,10 @@ class History {
       if (cleanedAt === undefined || this.#now < cleanedAt + deleteRetentionMs) continue;
       const left = new Set(this.#found());
       for (const { offset, value } of batch.records) {
-        assert.ok(value !== '' || !left.has(offset), `a tombstone at ${offset} outlives its time`);
+        assert.ok(
+          value !== '' || !left.has(offset),
+          `a tombstone at ${offset} has expired but was not removed`,
+        );
       }
     }
   }

@@ -208,8 +208,7 @@ describe('Log: random histories', () => {
             history.compare(offset, maxBytes, everything, minOneBatch);
             history.compare(offset, maxBytes, upperBound, minOneBatch);
           }
-          for (const { view, said } of history.views)
-            assert.ok(view.equals(said), 'bytes were written twice');
+          for (const { view, said } of history.views) assert.ok(view.equals(said), 'bytes were overwritten');
         },
       ),
       { numRuns: 100 },

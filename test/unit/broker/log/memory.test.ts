@@ -35,7 +35,7 @@ describe('the memory of a log', () => {
       const chunk = firstChunk(log);
       const answers = [log.read(0, 100, log.logEndOffset, true).records];
       free(log);
-      assert.deepEqual(await areAlive([chunk]), [true], 'an answer in a socket still views it');
+      assert.deepEqual(await areAlive([chunk]), [true], 'a pending response still references it');
       assert.equal(answers.pop()?.length, 1);
       assert.deepEqual(await areAlive([chunk]), [false]);
     });

@@ -323,7 +323,7 @@ describe('transactions at random', () => {
           assert.equal(log.lastStableOffset(highWatermark), expected.stable);
           const found = log.producers.abortedTransactions(0, history.length + 1);
           const overlapping = found.map(
-            (each) => `${each.producerId} ${each.firstOffset}-${each.lastOffset}`,
+            ({ producerId, firstOffset, lastOffset }) => `${producerId} ${firstOffset}-${lastOffset}`,
           );
           assert.deepEqual(overlapping, expected.aborted);
         };

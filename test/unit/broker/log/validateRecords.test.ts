@@ -27,7 +27,7 @@ const changed = (change: (batch: Buffer) => void): Buffer => {
 const twoHours = 2 * 3600 * 1000;
 
 interface Case {
-  readonly what: string;
+  readonly description: string;
   readonly batch: Buffer;
   readonly error: keyof typeof errorCodes;
   readonly configs?: Partial<LogConfig>;
@@ -36,111 +36,119 @@ interface Case {
 
 /** What Kafka 4.4 answers to each (ProduceRequest.validateRecords, UnifiedLog and LogValidator). */
 const cases: readonly Case[] = [
-  { what: 'nothing', batch: Buffer.alloc(0), error: 'INVALID_RECORD' },
-  { what: 'part of a batch', batch: batchOf('a').subarray(0, 65), error: 'INVALID_RECORD' },
-  { what: 'two batches', batch: Buffer.concat([batchOf('a'), batchOf('b')]), error: 'INVALID_RECORD' },
+  { description: 'empty input', batch: Buffer.alloc(0), error: 'INVALID_RECORD' },
+  { description: 'part of a batch', batch: batchOf('a').subarray(0, 65), error: 'INVALID_RECORD' },
+  { description: 'two batches', batch: Buffer.concat([batchOf('a'), batchOf('b')]), error: 'INVALID_RECORD' },
   {
-    what: 'two batches from a coordinator',
+    description: 'two batches from a coordinator',
     batch: Buffer.concat([batchOf('a'), batchOf('b')]),
     error: 'NONE',
     origin: 'coordinator',
   },
   {
-    what: 'an old message format',
+    description: 'an old message format',
     batch: changed((batch) => batch.writeInt8(1, 16)),
     error: 'INVALID_RECORD',
   },
   {
-    what: 'a future message format',
+    description: 'a future message format',
     batch: changed((batch) => batch.writeInt8(3, 16)),
     error: 'CORRUPT_MESSAGE',
   },
   {
-    what: 'a length below the header',
+    description: 'a length smaller than the header',
     batch: changed((batch) => header.writeBatchSize(batch, 0, 50)),
     error: 'CORRUPT_MESSAGE',
   },
   {
-    what: 'a base offset that is not 0',
+    description: 'a base offset that is not 0',
     batch: changed((batch) => header.writeBaseOffset(batch, 0, 1)),
     error: 'INVALID_RECORD',
   },
   {
-    what: 'a base offset from the Raft leader',
+    description: 'a base offset from the Raft leader',
     batch: changed((batch) => header.writeBaseOffset(batch, 0, 1)),
     error: 'NONE',
     origin: 'raft',
   },
   {
-    what: 'a batch over max.message.bytes',
+    description: 'a batch over max.message.bytes',
     batch: batchOf('x'.repeat(1000)),
     error: 'MESSAGE_TOO_LARGE',
     configs: { maxMessageBytes: 1000 },
   },
   {
-    what: 'the same from the Raft leader',
+    description: 'a batch over max.message.bytes from the Raft leader',
     batch: batchOf('x'.repeat(1000)),
     error: 'NONE',
     configs: { maxMessageBytes: 1000 },
     origin: 'raft',
   },
   {
-    what: 'a batch over segment.bytes',
+    description: 'a batch over segment.bytes',
     batch: batchOf('x'.repeat(1000)),
     error: 'RECORD_LIST_TOO_LARGE',
     configs: { segmentBytes: 1000 },
   },
   {
-    what: 'fewer records than offsets',
+    description: 'fewer records than offsets',
     batch: changed((batch) => header.writeCounts(batch, 0, 2, 2)),
     error: 'INVALID_RECORD',
   },
   {
-    what: 'no records',
+    description: 'no records',
     batch: changed((batch) => header.writeCounts(batch, 0, -1, 0)),
     error: 'INVALID_RECORD',
   },
   {
-    what: 'a negative number of records',
+    description: 'a negative number of records',
     batch: changed((batch) => header.writeCounts(batch, 0, -5, -4)),
     error: 'INVALID_RECORD',
   },
-  { what: 'a control batch of a client', batch: marker, error: 'INVALID_RECORD' },
-  { what: 'a control batch of a coordinator', batch: marker, error: 'NONE', origin: 'coordinator' },
-  { what: 'a producer id without a sequence', batch: sequencedBatch({ id: 5 }, -1), error: 'INVALID_RECORD' },
+  { description: 'a control batch from a client', batch: marker, error: 'INVALID_RECORD' },
+  { description: 'a control batch from a coordinator', batch: marker, error: 'NONE', origin: 'coordinator' },
   {
-    what: 'a producer id of 2^62',
+    description: 'a producer id without a sequence',
+    batch: sequencedBatch({ id: 5 }, -1),
+    error: 'INVALID_RECORD',
+  },
+  {
+    description: 'a producer id of 2^62',
     batch: changed((batch) => batch.writeInt32BE(0x40000000, 43)),
     error: 'INVALID_RECORD',
   },
   {
-    what: 'a codec that does not exist',
+    description: 'a codec that does not exist',
     batch: changed((batch) => header.writeAttributes(batch, 0, 6)),
     error: 'UNSUPPORTED_COMPRESSION_TYPE',
   },
-  { what: 'a time too far ahead', batch: at(noon, noon + twoHours), error: 'INVALID_TIMESTAMP' },
   {
-    what: 'a time as far ahead as allowed',
+    description: 'a timestamp too far in the future',
+    batch: at(noon, noon + twoHours),
+    error: 'INVALID_TIMESTAMP',
+  },
+  {
+    description: 'the latest allowed timestamp',
     batch: at(noon + twoHours),
     error: 'NONE',
     configs: { messageTimestampAfterMaxMs: twoHours },
   },
   {
-    what: 'a time too long ago',
+    description: 'a timestamp too far in the past',
     batch: at(noon - twoHours, noon),
     error: 'INVALID_TIMESTAMP',
     configs: { messageTimestampBeforeMaxMs: twoHours - 1 },
   },
-  { what: 'a very old time by default', batch: at(0), error: 'NONE' },
-  { what: 'no time at all', batch: at(-1), error: 'NONE', configs: { messageTimestampBeforeMaxMs: 1 } },
+  { description: 'a very old timestamp by default', batch: at(0), error: 'NONE' },
+  { description: 'no timestamp', batch: at(-1), error: 'NONE', configs: { messageTimestampBeforeMaxMs: 1 } },
   {
-    what: 'any time with LogAppendTime',
+    description: 'any timestamp with LogAppendTime',
     batch: at(noon + twoHours),
     error: 'NONE',
     configs: { messageTimestampType: 'LogAppendTime' },
   },
   {
-    what: 'LogAppendTime set by the producer',
+    description: 'LogAppendTime set by the producer',
     batch: encodeBatch({ records: [{ key: null, value: null }], logAppendTime: noon }),
     error: 'INVALID_TIMESTAMP',
     configs: { messageTimestampType: 'LogAppendTime' },
@@ -148,7 +156,7 @@ const cases: readonly Case[] = [
 ];
 
 describe('validation of records', () => {
-  for (const { what, batch, error, configs = {}, origin = 'client' } of cases) {
+  for (const { description, batch, error, configs = {}, origin = 'client' } of cases) {
     it(`answers ${error} to ${what}`, () => {
       const log = newLog(configs);
       const result = log.appendAsLeader(batch, 0, noon, origin);

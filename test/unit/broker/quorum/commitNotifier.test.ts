@@ -62,7 +62,7 @@ describe('a commit', () => {
       timers: new Timers(0),
       random: () => 0,
       now: () => 0,
-      send: () => assert.fail('there is nobody to ask'),
+      send: () => assert.fail('a single voter sends no requests'),
       listener: {
         handleLoadSnapshot: () => assert.fail('there is no snapshot'),
         handleLeaderChange: (leaderId) => {

@@ -18,7 +18,7 @@ describe('election', () => {
       assert.deepEqual(harness.sent(), []);
       harness.pass(1);
       assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
-      assert.equal(harness.node.epoch, 0, 'asking does not open an epoch');
+      assert.equal(harness.node.epoch, 0, 'a pre-vote does not start a new epoch');
       assert.equal(harness.saved, undefined);
     }
   });
@@ -43,7 +43,7 @@ describe('election', () => {
     assert.deepEqual([harness.node.epoch, harness.node.highWatermark, harness.node.logEndOffset], [1, 1, 1]);
     assert.deepEqual(harness.heard, ['leader 1 epoch 1']);
     harness.pass(100_000);
-    assert.equal(harness.node.isLeader, true, 'it needs nobody to stay leader');
+    assert.equal(harness.node.isLeader, true, 'it stays leader without other voters');
     const again = new QuorumHarness({
       voters: [1],
       saved: { epoch: 1, votedId: 1, leaderId: 1 },
@@ -70,7 +70,7 @@ describe('election', () => {
     const granted = voteResponse({ leaderId: -1, epoch: 0 }, errorCodes.NONE, true);
     reply(granted);
     reply(granted);
-    assert.equal(harness.node.epoch, 0, 'two of five are no majority');
+    assert.equal(harness.node.epoch, 0, 'two of five are not a majority');
   });
 
   it('that a majority does not want is given up: back to the known leader, or to waiting', () => {
@@ -79,7 +79,7 @@ describe('election', () => {
     assert.deepEqual(following.sent(), ['2: Fetch', '2: PreVote', '3: PreVote']);
     following.pass(timeouts.electionTimeout);
     assert.deepEqual(following.sent(), ['2: Fetch'], 'it tries the leader again');
-    assert.equal(following.node.epoch, 3, 'and has disturbed nobody');
+    assert.equal(following.node.epoch, 3, 'the epoch is unchanged');
 
     const waiting = new QuorumHarness().start();
     waiting.pass(100);

@@ -73,7 +73,11 @@ describe('a leader with a snapshot', () => {
       assert.equal(answer?.errorCode, errorCodes.NONE);
       assert.equal(answer?.logStartOffset, 4);
     }
-    assert.equal(harness.node.describe().voters[2]?.logEndOffset, -1, 'which says nothing of what it has');
+    assert.equal(
+      harness.node.describe().voters[2]?.logEndOffset,
+      -1,
+      'the log end offset of the follower is still unknown',
+    );
   });
 
   it('goes on as usual with who stands at its end or behind', () => {
@@ -182,8 +186,8 @@ describe('a follower that is sent to a snapshot', () => {
     assert.deepEqual(harness.heard, ['leader 2 epoch 5', 'snapshot 10@4 a,b,c']);
     assert.equal(harness.node.highWatermark, 10);
     assert.deepEqual([harness.log.logStartOffset, harness.log.logEndOffset], [10, 10]);
-    const asked = harness.take('Fetch');
-    const partition = asked.body.topics[0]?.partitions[0];
+    const request = harness.take('Fetch');
+    const partition = request.body.topics[0]?.partitions[0];
     assert.deepEqual(
       [
         partition?.fetchOffset,
@@ -208,8 +212,8 @@ describe('a follower that is sent to a snapshot', () => {
     fetchAll(harness);
     harness.becomeFollower(3, 6);
     harness.pass(2 * timeouts.fetchTimeout);
-    const asked = harness.take('Vote').body.topics[0]?.partitions[0];
-    assert.deepEqual([asked?.lastOffset, asked?.lastOffsetEpoch], [10, 4]);
+    const partition = harness.take('Vote').body.topics[0]?.partitions[0];
+    assert.deepEqual([partition?.lastOffset, partition?.lastOffsetEpoch], [10, 4]);
   });
 
   it('begins again when the leader has dropped it meanwhile', () => {

@@ -43,7 +43,7 @@ describe('a follower', () => {
     assert.equal(harness.node.highWatermark, 2);
     harness.answerFetch(leader, { highWatermark: -1 });
     harness.answerFetch(leader, { highWatermark: 0 });
-    assert.equal(harness.node.highWatermark, 2, 'and never goes back');
+    assert.equal(harness.node.highWatermark, 2, 'the high watermark never decreases');
   });
 
   it('cuts its log where it parts from the leader: at the smaller end of the last shared epoch', () => {
@@ -97,7 +97,7 @@ describe('a follower', () => {
     assert.deepEqual(harness.sent(), ['2: Fetch']);
     harness.pass(1);
     assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
-    assert.equal(harness.node.leaderId, 2, 'the last leader is still the one it knows');
+    assert.equal(harness.node.leaderId, 2, 'it still knows the last leader');
   });
 
   it('stands for election in its turn when the connection to its leader breaks', () => {
@@ -144,7 +144,7 @@ describe('BeginQuorumEpoch', () => {
     assert.deepEqual(answer, { partitionIndex: 0, errorCode: 0, leaderId: 3, leaderEpoch: 4 });
     assert.deepEqual(harness.saved, { epoch: 4, votedId: -1, leaderId: 3 });
     assert.deepEqual(harness.sent(), ['3: Fetch']);
-    assert.equal(harness.begin(3, 4).errorCode, 0, 'a second time is no news');
+    assert.equal(harness.begin(3, 4).errorCode, 0, 'a repeated request changes nothing');
     assert.deepEqual(harness.sent(), []);
   });
 

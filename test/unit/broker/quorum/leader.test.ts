@@ -138,7 +138,7 @@ describe('Fetch from a leader', () => {
 
     const next = { offset: 2, epoch: 1 };
     const forWatermark = harness.fetch({ from: 3, epoch: 1, log: next, highWatermark: 1 });
-    assert.equal(forWatermark.length, 1, 'it has just committed the record by itself (KIP-1166)');
+    assert.equal(forWatermark.length, 1, 'this fetch itself advanced the high watermark (KIP-1166)');
     assert.equal(forWatermark[0]?.highWatermark, 2);
     assert.equal(harness.fetch({ from: 3, epoch: 1, log: next, highWatermark: 2, maxWaitMs: 0 }).length, 1);
   });
@@ -178,7 +178,7 @@ describe('leadership', () => {
     assert.equal(harness.node.isLeader, true);
     harness.fetch({ from: 4, epoch: 1, log: end });
     harness.pass(1);
-    assert.equal(harness.node.isLeader, false, 'one follower and itself are no majority of five');
+    assert.equal(harness.node.isLeader, false, 'the leader and one follower are not a majority of five');
     assert.equal(harness.node.leaderId, -1);
     assert.deepEqual(harness.heard.at(-1), 'leader -1 epoch 1');
     const asked = harness.take('EndQuorumEpoch').body.topics[0]?.partitions[0];

@@ -217,8 +217,8 @@ export class QuorumHarness {
   }): SnapshotChunk {
     const { from, epoch, id, position = 0, maxBytes = 1024 * 1024 } = asked;
     const { body } = fetchSnapshotRequest(from, epoch, id, position, maxBytes);
-    const respond = ask<FetchSnapshotResponse>((answer) => this.node.handleFetchSnapshot(body, answer));
-    return first(respond);
+    const response = ask<FetchSnapshotResponse>((respond) => this.node.handleFetchSnapshot(body, respond));
+    return first(response);
   }
 
   /**
@@ -284,14 +284,14 @@ export function logOf(epochs: readonly number[]): Log {
 function ask<Response>(handle: (respond: (response: Response) => void) => void): Response {
   const answers: Response[] = [];
   handle((response) => answers.push(response));
-  const [answer] = answers;
-  assert.ok(answer !== undefined && answers.length === 1, 'answered exactly once');
-  return answer;
+  const [result] = answers;
+  assert.ok(result !== undefined && answers.length === 1, 'expected exactly one response');
+  return result;
 }
 
 function first<Partition>(response: { topics: readonly { partitions: readonly Partition[] }[] }): Partition {
   const partition = response.topics[0]?.partitions[0];
-  assert.ok(partition !== undefined, 'the answer has a partition');
+  assert.ok(partition !== undefined, 'the response has a partition');
   return partition;
 }
 

@@ -93,16 +93,16 @@ describe('PreVote', () => {
     assert.equal(harness.node.epoch, 0);
   });
 
-  it('is refused by a follower that the leader answers, and granted once it does not', () => {
+  it('is refused by a follower that the leader responds, and granted once it does not', () => {
     const harness = new QuorumHarness().start().becomeFollower(2, 1);
     const preVote = (): boolean =>
       harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true }).voteGranted;
-    assert.equal(preVote(), true, 'the leader has not answered yet');
+    assert.equal(preVote(), true, 'the leader has not responded yet');
     harness.answerFetch({ leaderId: 2, epoch: 1 });
-    assert.equal(preVote(), false, 'the leader answers');
+    assert.equal(preVote(), false, 'the leader responds');
     harness.take('Fetch').reply(undefined);
     assert.equal(preVote(), true, 'the connection broke');
-    assert.equal(harness.node.leaderId, 2, 'but it is the leader still');
+    assert.equal(harness.node.leaderId, 2, 'the leader is unchanged');
   });
 
   it('is refused by the leader', () => {
