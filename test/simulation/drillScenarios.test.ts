@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { zeroUuid } from '../../src/protocol/schema.ts';
-import { allBatches, contents } from '../unit/broker/log/batches.ts';
+import { allBatches, formatRecords } from '../unit/broker/log/batches.ts';
 import { assertError, createBatch, produceBody, TestCluster } from '../unit/broker/testCluster.ts';
 
 /** Those of `hosting.ts`. */
@@ -100,5 +100,5 @@ function leaderAndIsr(test: TestCluster, nodeId: number): readonly [number, read
 
 /** What a node has of the first partition, in its own log, whether it leads it or not. */
 function valuesOf(test: TestCluster, nodeId: number): readonly string[] {
-  return contents([Buffer.concat(allBatches(test.replica(nodeId, 't').log))]);
+  return formatRecords([Buffer.concat(allBatches(test.replica(nodeId, 't').log))]);
 }

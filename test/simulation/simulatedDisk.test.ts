@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { defaultLogConfig } from '../../src/broker/log/logConfig.ts';
-import { batchOf, noon } from '../unit/broker/log/batches.ts';
+import { createBatch, noon } from '../unit/broker/log/batches.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
 
@@ -82,7 +82,7 @@ describe('SimulatedDisks', () => {
       .open(1)
       .openLog({ id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' }, 0, defaultLogConfig);
     for (let count = 0; count < 3; count += 1)
-      log.appendAsLeader(batchOf('x'.repeat(70_000)), 1, noon, 'client');
+      log.appendAsLeader(createBatch('x'.repeat(70_000)), 1, noon, 'client');
     assert.equal(disks.open(1).log('KhO9arq8kuLj1Hsp48vkng', 0)?.logEndOffset, 3);
     const held = disks.memory.heldBytes;
     assert.ok(held > 210_000);

@@ -13,7 +13,7 @@ function bytes(...parts: readonly (string | readonly number[])[]): Uint8Array {
 }
 
 describe('A text', () => {
-  for (const [saved, encoded, encoding, isGuessed] of [
+  for (const [description, encoded, encoding, isGuessed] of [
     ['in UTF-8', Buffer.from(korean), 'utf8', false],
     ['in UTF-8 with a BOM', bytes([0xef, 0xbb, 0xbf], korean), 'utf8', false],
     [
@@ -27,7 +27,7 @@ describe('A text', () => {
     ['in UTF-16 BE without a BOM', iconv.encode(korean, 'utf16be'), 'utf16be', false],
     ['in EUC-KR with the Windows extensions (CP949)', iconv.encode(korean, 'cp949'), 'euckr', true],
   ] as const) {
-    it(`${saved} is the same`, () => {
+    it(`${description} is the same`, () => {
       assert.deepEqual(decodeText(encoded), { text: korean, encoding, isGuessed });
     });
   }

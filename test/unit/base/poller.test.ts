@@ -8,48 +8,48 @@ describe('poller', () => {
   const clock = useFakeClock();
 
   it('looks at once when somebody watches, and again after a while', async () => {
-    let looks = 0;
+    let polls = 0;
     const poller = new Poller(async () => {
-      looks++;
+      polls++;
       return true;
     });
     poller.setActive(true);
     await clock.advance(999);
-    assert.equal(looks, 1);
+    assert.equal(polls, 1);
     await clock.advance(1);
-    assert.equal(looks, 2);
+    assert.equal(polls, 2);
     poller.setActive(false);
     await clock.advance(2_000);
-    assert.equal(looks, 2);
+    assert.equal(polls, 2);
   });
 
   it('waits longer after a failure', async () => {
-    let looks = 0;
+    let polls = 0;
     const poller = new Poller(async () => {
-      looks++;
+      polls++;
       return false;
     });
     poller.setActive(true);
     await clock.advance(1_999);
-    assert.equal(looks, 1);
+    assert.equal(polls, 1);
     await clock.advance(1);
-    assert.equal(looks, 2);
+    assert.equal(polls, 2);
     poller.dispose();
   });
 
   it('never looks twice at once, and looks again for who asked meanwhile', async () => {
-    let [looks, busy] = [0, 0];
+    let [polls, busy] = [0, 0];
     const poller = new Poller(async () => {
       assert.equal(++busy, 1);
       await sleep(20);
       busy--;
-      looks++;
+      polls++;
       return true;
     });
     const first = poller.pollNow();
     await clock.advance(5);
     await Promise.all([poller.pollNow(), poller.pollNow(), clock.advance(35)]);
-    assert.equal(looks, 2);
+    assert.equal(polls, 2);
     await first;
     poller.dispose();
   });

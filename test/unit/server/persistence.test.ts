@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
 import { Persistence } from '../../../src/server/persistence.ts';
 import { StorageError } from '../../../src/server/storageError.ts';
-import { batchOf, noon } from '../broker/log/batches.ts';
+import { createBatch, noon } from '../broker/log/batches.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
@@ -26,7 +26,7 @@ describe('Persistence', () => {
       persistence.whenWritten(resolve);
     });
     const said: string[] = [];
-    logOf(persistence).appendAsLeader(batchOf('a'), 0, noon, 'client');
+    logOf(persistence).appendAsLeader(createBatch('a'), 0, noon, 'client');
     persistence.whenWritten(() => said.push('first'));
     persistence.whenWritten(() => said.push('second'));
     assert.equal(said.length, 0);
@@ -39,7 +39,7 @@ describe('Persistence', () => {
 
   it('finds everything again, and the cluster under its id', async () => {
     const before = await open();
-    for (const node of nodes) logOf(before, node).appendAsLeader(batchOf('a', 'b'), 3, noon, 'client');
+    for (const node of nodes) logOf(before, node).appendAsLeader(createBatch('a', 'b'), 3, noon, 'client');
     before.disk(2).saveQuorumState({ epoch: 5, votedId: 2, leaderId: -1 });
     before.disk(1).saveHighWatermark(orders.id, 0, 2);
     for (const node of nodes) before.disk(node).close();
@@ -56,8 +56,8 @@ describe('Persistence', () => {
   it('keeps what replicas have in common once', async () => {
     const before = await open();
     for (const node of nodes) {
-      logOf(before, node).appendAsLeader(batchOf('a'), 3, noon, 'client');
-      if (node !== 2) logOf(before, node).appendAsLeader(batchOf('b'), 3, noon, 'client');
+      logOf(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
+      if (node !== 2) logOf(before, node).appendAsLeader(createBatch('b'), 3, noon, 'client');
     }
     await before.close();
     const after = await open();
@@ -70,7 +70,7 @@ describe('Persistence', () => {
 
   it('cuts a torn tail and says so', async () => {
     const before = await open();
-    logOf(before).appendAsLeader(batchOf('a'), 3, noon, 'client');
+    logOf(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
     const file = join(directory(), 'node-1/orders-0/00000000000000000000.log');
     await writeFile(file, 'half a ba', { flag: 'a' });
@@ -83,7 +83,7 @@ describe('Persistence', () => {
 
   it('removes what a crash left half written', async () => {
     const before = await open();
-    logOf(before).appendAsLeader(batchOf('a'), 3, noon, 'client');
+    logOf(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
     const halves = ['meta.properties.tmp', 'orders-0/partition.metadata.tmp'];
     for (const name of halves) await writeFile(join(directory(), 'node-1', name), 'half a fi');

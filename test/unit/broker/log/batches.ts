@@ -12,45 +12,45 @@ import { decodeRecords, encodeBatch } from '../../../../src/protocol/records.ts'
 
 export const noon = 1_700_000_000_000;
 
-export function newLog(configs: Partial<LogConfig> = {}, startOffset = 0): Log {
+export function createLog(configs: Partial<LogConfig> = {}, startOffset = 0): Log {
   return new Log({ configs: { ...defaultLogConfig, ...configs }, startOffset });
 }
 
 /** A batch of plain records with these values, all at noon. */
-export function batchOf(...values: string[]): Buffer {
+export function createBatch(...values: string[]): Buffer {
   return encodeBatch({
     records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp: noon })),
   });
 }
 
-export interface Sender {
+export interface TestProducer {
   readonly id: number;
   readonly epoch?: number;
   readonly transactional?: boolean;
 }
 
 /** A batch of an idempotent producer: `count` records from `sequence` on. */
-export function sequencedBatch(sender: Sender, sequence: number, count = 1): Buffer {
+export function sequencedBatch(producer: TestProducer, sequence: number, count = 1): Buffer {
   const record = { key: Buffer.from('k'), value: Buffer.from(`s${sequence}`), timestamp: noon };
   return encodeBatch({
     records: Array.from({ length: count }, () => record),
-    producerId: sender.id,
-    producerEpoch: sender.epoch ?? 0,
+    producerId: producer.id,
+    producerEpoch: producer.epoch ?? 0,
     baseSequence: sequence,
-    transactional: sender.transactional ?? false,
+    transactional: producer.transactional ?? false,
   });
 }
 
 /** Ends a producer's transaction in this log, as the transaction coordinator does. */
 export function endTransaction(
   log: Log,
-  sender: Sender,
+  producer: TestProducer,
   type: 'commit' | 'abort',
   coordinatorEpoch = 0,
 ): AppendResult {
   const marker = encodeEndTransactionMarker(
     { type, coordinatorEpoch },
-    { id: sender.id, epoch: sender.epoch ?? 0 },
+    { id: producer.id, epoch: producer.epoch ?? 0 },
     noon,
   );
   return log.appendAsLeader(marker, 0, noon, 'coordinator');
@@ -71,7 +71,7 @@ export function allBatches(log: Log): Buffer[] {
 }
 
 /** Records as `offset:value`. */
-export function contents(records: readonly Buffer[]): string[] {
+export function formatRecords(records: readonly Buffer[]): string[] {
   return records.flatMap((view) =>
     Array.from(batchPositions(view)).flatMap((position) =>
       Array.from(decodeRecords(batchView(view, position)), ({ offset, value }) => `${offset}:${value}`),
@@ -80,7 +80,7 @@ export function contents(records: readonly Buffer[]): string[] {
 }
 
 /** Memory behind some logs, each piece counted once. */
-export function bytesBehind(...logs: readonly Log[]): number {
-  const pieces = new Set(logs.flatMap((log) => log.segments.flatMap((segment) => [...segment.buffers])));
-  return [...pieces].reduce((sum, piece) => sum + piece.byteLength, 0);
+export function allocatedBytes(...logs: readonly Log[]): number {
+  const buffers = new Set(logs.flatMap((log) => log.segments.flatMap((segment) => [...segment.buffers])));
+  return [...buffers].reduce((sum, buffer) => sum + buffer.byteLength, 0);
 }

@@ -6,48 +6,48 @@ import type { LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { noon } from './batches.ts';
 import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
 
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
 /** Four segments of one record each, an hour apart from noon on. */
-function hourly(configs: Partial<LogConfig> = {}): Log {
+function createHourlyLog(configs: Partial<LogConfig> = {}): Log {
   const log = compactedLog(configs);
   for (let index = 0; index < 4; index++) {
-    appendKeyed(log, keyedBatch(`a:${index}`, {}, noon + index * hour));
+    appendKeyed(log, keyedBatch(`a:${index}`, {}, noon + index * hourMs));
   }
   return log;
 }
 
-const upperBound = (log: Log, now = noon, stable = 4): number | undefined =>
-  findCleanableRange(log, stable, now)?.upperBound;
+const upperBound = (log: Log, now = noon, lastStableOffset = 4): number | undefined =>
+  findCleanableRange(log, lastStableOffset, now)?.upperBound;
 
 describe('the cleanable part of a log', () => {
   it('ends where the active segment begins, or the last stable offset is', () => {
-    assert.equal(upperBound(hourly()), 3);
-    assert.equal(upperBound(hourly(), noon, 3), 3);
-    assert.equal(upperBound(hourly(), noon, 2), 2);
-    assert.equal(upperBound(hourly(), noon, 0), undefined);
+    assert.equal(upperBound(createHourlyLog()), 3);
+    assert.equal(upperBound(createHourlyLog(), noon, 3), 3);
+    assert.equal(upperBound(createHourlyLog(), noon, 2), 2);
+    assert.equal(upperBound(createHourlyLog(), noon, 0), undefined);
     assert.equal(upperBound(compactedLog()), undefined);
   });
 
   it('is nothing on a topic that is not compacted', () => {
-    assert.equal(upperBound(hourly({ cleanupPolicy: ['delete'] })), undefined);
-    assert.equal(upperBound(hourly({ cleanupPolicy: ['compact', 'delete'] })), 3);
+    assert.equal(upperBound(createHourlyLog({ cleanupPolicy: ['delete'] })), undefined);
+    assert.equal(upperBound(createHourlyLog({ cleanupPolicy: ['compact', 'delete'] })), 3);
   });
 
   it('ends before the first segment that is newer than min.compaction.lag.ms', () => {
-    const log = hourly({ minCompactionLagMs: 2 * hour });
-    assert.equal(upperBound(log, noon + 2 * hour - 1), undefined);
-    assert.equal(upperBound(log, noon + 2 * hour), 1);
-    assert.equal(upperBound(log, noon + 3 * hour), 2);
+    const log = createHourlyLog({ minCompactionLagMs: 2 * hourMs });
+    assert.equal(upperBound(log, noon + 2 * hourMs - 1), undefined);
+    assert.equal(upperBound(log, noon + 2 * hourMs), 1);
+    assert.equal(upperBound(log, noon + 3 * hourMs), 2);
   });
 
   it('begins where the last cleaning ended, at the log start, or where the log was truncated', () => {
-    const log = hourly();
+    const log = createHourlyLog();
     clean(log, noon, 2);
     assert.equal(findCleanableRange(log, 4, noon)?.firstDirtyOffset, 2);
     log.truncateTo(1);
     assert.equal(log.firstDirtyOffset, 1);
-    const advanced = hourly();
+    const advanced = createHourlyLog();
     advanced.advanceLogStartOffset(1);
     assert.equal(findCleanableRange(advanced, 4, noon)?.firstDirtyOffset, 1);
   });
@@ -65,16 +65,16 @@ describe('the cleanable part of a log', () => {
   });
 
   it('is worth it in any case once a dirty record is older than max.compaction.lag.ms', () => {
-    const log = hourly({ minCleanableDirtyRatio: 1, maxCompactionLagMs: 5 * hour });
-    assert.equal(upperBound(log, noon + 5 * hour), undefined);
-    assert.equal(upperBound(log, noon + 5 * hour + 1), 3);
-    clean(log, noon + 5 * hour + 1);
-    assert.equal(upperBound(log, noon + 50 * hour), undefined);
+    const log = createHourlyLog({ minCleanableDirtyRatio: 1, maxCompactionLagMs: 5 * hourMs });
+    assert.equal(upperBound(log, noon + 5 * hourMs), undefined);
+    assert.equal(upperBound(log, noon + 5 * hourMs + 1), 3);
+    clean(log, noon + 5 * hourMs + 1);
+    assert.equal(upperBound(log, noon + 50 * hourMs), undefined);
   });
 });
 
 describe('a segment is closed', () => {
-  const segments = (configs: Partial<LogConfig>, times: readonly number[], random = 0): number => {
+  const countSegments = (configs: Partial<LogConfig>, times: readonly number[], random = 0): number => {
     const log = compactedLog({ segmentBytes: 100_000, ...configs }, undefined, () => random);
     for (const time of times)
       log.appendAsLeader(keyedBatch('a:1', {}, time), 0, Math.max(noon, time), 'client');
@@ -82,23 +82,23 @@ describe('a segment is closed', () => {
   };
 
   it('in time for max.compaction.lag.ms, where the topic is compacted', () => {
-    const times = [noon, noon + hour, noon + hour + 1];
-    assert.equal(segments({ maxCompactionLagMs: hour }, times), 2);
-    assert.equal(segments({ maxCompactionLagMs: hour, cleanupPolicy: ['delete'] }, times), 1);
-    assert.equal(segments({ maxCompactionLagMs: 2 * hour, segmentMs: hour }, times), 2);
+    const times = [noon, noon + hourMs, noon + hourMs + 1];
+    assert.equal(countSegments({ maxCompactionLagMs: hourMs }, times), 2);
+    assert.equal(countSegments({ maxCompactionLagMs: hourMs, cleanupPolicy: ['delete'] }, times), 1);
+    assert.equal(countSegments({ maxCompactionLagMs: 2 * hourMs, segmentMs: hourMs }, times), 2);
   });
 
   it('up to segment.jitter.ms earlier, by chance, and never by more than segment.ms', () => {
     const times = [noon, noon + 41, noon + 100];
-    assert.equal(segments({ segmentMs: 100 }, times), 1);
-    assert.equal(segments({ segmentMs: 100, segmentJitterMs: 60 }, times, 0.99), 2);
-    assert.equal(segments({ segmentMs: 100, segmentJitterMs: 60 }, times, 0), 1);
-    assert.equal(segments({ segmentMs: 100, segmentJitterMs: 10_000 }, times, 0.99), 3);
+    assert.equal(countSegments({ segmentMs: 100 }, times), 1);
+    assert.equal(countSegments({ segmentMs: 100, segmentJitterMs: 60 }, times, 0.99), 2);
+    assert.equal(countSegments({ segmentMs: 100, segmentJitterMs: 60 }, times, 0), 1);
+    assert.equal(countSegments({ segmentMs: 100, segmentJitterMs: 10_000 }, times, 0.99), 3);
   });
 
   it('by the clock, when its first record has no time', () => {
-    const log = compactedLog({ segmentBytes: 100_000, segmentMs: hour });
-    for (const now of [noon, noon + hour, noon + hour + 1]) {
+    const log = compactedLog({ segmentBytes: 100_000, segmentMs: hourMs });
+    for (const now of [noon, noon + hourMs, noon + hourMs + 1]) {
       log.appendAsLeader(keyedBatch('a:1', {}, -1), 0, now, 'client');
     }
     assert.deepEqual(

@@ -75,7 +75,7 @@ class History {
 
   constructor(segmentBytes: number) {
     this.#segmentBytes = segmentBytes;
-    this.log = this.#newLog();
+    this.log = this.#createLog();
   }
 
   apply(change: Step): void {
@@ -84,10 +84,10 @@ class History {
         this.#append(change.pairs, producers[change.producer], change.gzip);
         return;
       case 'commit':
-        this.#committed = this.#boundary(change.where);
+        this.#committed = this.#pickBatchBoundary(change.where);
         return;
       case 'truncate':
-        this.#truncate(this.#boundary(change.where));
+        this.#truncate(this.#pickBatchBoundary(change.where));
         return;
       case 'advance':
         this.#start = Math.max(this.#start, Math.floor((change.where / 1001) * this.#committed));
@@ -110,17 +110,17 @@ class History {
       log.sizeBytes,
       log.segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
     );
-    const found = new Map<number, string>();
+    const stored = new Map<number, string>();
     for (const batch of allBatches(log)) {
       assert.equal(readCrc(batch, 0), crc32c(batch, crcStart, batch.length));
       for (const { offset, key, value } of decodeRecords(batch, codecs)) {
-        if (offset >= this.#start) found.set(offset, `${key}:${value ?? ''}`);
+        if (offset >= this.#start) stored.set(offset, `${key}:${value ?? ''}`);
       }
     }
-    const written = this.#written();
+    const written = this.#writtenRecords();
     const expected = new Map(written.map(({ offset, key, value }) => [offset, `${key}:${value}`]));
-    for (const [offset, said] of found) assert.equal(said, expected.get(offset), `at offset ${offset}`);
-    this.#checkLastOfKeys(found, written);
+    for (const [offset, actual] of stored) assert.equal(actual, expected.get(offset), `at offset ${offset}`);
+    this.#checkLatestPerKey(stored, written);
     this.#checkSequences();
   }
 
@@ -142,18 +142,19 @@ class History {
    * The last of each key is there, and below the cleaned end nothing else; but for tombstones whose time is
    * over.
    */
-  #checkLastOfKeys(found: ReadonlyMap<number, string>, written: readonly ModelRecord[]): void {
+  #checkLatestPerKey(stored: ReadonlyMap<number, string>, written: readonly ModelRecord[]): void {
     const last = new Map(written.map((record) => [record.key, record]));
     for (const { key, offset, value } of last.values()) {
-      const cleanedAt = this.#batchOf(offset)?.cleanedAt;
-      const mayBeGone = value === '' && cleanedAt !== undefined && this.#now >= cleanedAt + deleteRetentionMs;
-      assert.ok(found.has(offset) || mayBeGone, `${key} at ${offset} is missing`);
+      const cleanedAt = this.#findBatch(offset)?.cleanedAt;
+      const mayBeDeleted =
+        value === '' && cleanedAt !== undefined && this.#now >= cleanedAt + deleteRetentionMs;
+      assert.ok(stored.has(offset) || mayBeDeleted, `${key} at ${offset} is missing`);
     }
     const cleaned = written.filter(({ offset }) => offset < this.log.firstDirtyOffset);
     const lastCleaned = new Map(cleaned.map(({ key, offset }) => [key, offset]));
     for (const { key, offset } of cleaned) {
       assert.ok(
-        !found.has(offset) || lastCleaned.get(key) === offset,
+        !stored.has(offset) || lastCleaned.get(key) === offset,
         `${key} at ${offset} is superseded but was not removed`,
       );
     }
@@ -176,26 +177,26 @@ class History {
   }
 
   #clean(): void {
-    const part = clean(this.log, this.#now, this.#committed);
-    if (part === undefined) return;
-    assert.ok(part.upperBound <= this.#committed);
-    assert.equal(this.log.firstDirtyOffset, part.upperBound);
+    const range = clean(this.log, this.#now, this.#committed);
+    if (range === undefined) return;
+    assert.ok(range.upperBound <= this.#committed);
+    assert.equal(this.log.firstDirtyOffset, range.upperBound);
     for (const batch of this.#batches) {
-      if (batch.lastOffset >= part.upperBound) continue;
+      if (batch.lastOffset >= range.upperBound) continue;
       const { cleanedAt } = batch;
       batch.cleanedAt ??= this.#now;
       if (cleanedAt === undefined || this.#now < cleanedAt + deleteRetentionMs) continue;
-      const left = new Set(this.#found());
+      const remaining = new Set(this.#storedOffsets());
       for (const { offset, value } of batch.records) {
         assert.ok(
-          value !== '' || !left.has(offset),
+          value !== '' || !remaining.has(offset),
           `a tombstone at ${offset} has expired but was not removed`,
         );
       }
     }
   }
 
-  #found(): number[] {
+  #storedOffsets(): number[] {
     const { log } = this;
     return allBatches(log).flatMap((batch) =>
       Array.from(decodeRecords(batch, codecs), ({ offset }) => offset),
@@ -215,7 +216,7 @@ class History {
 
   /** A replica that was empty fetches what is left: it must be able to tell the same. */
   #reload(): void {
-    const follower = this.#newLog();
+    const follower = this.#createLog();
     follower.truncateFullyAndStartAt(this.#start);
     follower.appendAsFollower(allBatches(this.log));
     // Whatever compaction took from the end, the next record has its place.
@@ -223,23 +224,23 @@ class History {
     this.log = follower;
   }
 
-  #written(): ModelRecord[] {
+  #writtenRecords(): ModelRecord[] {
     return this.#batches.flatMap(({ records }) => records).filter(({ offset }) => offset >= this.#start);
   }
 
-  #batchOf(offset: number): ModelBatch | undefined {
+  #findBatch(offset: number): ModelBatch | undefined {
     return this.#batches.find(({ lastOffset }) => lastOffset >= offset);
   }
 
   /** The end of some batch at or after what is committed. */
-  #boundary(where: number): number {
+  #pickBatchBoundary(where: number): number {
     const ends = this.#batches
       .map(({ lastOffset }) => lastOffset + 1)
       .filter((end) => end >= this.#committed);
     return ends[Math.floor((where / 1001) * ends.length)] ?? this.#end;
   }
 
-  #newLog(): Log {
+  #createLog(): Log {
     return compactedLog({ segmentBytes: this.#segmentBytes, deleteRetentionMs }, codecs);
   }
 }

@@ -46,11 +46,11 @@ export function keyedBatch(pairs: string, batch: Omit<NewBatch, 'records'> = {},
 
 /** Appends as the leader, each batch to a segment of its own. */
 export function appendKeyed(log: Log, ...batches: readonly Buffer[]): void {
-  appendKeyedIn(0, log, ...batches);
+  appendKeyedInEpoch(0, log, ...batches);
 }
 
 /** As a leader of this epoch. */
-export function appendKeyedIn(epoch: number, log: Log, ...batches: readonly Buffer[]): void {
+export function appendKeyedInEpoch(epoch: number, log: Log, ...batches: readonly Buffer[]): void {
   for (const batch of batches) {
     const segmentBytes = log.configs.segmentBytes;
     // Refused if it were larger than segment.bytes; closed behind the one before all the same.
@@ -67,16 +67,16 @@ export function appendKeyedIn(epoch: number, log: Log, ...batches: readonly Buff
 }
 
 /** One whole round, if there is anything to clean. @returns what was cleaned */
-export function clean(log: Log, now = noon, stable = log.logEndOffset): CleanableRange | undefined {
-  const part = findCleanableRange(log, stable, now);
-  if (part === undefined) return undefined;
-  const cleaning = new CleaningRound(log, part, now);
-  while (cleaning.step());
-  return part;
+export function clean(log: Log, now = noon, lastStableOffset = log.logEndOffset): CleanableRange | undefined {
+  const range = findCleanableRange(log, lastStableOffset, now);
+  if (range === undefined) return undefined;
+  const round = new CleaningRound(log, range, now);
+  while (round.step());
+  return range;
 }
 
 /** Data records as `offset k:v`. */
-export function keyed(log: Log): string[] {
+export function readKeyedRecords(log: Log): string[] {
   return allBatches(log).flatMap((bytes) =>
     Array.from(batchPositions(bytes)).flatMap((position) =>
       isControl(bytes, position)

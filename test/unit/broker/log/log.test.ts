@@ -2,16 +2,24 @@ import assert from 'node:assert/strict';
 import { crc32c } from '../../../../src/protocol/crc32c.ts';
 import * as header from '../../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../../src/protocol/records.ts';
-import { allBatches, append, batchOf, bytesBehind, contents, newLog, noon } from './batches.ts';
+import {
+  allBatches,
+  allocatedBytes,
+  append,
+  createBatch,
+  createLog,
+  formatRecords,
+  noon,
+} from './batches.ts';
 
-const everything = Number.MAX_SAFE_INTEGER;
+const unlimitedBytes = Number.MAX_SAFE_INTEGER;
 
 describe('Log: append as leader', () => {
   it('gives offsets and the leader epoch, and leaves every other byte as the producer sent it', () => {
-    const log = newLog({}, 100);
-    append(log, batchOf('a', 'b'));
-    const sent = batchOf('c', 'd', 'e');
-    const kept = Buffer.from(sent);
+    const log = createLog({}, 100);
+    append(log, createBatch('a', 'b'));
+    const sent = createBatch('c', 'd', 'e');
+    const original = Buffer.from(sent);
     const result = log.appendAsLeader(sent, 7, noon, 'client');
     assert.deepEqual(result, {
       error: 0,
@@ -22,7 +30,7 @@ describe('Log: append as leader', () => {
       bytes: sent.length,
       maxTimestamp: noon,
     });
-    assert.ok(sent.equals(kept), 'the bytes of the caller changed');
+    assert.ok(sent.equals(original), 'the bytes of the caller changed');
     const stored = allBatches(log)[1];
     assert.ok(stored !== undefined);
     assert.equal(header.readBaseOffset(stored, 0), 102);
@@ -32,16 +40,16 @@ describe('Log: append as leader', () => {
   });
 
   it('copies: the socket may reuse its bytes at once', () => {
-    const log = newLog();
-    const sent = batchOf('precious');
+    const log = createLog();
+    const sent = createBatch('precious');
     append(log, sent);
     sent.fill(0);
-    assert.deepEqual(contents(log.read(0, everything, 1, true).records), ['0:precious']);
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 1, true).records), ['0:precious']);
   });
 
   it('writes its own time with LogAppendTime, with a CRC that fits', () => {
-    const log = newLog({ messageTimestampType: 'LogAppendTime' });
-    const result = log.appendAsLeader(batchOf('a', 'b'), 0, noon + 5, 'client');
+    const log = createLog({ messageTimestampType: 'LogAppendTime' });
+    const result = log.appendAsLeader(createBatch('a', 'b'), 0, noon + 5, 'client');
     assert.deepEqual([result.logAppendTime, result.maxTimestamp], [noon + 5, noon + 5]);
     const [stored] = allBatches(log);
     assert.ok(stored !== undefined);
@@ -54,35 +62,40 @@ describe('Log: append as leader', () => {
   });
 
   it('takes several batches at once from a coordinator or the Raft leader', () => {
-    const log = newLog();
-    const result = log.appendAsLeader(Buffer.concat([batchOf('a'), batchOf('b', 'c')]), 2, noon, 'raft');
+    const log = createLog();
+    const result = log.appendAsLeader(
+      Buffer.concat([createBatch('a'), createBatch('b', 'c')]),
+      2,
+      noon,
+      'raft',
+    );
     assert.deepEqual([result.error, result.firstOffset, result.lastOffset], [0, 0, 2]);
-    assert.deepEqual(contents(log.read(0, everything, 3, true).records), ['0:a', '1:b', '2:c']);
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 3, true).records), ['0:a', '1:b', '2:c']);
   });
 
   it('appends nothing when a batch is refused', () => {
-    const log = newLog();
-    const bad = batchOf('b');
+    const log = createLog();
+    const bad = createBatch('b');
     bad[bad.length - 1] = 0xff;
-    const result = log.appendAsLeader(Buffer.concat([batchOf('a'), bad]), 0, noon, 'coordinator');
+    const result = log.appendAsLeader(Buffer.concat([createBatch('a'), bad]), 0, noon, 'coordinator');
     assert.deepEqual([result.error, result.firstOffset, result.bytes], [2, -1, 0]);
     assert.deepEqual([log.logEndOffset, log.sizeBytes], [0, 0]);
   });
 
   it('ignores a partial batch behind the whole one, as Kafka does', () => {
-    const log = newLog();
-    append(log, Buffer.concat([batchOf('a'), batchOf('b').subarray(0, 30)]));
+    const log = createLog();
+    append(log, Buffer.concat([createBatch('a'), createBatch('b').subarray(0, 30)]));
     assert.equal(log.logEndOffset, 1);
   });
 
   it('remembers where each leader epoch began', () => {
-    const log = newLog();
+    const log = createLog();
     for (const [value, epoch] of [
       ['a', 1],
       ['b', 1],
       ['c', 4],
     ] as const) {
-      log.appendAsLeader(batchOf(value), epoch, noon, 'client');
+      log.appendAsLeader(createBatch(value), epoch, noon, 'client');
     }
     assert.deepEqual(log.epochs.entries, [
       { epoch: 1, startOffset: 0 },
@@ -94,37 +107,47 @@ describe('Log: append as leader', () => {
 });
 
 describe('Log: read', () => {
-  const log = newLog();
-  const batches = [batchOf('a'), batchOf('b', 'c', 'd'), batchOf('e'), batchOf('f', 'g')];
+  const log = createLog();
+  const batches = [createBatch('a'), createBatch('b', 'c', 'd'), createBatch('e'), createBatch('f', 'g')];
   append(log, ...batches);
   const sizes = batches.map((batch) => batch.length);
   const [first = 0, second = 0] = sizes;
 
   it('returns the whole batch that contains the offset', () => {
     const read = log.read(2, second, 7, false);
-    assert.deepEqual(contents(read.records), ['1:b', '2:c', '3:d']);
+    assert.deepEqual(formatRecords(read.records), ['1:b', '2:c', '3:d']);
     assert.deepEqual([read.bytes, read.nextOffset], [second, 4]);
   });
 
   it('returns adjacent batches as one view', () => {
-    assert.equal(log.read(0, everything, 7, false).records.length, 1);
+    assert.equal(log.read(0, unlimitedBytes, 7, false).records.length, 1);
   });
 
   it('returns one batch larger than allowed only when asked to (KIP-74)', () => {
-    assert.deepEqual(contents(log.read(1, 10, 7, true).records), ['1:b', '2:c', '3:d']);
+    assert.deepEqual(formatRecords(log.read(1, 10, 7, true).records), ['1:b', '2:c', '3:d']);
     assert.deepEqual(log.read(1, 10, 7, false), { records: [], bytes: 0, nextOffset: 1 });
-    assert.deepEqual(contents(log.read(0, first + 10, 7, true).records), ['0:a']);
+    assert.deepEqual(formatRecords(log.read(0, first + 10, 7, true).records), ['0:a']);
   });
 
   it('stops at the upper bound, not inside a batch', () => {
-    assert.deepEqual(contents(log.read(0, everything, 5, true).records), ['0:a', '1:b', '2:c', '3:d', '4:e']);
-    assert.deepEqual(contents(log.read(0, everything, 3, true).records), ['0:a']);
-    assert.deepEqual(log.read(1, everything, 1, true), { records: [], bytes: 0, nextOffset: 1 });
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 5, true).records), [
+      '0:a',
+      '1:b',
+      '2:c',
+      '3:d',
+      '4:e',
+    ]);
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 3, true).records), ['0:a']);
+    assert.deepEqual(log.read(1, unlimitedBytes, 1, true), { records: [], bytes: 0, nextOffset: 1 });
   });
 
   it('has nothing to read outside the log', () => {
     for (const offset of [-1, 7, 8]) {
-      assert.deepEqual(log.read(offset, everything, 7, true), { records: [], bytes: 0, nextOffset: offset });
+      assert.deepEqual(log.read(offset, unlimitedBytes, 7, true), {
+        records: [],
+        bytes: 0,
+        nextOffset: offset,
+      });
     }
   });
 });
@@ -133,14 +156,14 @@ describe('Log: memory', () => {
   const kilobyte = 'x'.repeat(1000);
 
   it('is shared by three replicas', () => {
-    const leader = newLog();
-    const followers = [newLog(), newLog()];
+    const leader = createLog();
+    const followers = [createLog(), createLog()];
     for (let index = 0; index < 4000; index++) {
-      append(leader, batchOf(kilobyte));
+      append(leader, createBatch(kilobyte));
       // One follower asks after each batch, the other now and then.
       if (index % 7 === 0)
         followers[1]?.appendAsFollower(leader.read(followers[1].logEndOffset, 5000, 4000, true).records);
-      followers[0]?.appendAsFollower(leader.read(index, everything, index + 1, true).records);
+      followers[0]?.appendAsFollower(leader.read(index, unlimitedBytes, index + 1, true).records);
     }
     while (followers[1] !== undefined && followers[1].logEndOffset < leader.logEndOffset) {
       followers[1].appendAsFollower(leader.read(followers[1].logEndOffset, 100_000, 4000, true).records);
@@ -149,27 +172,27 @@ describe('Log: memory', () => {
       assert.deepEqual([follower.logEndOffset, follower.sizeBytes], [4000, leader.sizeBytes]);
       assert.ok(Buffer.concat(allBatches(follower)).equals(Buffer.concat(allBatches(leader))));
     }
-    const behindOne = bytesBehind(leader);
-    assert.equal(bytesBehind(leader, ...followers), behindOne);
-    assert.ok(behindOne < leader.sizeBytes * 1.3, `${behindOne} bytes behind ${leader.sizeBytes}`);
+    const leaderBytes = allocatedBytes(leader);
+    assert.equal(allocatedBytes(leader, ...followers), leaderBytes);
+    assert.ok(leaderBytes < leader.sizeBytes * 1.3, `${leaderBytes} bytes behind ${leader.sizeBytes}`);
   });
 
   it('is used to nine tenths whatever the batches measure', () => {
     for (const size of [200, 5000, 63_000, 66_000, 300_000, 900_000]) {
-      const log = newLog();
-      const batch = batchOf('y'.repeat(size));
+      const log = createLog();
+      const batch = createBatch('y'.repeat(size));
       while (log.sizeBytes < 24_000_000) append(log, batch);
       // What is left of the last chunk does not count against the layout: it is for the batches to come.
-      const used = log.sizeBytes / (bytesBehind(log) - 1024 * 1024);
+      const used = log.sizeBytes / (allocatedBytes(log) - 1024 * 1024);
       assert.ok(used > 0.9, `batches of ${size} bytes use ${used.toFixed(2)}`);
     }
   });
 
   it('is not taken by an empty log, and little of it by a small one', () => {
-    const log = newLog();
-    assert.equal(bytesBehind(log), 0);
-    append(log, batchOf('small'));
-    assert.ok(bytesBehind(log) <= 1024);
+    const log = createLog();
+    assert.equal(allocatedBytes(log), 0);
+    append(log, createBatch('small'));
+    assert.ok(allocatedBytes(log) <= 1024);
   });
 
   it('spends few bytes per batch on the index, but has an entry for every 4 KB', () => {
@@ -177,8 +200,8 @@ describe('Log: memory', () => {
       [1000, 12],
       [1, 1],
     ] as const) {
-      const log = newLog({ segmentBytes: 500_000 });
-      const batch = batchOf('z'.repeat(size));
+      const log = createLog({ segmentBytes: 500_000 });
+      const batch = createBatch('z'.repeat(size));
       for (let index = 0; index < 20_000; index++) append(log, batch);
       const indexBytes = log.segments.reduce((sum, segment) => sum + segment.indexBytes, 0);
       assert.ok(indexBytes / 20_000 < limit, `${indexBytes / 20_000} bytes per batch of ${size}`);
@@ -187,115 +210,115 @@ describe('Log: memory', () => {
   });
 
   it('once written never changes, so that a response still in a socket stays true', () => {
-    const log = newLog();
-    append(log, batchOf('a'), batchOf('b'), batchOf('c'));
-    const { records } = log.read(0, everything, 3, true);
+    const log = createLog();
+    append(log, createBatch('a'), createBatch('b'), createBatch('c'));
+    const { records } = log.read(0, unlimitedBytes, 3, true);
     const before = Buffer.from(Buffer.concat(records));
     log.truncateTo(1);
-    append(log, batchOf('B'), batchOf('C'));
+    append(log, createBatch('B'), createBatch('C'));
     log.truncateFullyAndStartAt(0);
-    append(log, batchOf('A'));
+    append(log, createBatch('A'));
     assert.ok(Buffer.concat(records).equals(before));
-    assert.deepEqual(contents(log.read(0, everything, 1, true).records), ['0:A']);
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 1, true).records), ['0:A']);
   });
 
   it('is released with its segments', () => {
-    const log = newLog({ segmentBytes: 100_000, retentionBytes: 300_000 });
-    const batch = batchOf(kilobyte);
+    const log = createLog({ segmentBytes: 100_000, retentionBytes: 300_000 });
+    const batch = createBatch(kilobyte);
     for (let index = 0; index < 3000; index++) append(log, batch);
-    const before = bytesBehind(log);
+    const before = allocatedBytes(log);
     assert.ok(log.enforceRetention(noon, log.logEndOffset) > 2_000_000);
-    assert.ok(bytesBehind(log) < before - 1_000_000);
+    assert.ok(allocatedBytes(log) < before - 1_000_000);
   });
 
   it('begins small again in a log that retention has emptied', () => {
-    const log = newLog({ retentionMs: 1000 });
-    for (let index = 0; index < 100; index++) append(log, batchOf(kilobyte));
+    const log = createLog({ retentionMs: 1000 });
+    for (let index = 0; index < 100; index++) append(log, createBatch(kilobyte));
     log.enforceRetention(noon + 2000, 100);
     assert.equal(log.sizeBytes, 0);
-    append(log, batchOf('small'));
-    assert.ok(bytesBehind(log) <= 1024);
+    append(log, createBatch('small'));
+    assert.ok(allocatedBytes(log) <= 1024);
   });
 });
 
 describe('Log: follower', () => {
   it('keeps apart what does not stand side by side in memory', () => {
-    const leader = newLog();
-    append(leader, batchOf('a'), batchOf('b'), batchOf('c'));
+    const leader = createLog();
+    append(leader, createBatch('a'), createBatch('b'), createBatch('c'));
     const [a, , c] = allBatches(leader);
     assert.ok(a !== undefined && c !== undefined);
-    const follower = newLog();
+    const follower = createLog();
     follower.appendAsFollower([a, c]);
-    assert.deepEqual(contents(follower.read(0, everything, 3, true).records), ['0:a', '2:c']);
+    assert.deepEqual(formatRecords(follower.read(0, unlimitedBytes, 3, true).records), ['0:a', '2:c']);
   });
 
   it('begins inside a batch when it is empty, where DeleteRecords has moved the start of the leader', () => {
-    const leader = newLog();
-    append(leader, batchOf('a', 'b', 'c'), batchOf('d'));
+    const leader = createLog();
+    append(leader, createBatch('a', 'b', 'c'), createBatch('d'));
     leader.advanceLogStartOffset(2);
-    const follower = newLog();
+    const follower = createLog();
     follower.truncateFullyAndStartAt(2);
-    follower.appendAsFollower(leader.read(2, everything, 4, true).records);
+    follower.appendAsFollower(leader.read(2, unlimitedBytes, 4, true).records);
     assert.deepEqual([follower.logStartOffset, follower.logEndOffset], [2, 4]);
     assert.deepEqual(follower.epochs.entries, leader.epochs.entries);
     const [read, expected] = [follower, leader].map((log) =>
-      contents(log.read(2, everything, 4, true).records),
+      formatRecords(log.read(2, unlimitedBytes, 4, true).records),
     );
     assert.deepEqual(read, expected);
-    const late = newLog();
+    const late = createLog();
     late.truncateFullyAndStartAt(3);
-    assert.throws(() => late.appendAsFollower([batchOf('a', 'b', 'c')]), { name: 'InvariantError' });
+    assert.throws(() => late.appendAsFollower([createBatch('a', 'b', 'c')]), { name: 'InvariantError' });
   });
 
   it('takes batches as the leader has them, with gaps, but never from before its end', () => {
-    const follower = newLog();
-    const at = (baseOffset: number): Buffer =>
+    const follower = createLog();
+    const batchAt = (baseOffset: number): Buffer =>
       encodeBatch({ records: [{ key: null, value: Buffer.from('v') }], baseOffset, leaderEpoch: 3 });
-    follower.appendAsFollower([Buffer.concat([at(0), at(5)])]);
-    assert.deepEqual(contents(follower.read(1, everything, 6, true).records), ['5:v']);
+    follower.appendAsFollower([Buffer.concat([batchAt(0), batchAt(5)])]);
+    assert.deepEqual(formatRecords(follower.read(1, unlimitedBytes, 6, true).records), ['5:v']);
     assert.equal(follower.logEndOffset, 6);
-    assert.throws(() => follower.appendAsFollower([at(5)]), { name: 'InvariantError' });
+    assert.throws(() => follower.appendAsFollower([batchAt(5)]), { name: 'InvariantError' });
   });
 });
 
 describe('Log: start and truncation', () => {
   it('starts anew where it is told to', () => {
-    const log = newLog();
-    append(log, batchOf('a'), batchOf('b'));
+    const log = createLog();
+    append(log, createBatch('a'), createBatch('b'));
     log.truncateFullyAndStartAt(40);
     assert.deepEqual([log.logStartOffset, log.logEndOffset, log.sizeBytes], [40, 40, 0]);
     assert.deepEqual([log.epochs.latestEpoch, log.read(40, 100, 40, true).bytes], [undefined, 0]);
-    append(log, batchOf('c'));
-    assert.deepEqual(contents(log.read(40, everything, 41, true).records), ['40:c']);
+    append(log, createBatch('c'));
+    assert.deepEqual(formatRecords(log.read(40, unlimitedBytes, 41, true).records), ['40:c']);
   });
 
   it('forgets an epoch that began at its end and holds nothing, even when no record goes', () => {
-    const log = newLog();
-    log.appendAsLeader(batchOf('a'), 1, noon, 'client');
+    const log = createLog();
+    log.appendAsLeader(createBatch('a'), 1, noon, 'client');
     log.epochs.assign(2, log.logEndOffset);
     log.truncateTo(log.logEndOffset);
     assert.equal(log.epochs.latestEpoch, 1);
   });
 
   it('is truncated inside its first batch, and again', () => {
-    const log = newLog();
-    append(log, batchOf('a', 'b', 'c', 'd'));
+    const log = createLog();
+    append(log, createBatch('a', 'b', 'c', 'd'));
     for (const offset of [3, 2, 1]) {
       log.truncateTo(offset);
       assert.deepEqual([log.logEndOffset, log.sizeBytes, log.segments.length], [offset, 0, 0]);
     }
-    append(log, batchOf('e'));
-    assert.deepEqual(contents(log.read(0, everything, 2, true).records), ['1:e']);
+    append(log, createBatch('e'));
+    assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 2, true).records), ['1:e']);
   });
 
   it('moves its start forward only, into a batch if need be', () => {
-    const log = newLog();
-    append(log, batchOf('a', 'b', 'c'));
+    const log = createLog();
+    append(log, createBatch('a', 'b', 'c'));
     log.advanceLogStartOffset(2);
     log.advanceLogStartOffset(1);
     assert.equal(log.logStartOffset, 2);
-    assert.equal(log.read(1, everything, 3, true).bytes, 0);
-    assert.deepEqual(contents(log.read(2, everything, 3, true).records), ['0:a', '1:b', '2:c']);
+    assert.equal(log.read(1, unlimitedBytes, 3, true).bytes, 0);
+    assert.deepEqual(formatRecords(log.read(2, unlimitedBytes, 3, true).records), ['0:a', '1:b', '2:c']);
     log.advanceLogStartOffset(3);
     assert.deepEqual([log.logStartOffset, log.logEndOffset, log.sizeBytes], [3, 3, 0]);
     log.advanceLogStartOffset(10);

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import * as header from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { newLog, noon } from './batches.ts';
+import { createLog, noon } from './batches.ts';
 
-const everything = Number.MAX_SAFE_INTEGER;
+const unlimitedBytes = Number.MAX_SAFE_INTEGER;
 
 /** One step of a random history. */
 type Step =
@@ -73,12 +73,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 
 /** A leader and a follower beside their models; roles change when the leader fails. */
 class History {
-  readonly logs = [newLog({ segmentBytes: 300_000 }), newLog({ segmentBytes: 500_000 })] as const;
+  readonly logs = [createLog({ segmentBytes: 300_000 }), createLog({ segmentBytes: 500_000 })] as const;
   readonly models = [new ModelLog(), new ModelLog()] as const;
   leader: 0 | 1 = 0;
   epoch = 0;
   /** Views handed out, and what they said then. */
-  readonly views: { readonly view: Buffer; readonly said: Buffer }[] = [];
+  readonly views: { readonly view: Buffer; readonly originalBytes: Buffer }[] = [];
 
   apply(change: Step): void {
     const log = this.logs[this.leader];
@@ -92,13 +92,13 @@ class History {
         return;
       case 'truncate': {
         const follower = this.leader === 0 ? 1 : 0;
-        const offset = spread(change.where, 0, this.models[follower].end + 1);
+        const offset = scaleToRange(change.where, 0, this.models[follower].end + 1);
         this.logs[follower].truncateTo(offset);
         this.models[follower].truncate(offset);
         return;
       }
       case 'advance':
-        this.#advance(log, model, spread(change.where, model.start, model.end));
+        this.#advance(log, model, scaleToRange(change.where, model.start, model.end));
         return;
       case 'retain':
         log.updateConfigs({ ...log.configs, retentionBytes: change.bytes });
@@ -126,10 +126,10 @@ class History {
       assert.equal(read.bytes, bytes.length);
       const last = [...header.batchPositions(bytes)].at(-1);
       // A truncation inside a batch takes all of it, and leaves nothing to read up to the end.
-      const isRest = model.batches.every(({ lastOffset }) => lastOffset < from);
-      if (last === undefined) assert.equal(read.nextOffset, isRest ? model.end : from);
+      const isAfterLastBatch = model.batches.every(({ lastOffset }) => lastOffset < from);
+      if (last === undefined) assert.equal(read.nextOffset, isAfterLastBatch ? model.end : from);
       else assert.ok(read.nextOffset > header.readLastOffset(bytes, last) && read.nextOffset <= model.end);
-      for (const view of read.records) this.views.push({ view, said: Buffer.from(view) });
+      for (const view of read.records) this.views.push({ view, originalBytes: Buffer.from(view) });
     });
   }
 
@@ -149,12 +149,12 @@ class History {
     const to = this.leader === 0 ? 1 : 0;
     const fromModel = this.models[this.leader];
     const toModel = this.models[to];
-    const same = toModel.batches.filter((batch) =>
+    const commonBatches = toModel.batches.filter((batch) =>
       fromModel.batches.some((other) => other.bytes.equals(batch.bytes)),
     );
-    const agreed = Math.max(same.at(-1)?.lastOffset ?? -1, toModel.start - 1) + 1;
-    this.logs[to].truncateTo(Math.min(agreed, fromModel.end));
-    toModel.truncate(Math.min(agreed, fromModel.end));
+    const commonEnd = Math.max(commonBatches.at(-1)?.lastOffset ?? -1, toModel.start - 1) + 1;
+    this.logs[to].truncateTo(Math.min(commonEnd, fromModel.end));
+    toModel.truncate(Math.min(commonEnd, fromModel.end));
     if (toModel.end < fromModel.start) {
       this.logs[to].truncateFullyAndStartAt(fromModel.start);
       toModel.truncate(0);
@@ -186,29 +186,30 @@ class History {
   }
 }
 
-function spread(where: number, from: number, to: number): number {
+function scaleToRange(where: number, from: number, to: number): number {
   return from + Math.floor((where / 1001) * (to - from + 1));
 }
 
 describe('Log: random histories', () => {
   it('agree with a naive model, on the leader and on a follower that shares its bytes', () => {
-    const reading = fc.tuple(
+    const readArguments = fc.tuple(
       fc.nat(10_000),
-      fc.constantFrom(0, 100, 5000, 150_000, everything),
+      fc.constantFrom(0, 100, 5000, 150_000, unlimitedBytes),
       fc.nat(300),
       fc.boolean(),
     );
     fc.assert(
       fc.property(
-        fc.array(fc.tuple(step, reading), { minLength: 5, maxLength: 80, size: 'max' }),
+        fc.array(fc.tuple(step, readArguments), { minLength: 5, maxLength: 80, size: 'max' }),
         (steps) => {
           const history = new History();
           for (const [change, [offset, maxBytes, upperBound, minOneBatch]] of steps) {
             history.apply(change);
-            history.compare(offset, maxBytes, everything, minOneBatch);
+            history.compare(offset, maxBytes, unlimitedBytes, minOneBatch);
             history.compare(offset, maxBytes, upperBound, minOneBatch);
           }
-          for (const { view, said } of history.views) assert.ok(view.equals(said), 'bytes were overwritten');
+          for (const { view, originalBytes } of history.views)
+            assert.ok(view.equals(originalBytes), 'bytes were overwritten');
         },
       ),
       { numRuns: 100 },

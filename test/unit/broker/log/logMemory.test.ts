@@ -13,9 +13,9 @@ const configs = { ...defaultLogConfig, segmentBytes: 4096 };
 /**
  * Counted anew from what the segments view; the writers' chunks are pieces that the segments view as well.
  */
-function counted(logs: readonly Log[]): number {
-  const pieces = new Set(logs.flatMap(({ segments }) => segments.flatMap(({ buffers }) => [...buffers])));
-  return [...pieces].reduce((sum, { byteLength }) => sum + byteLength, 0);
+function recountBytes(logs: readonly Log[]): number {
+  const buffers = new Set(logs.flatMap(({ segments }) => segments.flatMap(({ buffers }) => [...buffers])));
+  return [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
 function append(log: Log, bytes: number): void {
@@ -33,12 +33,12 @@ describe('memory of logs', () => {
     const host = new LogHost({ memory });
     const [leader, follower] = [new Log({ configs, host }), new Log({ configs, host })];
     for (let count = 0; count < 20; count++) append(leader, 1000);
-    const alone = memory.heldBytes;
-    assert.ok(alone >= leader.sizeBytes, `${alone} bytes for ${leader.sizeBytes}`);
+    const leaderOnlyBytes = memory.heldBytes;
+    assert.ok(leaderOnlyBytes >= leader.sizeBytes, `${leaderOnlyBytes} bytes for ${leader.sizeBytes}`);
     copyAll(leader, follower);
-    assert.equal(memory.heldBytes, alone);
+    assert.equal(memory.heldBytes, leaderOnlyBytes);
     leader.truncateFullyAndStartAt(20);
-    assert.equal(memory.heldBytes, counted([follower]));
+    assert.equal(memory.heldBytes, recountBytes([follower]));
     assert.ok(memory.heldBytes >= follower.sizeBytes);
     follower.truncateFullyAndStartAt(20);
     assert.equal(memory.heldBytes, 0);
@@ -77,7 +77,7 @@ describe('memory of logs', () => {
           else if (kind === 'advance') leader.advanceLogStartOffset(Math.min(value, leader.logEndOffset));
           else follower.truncateTo(Math.max(value, follower.logStartOffset));
           // A writer may still hold one chunk of which no batch is left, at most as large as it makes them.
-          const extra = memory.heldBytes - counted([leader, follower]);
+          const extra = memory.heldBytes - recountBytes([leader, follower]);
           assert.ok(extra >= 0 && extra <= 1024 * 1024, `${extra} bytes too many after ${kind}`);
         }
         for (const log of [leader, follower]) log.truncateFullyAndStartAt(0);

@@ -8,7 +8,7 @@ import type { Log } from '../../../../src/broker/log/log.ts';
 import { noon } from './batches.ts';
 import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
 
-const ways: Readonly<Record<string, (log: Log) => void>> = {
+const removalMethods: Readonly<Record<string, (log: Log) => void>> = {
   compaction: (log) => clean(log),
   retention: (log) => {
     log.updateConfigs({ ...log.configs, cleanupPolicy: ['delete'], retentionBytes: 0 });
@@ -29,14 +29,14 @@ describe('the memory of a log', () => {
     return chunks.map((chunk) => chunk.deref() !== undefined);
   };
 
-  for (const [name, free] of Object.entries(ways)) {
+  for (const [name, free] of Object.entries(removalMethods)) {
     it(`is free after ${name}, once no answer views it any more`, async () => {
-      const log = filled(compactedLog());
+      const log = fillLog(compactedLog());
       const chunk = firstChunk(log);
-      const answers = [log.read(0, 100, log.logEndOffset, true).records];
+      const responses = [log.read(0, 100, log.logEndOffset, true).records];
       free(log);
       assert.deepEqual(await areAlive([chunk]), [true], 'a pending response still references it');
-      assert.equal(answers.pop()?.length, 1);
+      assert.equal(responses.pop()?.length, 1);
       assert.deepEqual(await areAlive([chunk]), [false]);
     });
   }
@@ -44,7 +44,7 @@ describe('the memory of a log', () => {
   it('is free when the partition is deleted', async () => {
     const disk = new Disk({ compression: undefined, random: () => 0 });
     const chunk = firstChunk(
-      filled(disk.openLog({ id: 't', name: 'orders' }, 0, compactedLog().configs).log),
+      fillLog(disk.openLog({ id: 't', name: 'orders' }, 0, compactedLog().configs).log),
     );
     assert.deepEqual(await areAlive([chunk]), [true]);
     disk.deleteLog('t', 0);
@@ -53,7 +53,7 @@ describe('the memory of a log', () => {
 });
 
 /** Batches that have memory of their own, of one key. */
-function filled(log: Log): Log {
+function fillLog(log: Log): Log {
   for (let index = 0; index < 4; index++) appendKeyed(log, keyedBatch(`a:${'v'.repeat(100_000)}`));
   return log;
 }

@@ -4,14 +4,14 @@ import { Log } from '../../../../src/broker/log/log.ts';
 import { LogHost } from '../../../../src/broker/log/logHost.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { newLog, noon } from './batches.ts';
+import { createLog, noon } from './batches.ts';
 
 const batchAt = (times: readonly number[], size = 0): Buffer =>
   encodeBatch({ records: times.map((timestamp) => ({ key: null, value: Buffer.alloc(size), timestamp })) });
 
 describe('search by time', () => {
   it('finds the first record that is at least as new, inside a batch', () => {
-    const log = newLog();
+    const log = createLog();
     for (const [epoch, times] of [
       [1, [10, 30, 20]],
       [2, [15, 40]],
@@ -24,11 +24,11 @@ describe('search by time', () => {
     assert.equal(log.offsetForTimestamp(31, 4), undefined, 'not below the upper bound');
     assert.deepEqual(log.maxTimestampOffset(5), { offset: 4, timestamp: 40, leaderEpoch: 2 });
     assert.equal(log.maxTimestampOffset(4), undefined);
-    assert.equal(newLog().maxTimestampOffset(5), undefined);
+    assert.equal(createLog().maxTimestampOffset(5), undefined);
   });
 
   it('opens compressed batches, and answers by the header when it cannot', () => {
-    const { configs } = newLog();
+    const { configs } = createLog();
     const records = [10, 30, 20].map((timestamp) => ({ key: null, value: null, timestamp }));
     for (const [compression, expected] of [
       [codecs, 1],
@@ -52,24 +52,24 @@ describe('search by time', () => {
         fc.nat(),
         fc.nat(),
         (batches, startSeed, cutSeed) => {
-          const log = newLog({ segmentBytes: 60_000 });
-          const all = batches.flatMap(({ times, size }) => {
+          const log = createLog({ segmentBytes: 60_000 });
+          const timestamps = batches.flatMap(({ times, size }) => {
             log.appendAsLeader(batchAt(times, size), 0, noon, 'client');
             return times;
           });
-          const end = all.length - ((cutSeed % (all.length + 1)) >> 2);
+          const end = timestamps.length - ((cutSeed % (timestamps.length + 1)) >> 2);
           log.truncateTo(end);
           // Truncation removes a batch as a whole: search below the last whole one.
-          let whole = 0;
+          let wholeBatchesEnd = 0;
           for (const { times } of batches) {
-            if (whole + times.length > end) break;
-            whole += times.length;
+            if (wholeBatchesEnd + times.length > end) break;
+            wholeBatchesEnd += times.length;
           }
-          const start = Math.min(startSeed % (all.length + 1), whole);
+          const start = Math.min(startSeed % (timestamps.length + 1), wholeBatchesEnd);
           log.advanceLogStartOffset(start);
           for (let target = 0; target <= 61; target++) {
-            const expected = all.findIndex(
-              (each, offset) => offset >= start && offset < whole && each >= target,
+            const expected = timestamps.findIndex(
+              (timestamp, offset) => offset >= start && offset < wholeBatchesEnd && timestamp >= target,
             );
             assert.equal(log.offsetForTimestamp(target, end)?.offset ?? -1, expected, `time ${target}`);
           }

@@ -5,12 +5,12 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 import {
   allBatches,
   append,
-  batchOf,
+  createBatch,
+  createLog,
   endTransaction,
-  newLog,
   noon,
-  type Sender,
   sequencedBatch,
+  type TestProducer,
 } from './batches.ts';
 
 const {
@@ -21,13 +21,13 @@ const {
   TRANSACTION_COORDINATOR_FENCED,
 } = errorCodes;
 
-const send = (log: Log, sender: Sender, sequence: number, count = 1): number =>
-  log.appendAsLeader(sequencedBatch(sender, sequence, count), 0, noon, 'client').error;
+const send = (log: Log, producer: TestProducer, sequence: number, count = 1): number =>
+  log.appendAsLeader(sequencedBatch(producer, sequence, count), 0, noon, 'client').error;
 const lastSequence = 0x7fffffff;
 
 describe('idempotent producers', () => {
   it('may begin with any sequence where they are unknown, and go on from there', () => {
-    const log = newLog();
+    const log = createLog();
     assert.deepEqual(
       [
         send(log, { id: 1 }, 16),
@@ -40,9 +40,9 @@ describe('idempotent producers', () => {
   });
 
   it('get the offsets of the original for each of their last five batches, and nothing is appended', () => {
-    const log = newLog();
+    const log = createLog();
     const batches = [0, 3, 6, 9, 12, 15].map((sequence) => sequencedBatch({ id: 7 }, sequence, 3));
-    append(log, batchOf('before'), ...batches);
+    append(log, createBatch('before'), ...batches);
     const { sizeBytes } = log;
     batches.forEach((batch, index) => {
       const result = log.appendAsLeader(batch, 0, noon, 'client');
@@ -67,7 +67,7 @@ describe('idempotent producers', () => {
   });
 
   it('are told of gaps and of repetitions that are not exact', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(send(log, { id: 1 }, 0, 2), NONE);
     for (const [sequence, count] of [
       [3, 1],
@@ -86,7 +86,7 @@ describe('idempotent producers', () => {
   });
 
   it('start again from 0 with a new epoch, and are fenced with an old one', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(send(log, { id: 1 }, 0), NONE);
     assert.equal(send(log, { id: 1, epoch: 1 }, 1), OUT_OF_ORDER_SEQUENCE_NUMBER);
     assert.equal(send(log, { id: 1, epoch: 1 }, 0), NONE);
@@ -95,7 +95,7 @@ describe('idempotent producers', () => {
   });
 
   it('count on from 2^31-1 to 0, between batches and within one', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(send(log, { id: 1, epoch: 15 }, lastSequence), NONE);
     assert.equal(send(log, { id: 1, epoch: 15 }, 1), OUT_OF_ORDER_SEQUENCE_NUMBER);
     assert.equal(send(log, { id: 1, epoch: 15 }, 0), NONE);
@@ -106,14 +106,14 @@ describe('idempotent producers', () => {
   });
 
   it('are followed on replicas without checks: the leader has made them', () => {
-    const leader = newLog();
+    const leader = createLog();
     append(leader, sequencedBatch({ id: 1 }, 0));
     const [batch] = allBatches(leader);
-    const follower = newLog();
+    const follower = createLog();
     assert.ok(batch !== undefined);
     follower.appendAsFollower([batch]);
-    const other = newLog();
-    append(other, batchOf('x'), sequencedBatch({ id: 1 }, 5));
+    const other = createLog();
+    append(other, createBatch('x'), sequencedBatch({ id: 1 }, 5));
     const [, gap] = allBatches(other);
     assert.ok(gap !== undefined);
     follower.appendAsFollower([gap]);
@@ -122,7 +122,7 @@ describe('idempotent producers', () => {
   });
 
   it('are forgotten when they were silent for long, unless a transaction is open', () => {
-    const log = newLog({ producerIdExpirationMs: 1000 });
+    const log = createLog({ producerIdExpirationMs: 1000 });
     append(log, sequencedBatch({ id: 1 }, 0), sequencedBatch({ id: 2, transactional: true }, 0));
     log.enforceRetention(noon + 999, 0);
     assert.equal(log.producers.activeProducers().length, 2);
@@ -135,14 +135,14 @@ describe('idempotent producers', () => {
   });
 
   it('stay known when retention takes their records', () => {
-    const log = newLog();
+    const log = createLog();
     append(log, sequencedBatch({ id: 1 }, 0));
     log.advanceLogStartOffset(1);
     assert.equal(send(log, { id: 1 }, 5), OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
   it('are known after truncation by what is left', () => {
-    const log = newLog();
+    const log = createLog();
     append(log, sequencedBatch({ id: 1 }, 0), sequencedBatch({ id: 1 }, 1), sequencedBatch({ id: 2 }, 0));
     log.truncateTo(1);
     assert.deepEqual(
@@ -153,7 +153,7 @@ describe('idempotent producers', () => {
   });
 
   it('are limited in number: the one silent for longest goes first', () => {
-    const log = newLog();
+    const log = createLog();
     append(log, sequencedBatch({ id: 0, transactional: true }, 0));
     for (let id = 1; id <= 10_001; id++) {
       append(log, sequencedBatch({ id }, 0));
@@ -169,9 +169,9 @@ describe('idempotent producers', () => {
 
 describe('transactions in a log', () => {
   it('begin with the first transactional batch and end with a marker', () => {
-    const log = newLog();
-    const sender = { id: 1, epoch: 3, transactional: true };
-    append(log, batchOf('x'), sequencedBatch(sender, 0, 2), sequencedBatch(sender, 2));
+    const log = createLog();
+    const producer = { id: 1, epoch: 3, transactional: true };
+    append(log, createBatch('x'), sequencedBatch(producer, 0, 2), sequencedBatch(producer, 2));
     assert.ok(log.producers.hasOngoingTransaction(1, 3) && !log.producers.hasOngoingTransaction(1, 2));
     assert.deepEqual(log.producers.activeProducers(), [
       {
@@ -184,7 +184,7 @@ describe('transactions in a log', () => {
       },
     ]);
     assert.deepEqual([log.lastStableOffset(4), log.lastStableOffset(1), log.lastStableOffset(0)], [1, 1, 0]);
-    assert.equal(endTransaction(log, sender, 'commit', 15).lastOffset, 4);
+    assert.equal(endTransaction(log, producer, 'commit', 15).lastOffset, 4);
     assert.deepEqual(log.producers.activeProducers(), [
       {
         producerId: 1,
@@ -198,17 +198,21 @@ describe('transactions in a log', () => {
   });
 
   it('are unstable until the marker is below the high watermark', () => {
-    const log = newLog();
+    const log = createLog();
     append(log, sequencedBatch({ id: 1, transactional: true }, 0));
     endTransaction(log, { id: 1 }, 'commit');
-    append(log, batchOf('x'));
+    append(log, createBatch('x'));
     assert.deepEqual([log.lastStableOffset(1), log.lastStableOffset(2), log.lastStableOffset(3)], [0, 2, 3]);
   });
 
   it('leave the last stable offset at the earliest open one', () => {
-    const log = newLog();
-    const [a, b, c] = [1, 2, 3].map((id) => ({ id, transactional: true })) as [Sender, Sender, Sender];
-    append(log, sequencedBatch(a, 0), sequencedBatch(b, 0), batchOf('x'), sequencedBatch(c, 0));
+    const log = createLog();
+    const [a, b, c] = [1, 2, 3].map((id) => ({ id, transactional: true })) as [
+      TestProducer,
+      TestProducer,
+      TestProducer,
+    ];
+    append(log, sequencedBatch(a, 0), sequencedBatch(b, 0), createBatch('x'), sequencedBatch(c, 0));
     endTransaction(log, b, 'commit');
     assert.equal(log.lastStableOffset(5), 0);
     endTransaction(log, a, 'abort');
@@ -218,20 +222,20 @@ describe('transactions in a log', () => {
   });
 
   it('never leave it below the start of the log', () => {
-    const log = newLog();
-    append(log, sequencedBatch({ id: 1, transactional: true }, 0, 3), batchOf('x'));
+    const log = createLog();
+    append(log, sequencedBatch({ id: 1, transactional: true }, 0, 3), createBatch('x'));
     log.advanceLogStartOffset(2);
     assert.equal(log.lastStableOffset(4), 2);
   });
 
   it('refuse other records of the same producer', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(send(log, { id: 1, transactional: true }, 0), NONE);
     assert.equal(send(log, { id: 1 }, 1), INVALID_TXN_STATE);
   });
 
   it('fence by the marker: with its epoch, and with the epoch of the coordinator', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(send(log, { id: 1, transactional: true }, 0), NONE);
     assert.equal(endTransaction(log, { id: 1, epoch: 1 }, 'abort', 5).error, NONE);
     assert.equal(send(log, { id: 1, transactional: true }, 1), INVALID_PRODUCER_EPOCH);
@@ -242,7 +246,7 @@ describe('transactions in a log', () => {
   });
 
   it('may end where the producer is unknown, and still fence', () => {
-    const log = newLog();
+    const log = createLog();
     assert.equal(endTransaction(log, { id: 1, epoch: 2 }, 'commit').error, NONE);
     assert.equal(send(log, { id: 1, epoch: 0 }, 0), INVALID_PRODUCER_EPOCH);
     assert.equal(send(log, { id: 1, epoch: 2 }, 17), OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -250,20 +254,20 @@ describe('transactions in a log', () => {
   });
 
   it('keep sequences across a marker of the same epoch', () => {
-    const log = newLog();
-    const sender = { id: 1, transactional: true };
-    assert.equal(send(log, sender, 0, 2), NONE);
-    endTransaction(log, sender, 'commit');
-    assert.equal(send(log, sender, 0), OUT_OF_ORDER_SEQUENCE_NUMBER);
-    assert.equal(send(log, sender, 2), NONE);
+    const log = createLog();
+    const producer = { id: 1, transactional: true };
+    assert.equal(send(log, producer, 0, 2), NONE);
+    endTransaction(log, producer, 'commit');
+    assert.equal(send(log, producer, 0), OUT_OF_ORDER_SEQUENCE_NUMBER);
+    assert.equal(send(log, producer, 2), NONE);
   });
 
   it('list the aborted ones that a fetch overlaps', () => {
-    const log = newLog();
-    const [a, b] = [1, 2].map((id) => ({ id, transactional: true })) as [Sender, Sender];
+    const log = createLog();
+    const [a, b] = [1, 2].map((id) => ({ id, transactional: true })) as [TestProducer, TestProducer];
     append(log, sequencedBatch(a, 0), sequencedBatch(b, 0), sequencedBatch(a, 1));
     endTransaction(log, b, 'abort');
-    append(log, batchOf('x'));
+    append(log, createBatch('x'));
     endTransaction(log, a, 'abort');
     const abortedB = { producerId: 2, firstOffset: 1, lastOffset: 3, lastStableOffset: 0 };
     const abortedA = { producerId: 1, firstOffset: 0, lastOffset: 5, lastStableOffset: 6 };
@@ -286,7 +290,7 @@ describe('transactions at random', () => {
   });
 
   /** Stable offset and aborted transactions straight from the list of events; offset = index. */
-  const byDefinition = (events: readonly Event[], highWatermark: number) => {
+  const computeExpected = (events: readonly Event[], highWatermark: number) => {
     const open = new Map<number, number>();
     const aborted: string[] = [];
     let stable = highWatermark;
@@ -306,23 +310,23 @@ describe('transactions at random', () => {
   it('give the same stable offset and aborted list as their definition, on leader, follower and after truncation', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), fc.nat(100), fc.nat(100), (events, cut, watermark) => {
-        const leader = newLog({ segmentBytes: 700 });
+        const leader = createLog({ segmentBytes: 700 });
         const sequences = new Map<number, number>();
         for (const { id, kind } of events) {
-          const sender = { id, transactional: true };
+          const producer = { id, transactional: true };
           const sequence = sequences.get(id) ?? 0;
-          if (kind !== 'data') endTransaction(leader, sender, kind);
-          else append(leader, sequencedBatch(sender, sequence));
+          if (kind !== 'data') endTransaction(leader, producer, kind);
+          else append(leader, sequencedBatch(producer, sequence));
           if (kind === 'data') sequences.set(id, sequence + 1);
         }
-        const follower = newLog();
+        const follower = createLog();
         follower.appendAsFollower(allBatches(leader));
         const compare = (log: Log, history: readonly Event[]): void => {
           const highWatermark = Math.min(watermark, history.length);
-          const expected = byDefinition(history, highWatermark);
+          const expected = computeExpected(history, highWatermark);
           assert.equal(log.lastStableOffset(highWatermark), expected.stable);
-          const found = log.producers.abortedTransactions(0, history.length + 1);
-          const overlapping = found.map(
+          const transactions = log.producers.abortedTransactions(0, history.length + 1);
+          const overlapping = transactions.map(
             ({ producerId, firstOffset, lastOffset }) => `${producerId} ${firstOffset}-${lastOffset}`,
           );
           assert.deepEqual(overlapping, expected.aborted);

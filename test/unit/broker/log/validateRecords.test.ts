@@ -10,23 +10,23 @@ import { crc32c } from '../../../../src/protocol/crc32c.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import * as header from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { batchOf, newLog, noon, sequencedBatch } from './batches.ts';
+import { createBatch, createLog, noon, sequencedBatch } from './batches.ts';
 
 const marker = encodeEndTransactionMarker({ type: 'abort', coordinatorEpoch: 0 }, { id: 1, epoch: 0 }, noon);
-const at = (...timestamps: number[]): Buffer =>
+const batchAt = (...timestamps: number[]): Buffer =>
   encodeBatch({ records: timestamps.map((timestamp) => ({ key: null, value: null, timestamp })) });
 const withCrc = (batch: Buffer): Buffer => {
   header.writeCrc(batch, 0, crc32c(batch, header.crcStart));
   return batch;
 };
-const changed = (change: (batch: Buffer) => void): Buffer => {
-  const batch = batchOf('a', 'b');
+const modifiedBatch = (change: (batch: Buffer) => void): Buffer => {
+  const batch = createBatch('a', 'b');
   change(batch);
   return withCrc(batch);
 };
-const twoHours = 2 * 3600 * 1000;
+const twoHoursMs = 2 * 3600 * 1000;
 
-interface Case {
+interface ValidationCase {
   readonly description: string;
   readonly batch: Buffer;
   readonly error: keyof typeof errorCodes;
@@ -35,74 +35,78 @@ interface Case {
 }
 
 /** What Kafka 4.4 answers to each (ProduceRequest.validateRecords, UnifiedLog and LogValidator). */
-const cases: readonly Case[] = [
+const cases: readonly ValidationCase[] = [
   { description: 'empty input', batch: Buffer.alloc(0), error: 'INVALID_RECORD' },
-  { description: 'part of a batch', batch: batchOf('a').subarray(0, 65), error: 'INVALID_RECORD' },
-  { description: 'two batches', batch: Buffer.concat([batchOf('a'), batchOf('b')]), error: 'INVALID_RECORD' },
+  { description: 'part of a batch', batch: createBatch('a').subarray(0, 65), error: 'INVALID_RECORD' },
+  {
+    description: 'two batches',
+    batch: Buffer.concat([createBatch('a'), createBatch('b')]),
+    error: 'INVALID_RECORD',
+  },
   {
     description: 'two batches from a coordinator',
-    batch: Buffer.concat([batchOf('a'), batchOf('b')]),
+    batch: Buffer.concat([createBatch('a'), createBatch('b')]),
     error: 'NONE',
     origin: 'coordinator',
   },
   {
     description: 'an old message format',
-    batch: changed((batch) => batch.writeInt8(1, 16)),
+    batch: modifiedBatch((batch) => batch.writeInt8(1, 16)),
     error: 'INVALID_RECORD',
   },
   {
     description: 'a future message format',
-    batch: changed((batch) => batch.writeInt8(3, 16)),
+    batch: modifiedBatch((batch) => batch.writeInt8(3, 16)),
     error: 'CORRUPT_MESSAGE',
   },
   {
     description: 'a length smaller than the header',
-    batch: changed((batch) => header.writeBatchSize(batch, 0, 50)),
+    batch: modifiedBatch((batch) => header.writeBatchSize(batch, 0, 50)),
     error: 'CORRUPT_MESSAGE',
   },
   {
     description: 'a base offset that is not 0',
-    batch: changed((batch) => header.writeBaseOffset(batch, 0, 1)),
+    batch: modifiedBatch((batch) => header.writeBaseOffset(batch, 0, 1)),
     error: 'INVALID_RECORD',
   },
   {
     description: 'a base offset from the Raft leader',
-    batch: changed((batch) => header.writeBaseOffset(batch, 0, 1)),
+    batch: modifiedBatch((batch) => header.writeBaseOffset(batch, 0, 1)),
     error: 'NONE',
     origin: 'raft',
   },
   {
     description: 'a batch over max.message.bytes',
-    batch: batchOf('x'.repeat(1000)),
+    batch: createBatch('x'.repeat(1000)),
     error: 'MESSAGE_TOO_LARGE',
     configs: { maxMessageBytes: 1000 },
   },
   {
     description: 'a batch over max.message.bytes from the Raft leader',
-    batch: batchOf('x'.repeat(1000)),
+    batch: createBatch('x'.repeat(1000)),
     error: 'NONE',
     configs: { maxMessageBytes: 1000 },
     origin: 'raft',
   },
   {
     description: 'a batch over segment.bytes',
-    batch: batchOf('x'.repeat(1000)),
+    batch: createBatch('x'.repeat(1000)),
     error: 'RECORD_LIST_TOO_LARGE',
     configs: { segmentBytes: 1000 },
   },
   {
     description: 'fewer records than offsets',
-    batch: changed((batch) => header.writeCounts(batch, 0, 2, 2)),
+    batch: modifiedBatch((batch) => header.writeCounts(batch, 0, 2, 2)),
     error: 'INVALID_RECORD',
   },
   {
     description: 'no records',
-    batch: changed((batch) => header.writeCounts(batch, 0, -1, 0)),
+    batch: modifiedBatch((batch) => header.writeCounts(batch, 0, -1, 0)),
     error: 'INVALID_RECORD',
   },
   {
     description: 'a negative number of records',
-    batch: changed((batch) => header.writeCounts(batch, 0, -5, -4)),
+    batch: modifiedBatch((batch) => header.writeCounts(batch, 0, -5, -4)),
     error: 'INVALID_RECORD',
   },
   { description: 'a control batch from a client', batch: marker, error: 'INVALID_RECORD' },
@@ -114,36 +118,41 @@ const cases: readonly Case[] = [
   },
   {
     description: 'a producer id of 2^62',
-    batch: changed((batch) => batch.writeInt32BE(0x40000000, 43)),
+    batch: modifiedBatch((batch) => batch.writeInt32BE(0x40000000, 43)),
     error: 'INVALID_RECORD',
   },
   {
     description: 'a codec that does not exist',
-    batch: changed((batch) => header.writeAttributes(batch, 0, 6)),
+    batch: modifiedBatch((batch) => header.writeAttributes(batch, 0, 6)),
     error: 'UNSUPPORTED_COMPRESSION_TYPE',
   },
   {
     description: 'a timestamp too far in the future',
-    batch: at(noon, noon + twoHours),
+    batch: batchAt(noon, noon + twoHoursMs),
     error: 'INVALID_TIMESTAMP',
   },
   {
     description: 'the latest allowed timestamp',
-    batch: at(noon + twoHours),
+    batch: batchAt(noon + twoHoursMs),
     error: 'NONE',
-    configs: { messageTimestampAfterMaxMs: twoHours },
+    configs: { messageTimestampAfterMaxMs: twoHoursMs },
   },
   {
     description: 'a timestamp too far in the past',
-    batch: at(noon - twoHours, noon),
+    batch: batchAt(noon - twoHoursMs, noon),
     error: 'INVALID_TIMESTAMP',
-    configs: { messageTimestampBeforeMaxMs: twoHours - 1 },
+    configs: { messageTimestampBeforeMaxMs: twoHoursMs - 1 },
   },
-  { description: 'a very old timestamp by default', batch: at(0), error: 'NONE' },
-  { description: 'no timestamp', batch: at(-1), error: 'NONE', configs: { messageTimestampBeforeMaxMs: 1 } },
+  { description: 'a very old timestamp by default', batch: batchAt(0), error: 'NONE' },
+  {
+    description: 'no timestamp',
+    batch: batchAt(-1),
+    error: 'NONE',
+    configs: { messageTimestampBeforeMaxMs: 1 },
+  },
   {
     description: 'any timestamp with LogAppendTime',
-    batch: at(noon + twoHours),
+    batch: batchAt(noon + twoHoursMs),
     error: 'NONE',
     configs: { messageTimestampType: 'LogAppendTime' },
   },
@@ -158,7 +167,7 @@ const cases: readonly Case[] = [
 describe('validation of records', () => {
   for (const { description, batch, error, configs = {}, origin = 'client' } of cases) {
     it(`answers ${error} to ${what}`, () => {
-      const log = newLog(configs);
+      const log = createLog(configs);
       const result = log.appendAsLeader(batch, 0, noon, origin);
       assert.equal(result.error, errorCodes[error], result.errorMessage);
       assert.equal(log.logEndOffset > 0, error === 'NONE');
@@ -167,12 +176,12 @@ describe('validation of records', () => {
   }
 
   it('notices every changed bit that the CRC covers', () => {
-    const batch = batchOf('some value');
+    const batch = createBatch('some value');
     for (let bit = header.crcStart * 8; bit < batch.length * 8; bit++) {
       const damaged = Buffer.from(batch);
       damaged[bit >> 3] = (damaged[bit >> 3] ?? 0) ^ (1 << (bit & 7));
       assert.equal(
-        newLog().appendAsLeader(damaged, 0, noon, 'client').error,
+        createLog().appendAsLeader(damaged, 0, noon, 'client').error,
         errorCodes.CORRUPT_MESSAGE,
         `bit ${bit}`,
       );
@@ -188,7 +197,7 @@ describe('validation of records', () => {
         (changes, fixCrc) => {
           const mutated = Buffer.from(batch);
           for (const [position, byte] of changes) mutated[position] = byte;
-          const log = newLog({ cleanupPolicy: ['compact'] });
+          const log = createLog({ cleanupPolicy: ['compact'] });
           const { error, bytes } = log.appendAsLeader(fixCrc ? withCrc(mutated) : mutated, 0, noon, 'client');
           assert.equal(log.sizeBytes, bytes);
           assert.equal(error === 0, bytes > 0);
@@ -199,7 +208,7 @@ describe('validation of records', () => {
   });
 
   it('takes LogAppendTime that a producer set as CreateTime, where the topic says so', () => {
-    const log = newLog();
+    const log = createLog();
     const batch = encodeBatch({ records: [{ key: null, value: null }], logAppendTime: noon });
     assert.equal(log.appendAsLeader(batch, 0, noon, 'client').error, 0);
     const [stored] = log.read(0, 1000, 1, true).records;
@@ -215,7 +224,7 @@ describe('validation on compacted topics', () => {
   ];
   for (const codec of [undefined, 1, 2, 3, 4] as const) {
     it(`refuses records without a key, ${codec === undefined ? 'uncompressed' : `with codec ${codec}`}`, () => {
-      const { configs } = newLog({ cleanupPolicy: ['compact'] });
+      const { configs } = createLog({ cleanupPolicy: ['compact'] });
       const log = new Log({ configs, host: new LogHost({ compression: codecs }) });
       const options = codec === undefined ? {} : { codec, compression: codecs };
       const result = log.appendAsLeader(encodeBatch({ records, ...options }), 0, noon, 'client');
@@ -234,7 +243,8 @@ describe('validation on compacted topics', () => {
 
   it('lets transaction markers pass', () => {
     assert.equal(
-      newLog({ cleanupPolicy: ['compact', 'delete'] }).appendAsLeader(marker, 0, noon, 'coordinator').error,
+      createLog({ cleanupPolicy: ['compact', 'delete'] }).appendAsLeader(marker, 0, noon, 'coordinator')
+        .error,
       0,
     );
   });

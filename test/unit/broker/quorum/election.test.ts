@@ -8,16 +8,16 @@ import { QuorumHarness, timeouts } from './quorumHarness.ts';
 
 describe('election', () => {
   it('begins after a random time without a leader, between one and two election timeouts', () => {
-    for (const [random, wait] of [
+    for (const [random, waitMs] of [
       [0, 100],
       [0.5, 150],
       [0.99, 199],
     ] as const) {
       const harness = new QuorumHarness({ random: () => random }).start();
-      harness.pass(wait - 1);
-      assert.deepEqual(harness.sent(), []);
-      harness.pass(1);
-      assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
+      harness.advance(waitMs - 1);
+      assert.deepEqual(harness.drainSent(), []);
+      harness.advance(1);
+      assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
       assert.equal(harness.node.epoch, 0, 'a pre-vote does not start a new epoch');
       assert.equal(harness.saved, undefined);
     }
@@ -25,48 +25,51 @@ describe('election', () => {
 
   it('goes from pre-vote to vote to leadership with a majority each, saving before it asks', () => {
     const harness = new QuorumHarness().start();
-    harness.pass(100);
-    harness.answerVote(true);
+    harness.advance(100);
+    harness.respondToVote(true);
     assert.deepEqual(harness.saved, { epoch: 1, votedId: 1, leaderId: -1 });
-    harness.take('Vote');
+    harness.takeRequest('Vote');
     assert.equal(harness.node.isLeader, false);
-    harness.answerVote(true);
+    harness.respondToVote(true);
     assert.equal(harness.node.isLeader, true);
     assert.equal(harness.node.leaderId, 1);
     assert.deepEqual(harness.saved, { epoch: 1, votedId: 1, leaderId: 1 });
-    assert.deepEqual(harness.sent(), ['3: Vote', '2: BeginQuorumEpoch', '3: BeginQuorumEpoch']);
+    assert.deepEqual(harness.drainSent(), ['3: Vote', '2: BeginQuorumEpoch', '3: BeginQuorumEpoch']);
   });
 
   it('of a single voter is won before start returns', () => {
     const harness = new QuorumHarness({ voters: [1] }).start();
     assert.equal(harness.node.isLeader, true);
     assert.deepEqual([harness.node.epoch, harness.node.highWatermark, harness.node.logEndOffset], [1, 1, 1]);
-    assert.deepEqual(harness.heard, ['leader 1 epoch 1']);
-    harness.pass(100_000);
+    assert.deepEqual(harness.events, ['leader 1 epoch 1']);
+    harness.advance(100_000);
     assert.equal(harness.node.isLeader, true, 'it stays leader without other voters');
-    const again = new QuorumHarness({
+    const restarted = new QuorumHarness({
       voters: [1],
       saved: { epoch: 1, votedId: 1, leaderId: 1 },
       logEpochs: [1],
     });
-    again.start();
-    assert.deepEqual([again.node.epoch, again.node.isLeader, again.node.highWatermark], [2, true, 2]);
-    assert.deepEqual(again.heard, ['0@1 record 0', 'leader 1 epoch 2']);
+    restarted.start();
+    assert.deepEqual(
+      [restarted.node.epoch, restarted.node.isLeader, restarted.node.highWatermark],
+      [2, true, 2],
+    );
+    assert.deepEqual(restarted.events, ['0@1 record 0', 'leader 1 epoch 2']);
   });
 
   it('asks again a voter whose answer was lost', () => {
     const harness = new QuorumHarness().start();
-    harness.pass(100);
-    harness.take('Vote').reply(undefined);
-    harness.sent();
-    harness.pass(timeouts.retryBackoff);
-    assert.deepEqual(harness.sent(), ['2: PreVote']);
+    harness.advance(100);
+    harness.takeRequest('Vote').reply(undefined);
+    harness.drainSent();
+    harness.advance(timeouts.retryBackoff);
+    assert.deepEqual(harness.drainSent(), ['2: PreVote']);
   });
 
   it('does not count a voter twice', () => {
     const harness = new QuorumHarness({ voters: [1, 2, 3, 4, 5] }).start();
-    harness.pass(100);
-    const { reply } = harness.take('Vote');
+    harness.advance(100);
+    const { reply } = harness.takeRequest('Vote');
     const granted = voteResponse({ leaderId: -1, epoch: 0 }, errorCodes.NONE, true);
     reply(granted);
     reply(granted);
@@ -75,45 +78,45 @@ describe('election', () => {
 
   it('that a majority does not want is given up: back to the known leader, or to waiting', () => {
     const following = new QuorumHarness().start().becomeFollower(2, 3);
-    following.pass(timeouts.fetchTimeout);
-    assert.deepEqual(following.sent(), ['2: Fetch', '2: PreVote', '3: PreVote']);
-    following.pass(timeouts.electionTimeout);
-    assert.deepEqual(following.sent(), ['2: Fetch'], 'it tries the leader again');
+    following.advance(timeouts.fetchTimeout);
+    assert.deepEqual(following.drainSent(), ['2: Fetch', '2: PreVote', '3: PreVote']);
+    following.advance(timeouts.electionTimeout);
+    assert.deepEqual(following.drainSent(), ['2: Fetch'], 'it tries the leader again');
     assert.equal(following.node.epoch, 3, 'the epoch is unchanged');
 
     const waiting = new QuorumHarness().start();
-    waiting.pass(100);
-    waiting.answerVote(false);
-    waiting.answerVote(false);
-    assert.deepEqual(waiting.sent(), []);
-    waiting.pass(99);
-    assert.deepEqual(waiting.sent(), []);
-    waiting.pass(1);
-    assert.deepEqual(waiting.sent(), ['2: PreVote', '3: PreVote']);
+    waiting.advance(100);
+    waiting.respondToVote(false);
+    waiting.respondToVote(false);
+    assert.deepEqual(waiting.drainSent(), []);
+    waiting.advance(99);
+    assert.deepEqual(waiting.drainSent(), []);
+    waiting.advance(1);
+    assert.deepEqual(waiting.drainSent(), ['2: PreVote', '3: PreVote']);
   });
 
   it('that is lost as candidate pauses at random, then asks for pre-votes first', () => {
     const harness = new QuorumHarness({ random: () => 0.5 }).start();
-    harness.pass(150);
-    harness.answerVote(true);
-    harness.take('Vote');
-    harness.answerVote(false);
-    harness.answerVote(false);
-    assert.deepEqual(harness.sent(), []);
-    harness.pass(50);
-    assert.deepEqual(harness.sent(), []);
-    harness.pass(1);
-    assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
+    harness.advance(150);
+    harness.respondToVote(true);
+    harness.takeRequest('Vote');
+    harness.respondToVote(false);
+    harness.respondToVote(false);
+    assert.deepEqual(harness.drainSent(), []);
+    harness.advance(50);
+    assert.deepEqual(harness.drainSent(), []);
+    harness.advance(1);
+    assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
     assert.equal(harness.node.epoch, 1);
   });
 
   it('ends when someone else has won', () => {
     const harness = new QuorumHarness().start();
-    harness.pass(100);
-    harness.answerVote(true);
-    harness.take('Vote');
+    harness.advance(100);
+    harness.respondToVote(true);
+    harness.takeRequest('Vote');
     harness
-      .take('Vote')
+      .takeRequest('Vote')
       .reply(voteResponse({ leaderId: 3, epoch: 4 }, errorCodes.FENCED_LEADER_EPOCH, false));
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [3, 4]);
     assert.deepEqual(harness.saved, { epoch: 4, votedId: -1, leaderId: 3 });
@@ -121,21 +124,21 @@ describe('election', () => {
 
   it('heeds no answer to a question of an earlier role', () => {
     const harness = new QuorumHarness().start();
-    harness.pass(100);
-    const early = harness.take('Vote');
+    harness.advance(100);
+    const staleRequest = harness.takeRequest('Vote');
     harness.becomeFollower(2, 1);
-    early.reply(voteResponse({ leaderId: -1, epoch: 0 }, errorCodes.NONE, true));
+    staleRequest.reply(voteResponse({ leaderId: -1, epoch: 0 }, errorCodes.NONE, true));
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [2, 1]);
   });
 
   it('is not put off for ever by epochs that rise without a leader', () => {
     const harness = new QuorumHarness().start();
-    harness.pass(60);
+    harness.advance(60);
     harness.vote({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 }, preVote: true });
-    harness.pass(39);
-    assert.deepEqual(harness.sent(), []);
-    harness.pass(1);
-    assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
+    harness.advance(39);
+    assert.deepEqual(harness.drainSent(), []);
+    harness.advance(1);
+    assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
   });
 });
 
@@ -144,9 +147,9 @@ describe('a restarted node', () => {
     const harness = new QuorumHarness({ saved: { epoch: 6, votedId: 1, leaderId: 1 } }).start();
     assert.equal(harness.node.isLeader, false);
     assert.equal(harness.node.leaderId, -1);
-    assert.deepEqual(harness.sent(), ['2: EndQuorumEpoch', '3: EndQuorumEpoch']);
+    assert.deepEqual(harness.drainSent(), ['2: EndQuorumEpoch', '3: EndQuorumEpoch']);
     assert.equal(harness.vote({ from: 2, epoch: 6, log: { offset: 9, epoch: 5 } }).voteGranted, false);
-    harness.pass(100);
+    harness.advance(100);
     assert.equal(harness.node.epoch, 7);
     assert.deepEqual(harness.saved, { epoch: 7, votedId: -1, leaderId: -1 });
   });
@@ -156,10 +159,10 @@ describe('a restarted node', () => {
       saved: { epoch: 6, votedId: 3, leaderId: 3 },
       logEpochs: [5, 6],
     }).start();
-    const { to, body } = harness.take('Fetch');
-    const asked = body.topics[0]?.partitions[0];
+    const { to, body } = harness.takeRequest('Fetch');
+    const partition = body.topics[0]?.partitions[0];
     assert.deepEqual(
-      [to, asked?.currentLeaderEpoch, asked?.fetchOffset, asked?.lastFetchedEpoch],
+      [to, partition?.currentLeaderEpoch, partition?.fetchOffset, partition?.lastFetchedEpoch],
       [3, 6, 2, 6],
     );
     assert.equal(body.replicaState.replicaId, 1);
@@ -171,7 +174,7 @@ describe('a restarted node', () => {
       logEpochs: [1, 4],
     }).start();
     assert.deepEqual([harness.node.epoch, harness.node.leaderId], [4, -1]);
-    assert.deepEqual(harness.sent(), []);
+    assert.deepEqual(harness.drainSent(), []);
   });
 
   it('does not follow itself, whatever the others still believe', () => {
@@ -182,7 +185,7 @@ describe('a restarted node', () => {
         partitions: [{ partitionIndex: 0, errorCode: 0, leaderId: 1, leaderEpoch: 6 }],
       },
     ];
-    harness.take('EndQuorumEpoch').reply({ errorCode: 0, topics });
+    harness.takeRequest('EndQuorumEpoch').reply({ errorCode: 0, topics });
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [-1, 6]);
   });
 });

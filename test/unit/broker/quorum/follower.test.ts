@@ -5,17 +5,17 @@ import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
 import { fetchResponse } from '../../../../src/broker/quorum/messages.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { batchesOf, QuorumHarness, timeouts } from './quorumHarness.ts';
+import { createEpochBatches, QuorumHarness, timeouts } from './quorumHarness.ts';
 
 const leader = { leaderId: 2, epoch: 5 };
 
-function follower(logEpochs: readonly number[] = []): QuorumHarness {
+function startFollower(logEpochs: readonly number[] = []): QuorumHarness {
   const saved = { epoch: 5, votedId: -1, leaderId: 2 };
   return new QuorumHarness({ logEpochs, saved }).start();
 }
 
 /** Epoch of each record in the log. */
-function epochsOf(harness: QuorumHarness): readonly (number | undefined)[] {
+function recordEpochs(harness: QuorumHarness): readonly (number | undefined)[] {
   return Array.from({ length: harness.node.logEndOffset }, (_, offset) =>
     harness.log.epochs.epochForOffset(offset),
   );
@@ -23,26 +23,31 @@ function epochsOf(harness: QuorumHarness): readonly (number | undefined)[] {
 
 describe('a follower', () => {
   it('appends what it fetches, learns the high watermark with it, and fetches on from there', () => {
-    const harness = follower([1]);
-    harness.answerFetch(leader, { records: batchesOf([1, 5], 1), highWatermark: 2 });
-    assert.deepEqual(epochsOf(harness), [1, 1, 5]);
+    const harness = startFollower([1]);
+    harness.respondToFetch(leader, { records: createEpochBatches([1, 5], 1), highWatermark: 2 });
+    assert.deepEqual(recordEpochs(harness), [1, 1, 5]);
     assert.equal(harness.node.highWatermark, 2);
-    assert.deepEqual(harness.heard, ['leader 2 epoch 5', '0@1 record 0', '1@1 record 1']);
-    const asked = harness.take('Fetch').body.topics[0]?.partitions[0];
+    assert.deepEqual(harness.events, ['leader 2 epoch 5', '0@1 record 0', '1@1 record 1']);
+    const partition = harness.takeRequest('Fetch').body.topics[0]?.partitions[0];
     assert.deepEqual(
-      [asked?.fetchOffset, asked?.lastFetchedEpoch, asked?.highWatermark, asked?.currentLeaderEpoch],
+      [
+        partition?.fetchOffset,
+        partition?.lastFetchedEpoch,
+        partition?.highWatermark,
+        partition?.currentLeaderEpoch,
+      ],
       [3, 5, 2, 5],
     );
   });
 
   it('never counts as committed what it does not have', () => {
-    const harness = follower();
-    harness.answerFetch(leader, { records: batchesOf([1]), highWatermark: 7 });
+    const harness = startFollower();
+    harness.respondToFetch(leader, { records: createEpochBatches([1]), highWatermark: 7 });
     assert.equal(harness.node.highWatermark, 1);
-    harness.answerFetch(leader, { records: batchesOf([1], 1), highWatermark: 7 });
+    harness.respondToFetch(leader, { records: createEpochBatches([1], 1), highWatermark: 7 });
     assert.equal(harness.node.highWatermark, 2);
-    harness.answerFetch(leader, { highWatermark: -1 });
-    harness.answerFetch(leader, { highWatermark: 0 });
+    harness.respondToFetch(leader, { highWatermark: -1 });
+    harness.respondToFetch(leader, { highWatermark: 0 });
     assert.equal(harness.node.highWatermark, 2, 'the high watermark never decreases');
   });
 
@@ -58,81 +63,87 @@ describe('a follower', () => {
       [[1, 1, 3, 3], { epoch: 3, endOffset: 3 }, [1, 1, 3]],
       [[2, 2], { epoch: 1, endOffset: 5 }, []],
     ];
-    for (const [ours, divergingEpoch, kept] of cases) {
-      const harness = follower(ours);
-      harness.answerFetch(leader, { divergingEpoch });
-      assert.deepEqual(epochsOf(harness), kept);
-      const asked = harness.take('Fetch').body.topics[0]?.partitions[0];
-      assert.deepEqual([asked?.fetchOffset, asked?.lastFetchedEpoch], [kept.length, kept.at(-1) ?? 0]);
+    for (const [localEpochs, divergingEpoch, remaining] of cases) {
+      const harness = startFollower(localEpochs);
+      harness.respondToFetch(leader, { divergingEpoch });
+      assert.deepEqual(recordEpochs(harness), remaining);
+      const partition = harness.takeRequest('Fetch').body.topics[0]?.partitions[0];
+      assert.deepEqual(
+        [partition?.fetchOffset, partition?.lastFetchedEpoch],
+        [remaining.length, remaining.at(-1) ?? 0],
+      );
     }
   });
 
   it('stops the cluster rather than lose committed records', () => {
-    const harness = follower();
-    harness.answerFetch(leader, { records: batchesOf([1, 1]), highWatermark: 2 });
-    const lies = (): void => harness.answerFetch(leader, { divergingEpoch: { epoch: 1, endOffset: 1 } });
-    assert.throws(lies, InvariantError);
+    const harness = startFollower();
+    harness.respondToFetch(leader, { records: createEpochBatches([1, 1]), highWatermark: 2 });
+    const truncateCommitted = (): void =>
+      harness.respondToFetch(leader, { divergingEpoch: { epoch: 1, endOffset: 1 } });
+    assert.throws(truncateCommitted, InvariantError);
   });
 
   it('tries again after a pause when a fetch fails', () => {
     const failures: readonly ((harness: QuorumHarness) => void)[] = [
-      (harness) => harness.take('Fetch').reply(undefined),
-      (harness) => harness.answerFetch(leader, { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER }),
+      (harness) => harness.takeRequest('Fetch').reply(undefined),
+      (harness) => harness.respondToFetch(leader, { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER }),
     ];
     for (const fail of failures) {
-      const harness = follower();
+      const harness = startFollower();
       fail(harness);
-      harness.pass(timeouts.retryBackoff - 1);
-      assert.deepEqual(harness.sent(), []);
-      harness.pass(1);
-      assert.deepEqual(harness.sent(), ['2: Fetch']);
+      harness.advance(timeouts.retryBackoff - 1);
+      assert.deepEqual(harness.drainSent(), []);
+      harness.advance(1);
+      assert.deepEqual(harness.drainSent(), ['2: Fetch']);
     }
   });
 
   it('stands for election when the leader does not answer for a fetch timeout', () => {
-    const harness = follower();
-    harness.pass(150);
-    harness.answerFetch(leader);
-    harness.pass(timeouts.fetchTimeout - 1);
-    assert.deepEqual(harness.sent(), ['2: Fetch']);
-    harness.pass(1);
-    assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
+    const harness = startFollower();
+    harness.advance(150);
+    harness.respondToFetch(leader);
+    harness.advance(timeouts.fetchTimeout - 1);
+    assert.deepEqual(harness.drainSent(), ['2: Fetch']);
+    harness.advance(1);
+    assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
     assert.equal(harness.node.leaderId, 2, 'it still knows the last leader');
   });
 
   it('stands for election in its turn when the connection to its leader breaks', () => {
-    for (const [nodeId, turn] of [
+    for (const [nodeId, delayMs] of [
       [1, 0],
       [3, timeouts.retryBackoff],
     ] as const) {
       const harness = new QuorumHarness({ nodeId, saved: { epoch: 5, votedId: -1, leaderId: 2 } }).start();
-      harness.answerFetch(leader);
-      harness.take('Fetch').reply(undefined);
-      harness.pass(turn);
-      assert.deepEqual(harness.sent().toSorted(), ['2: PreVote', `${4 - nodeId}: PreVote`].toSorted());
+      harness.respondToFetch(leader);
+      harness.takeRequest('Fetch').reply(undefined);
+      harness.advance(delayMs);
+      assert.deepEqual(harness.drainSent().toSorted(), ['2: PreVote', `${4 - nodeId}: PreVote`].toSorted());
     }
   });
 
   it('waits for a leader that has never answered', () => {
-    const harness = follower();
-    harness.take('Fetch').reply(undefined);
-    harness.pass(timeouts.fetchTimeout - 1);
-    assert.deepEqual(harness.sent(), ['2: Fetch']);
+    const harness = startFollower();
+    harness.takeRequest('Fetch').reply(undefined);
+    harness.advance(timeouts.fetchTimeout - 1);
+    assert.deepEqual(harness.drainSent(), ['2: Fetch']);
   });
 
   it('follows who leads now when the old leader says so', () => {
-    const harness = follower();
-    harness.answerFetch({ leaderId: 3, epoch: 6 }, { errorCode: errorCodes.FENCED_LEADER_EPOCH });
+    const harness = startFollower();
+    harness.respondToFetch({ leaderId: 3, epoch: 6 }, { errorCode: errorCodes.FENCED_LEADER_EPOCH });
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [3, 6]);
-    assert.deepEqual(harness.sent(), ['3: Fetch']);
+    assert.deepEqual(harness.drainSent(), ['3: Fetch']);
     assert.deepEqual(harness.saved, { epoch: 6, votedId: -1, leaderId: 3 });
   });
 
   it('takes no records from an answer of an older epoch', () => {
-    const harness = follower();
-    const old = harness.take('Fetch');
+    const harness = startFollower();
+    const staleRequest = harness.takeRequest('Fetch');
     harness.becomeFollower(2, 6);
-    old.reply(fetchResponse(leader, { errorCode: 0, highWatermark: 1, records: batchesOf([5]) }));
+    staleRequest.reply(
+      fetchResponse(leader, { errorCode: 0, highWatermark: 1, records: createEpochBatches([5]) }),
+    );
     assert.equal(harness.node.logEndOffset, 0);
   });
 });
@@ -140,26 +151,30 @@ describe('a follower', () => {
 describe('BeginQuorumEpoch', () => {
   it('makes a follower, and is saved', () => {
     const harness = new QuorumHarness().start();
-    const answer = harness.begin(3, 4);
-    assert.deepEqual(answer, { partitionIndex: 0, errorCode: 0, leaderId: 3, leaderEpoch: 4 });
+    const response = harness.beginQuorumEpoch(3, 4);
+    assert.deepEqual(response, { partitionIndex: 0, errorCode: 0, leaderId: 3, leaderEpoch: 4 });
     assert.deepEqual(harness.saved, { epoch: 4, votedId: -1, leaderId: 3 });
-    assert.deepEqual(harness.sent(), ['3: Fetch']);
-    assert.equal(harness.begin(3, 4).errorCode, 0, 'a repeated request changes nothing');
-    assert.deepEqual(harness.sent(), []);
+    assert.deepEqual(harness.drainSent(), ['3: Fetch']);
+    assert.equal(harness.beginQuorumEpoch(3, 4).errorCode, 0, 'a repeated request changes nothing');
+    assert.deepEqual(harness.drainSent(), []);
   });
 
   it('is fenced when its epoch is old, and refused from elsewhere', () => {
-    const harness = follower();
-    assert.equal(harness.begin(2, 4).errorCode, errorCodes.FENCED_LEADER_EPOCH);
-    assert.equal(harness.begin(9, 6).errorCode, errorCodes.INCONSISTENT_VOTER_SET);
-    assert.equal(harness.begin(3, 5).errorCode, errorCodes.INVALID_REQUEST, 'an epoch has one leader');
+    const harness = startFollower();
+    assert.equal(harness.beginQuorumEpoch(2, 4).errorCode, errorCodes.FENCED_LEADER_EPOCH);
+    assert.equal(harness.beginQuorumEpoch(9, 6).errorCode, errorCodes.INCONSISTENT_VOTER_SET);
+    assert.equal(
+      harness.beginQuorumEpoch(3, 5).errorCode,
+      errorCodes.INVALID_REQUEST,
+      'an epoch has one leader',
+    );
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [2, 5]);
-    assert.equal(harness.begin(3, 6, 2).errorCode, errorCodes.INVALID_VOTER_KEY);
+    assert.equal(harness.beginQuorumEpoch(3, 6, 2).errorCode, errorCodes.INVALID_VOTER_KEY);
   });
 
   it('keeps the vote given in that epoch', () => {
     const harness = new QuorumHarness({ saved: { epoch: 4, votedId: 2, leaderId: -1 } }).start();
-    harness.begin(3, 4);
+    harness.beginQuorumEpoch(3, 4);
     assert.deepEqual(harness.saved, { epoch: 4, votedId: 2, leaderId: 3 });
   });
 });
@@ -171,22 +186,22 @@ describe('EndQuorumEpoch', () => {
       [[3, 1], 50],
       [[3], 100],
     ] as const;
-    for (const [successors, wait] of waits) {
-      const harness = follower();
-      harness.answerFetch(leader);
-      assert.equal(harness.end(2, 5, successors).errorCode, 0);
-      harness.sent();
-      if (wait > 0) harness.pass(wait - 1);
-      assert.deepEqual(harness.sent(), []);
-      harness.pass(1);
-      assert.deepEqual(harness.sent(), ['2: PreVote', '3: PreVote']);
+    for (const [successors, waitMs] of waits) {
+      const harness = startFollower();
+      harness.respondToFetch(leader);
+      assert.equal(harness.endQuorumEpoch(2, 5, successors).errorCode, 0);
+      harness.drainSent();
+      if (waitMs > 0) harness.advance(waitMs - 1);
+      assert.deepEqual(harness.drainSent(), []);
+      harness.advance(1);
+      assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
     }
   });
 
   it('releases followers from their loyalty', () => {
-    const harness = follower();
-    harness.answerFetch(leader);
-    harness.end(2, 5, [3, 1]);
+    const harness = startFollower();
+    harness.respondToFetch(leader);
+    harness.endQuorumEpoch(2, 5, [3, 1]);
     assert.equal(
       harness.vote({ from: 3, epoch: 5, log: { offset: 0, epoch: 0 }, preVote: true }).voteGranted,
       true,
@@ -194,10 +209,10 @@ describe('EndQuorumEpoch', () => {
   });
 
   it('is fenced when its epoch is old', () => {
-    const harness = follower();
-    assert.equal(harness.end(2, 4, [1]).errorCode, errorCodes.FENCED_LEADER_EPOCH);
-    harness.sent();
-    harness.pass(timeouts.fetchTimeout - 1);
-    assert.deepEqual(harness.sent(), []);
+    const harness = startFollower();
+    assert.equal(harness.endQuorumEpoch(2, 4, [1]).errorCode, errorCodes.FENCED_LEADER_EPOCH);
+    harness.drainSent();
+    harness.advance(timeouts.fetchTimeout - 1);
+    assert.deepEqual(harness.drainSent(), []);
   });
 });

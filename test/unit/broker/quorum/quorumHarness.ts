@@ -48,7 +48,7 @@ export interface HarnessOptions {
   readonly random?: () => number;
 }
 
-interface Sent {
+interface SentRequest {
   readonly to: number;
   readonly request: QuorumRequest;
   readonly reply: (response: unknown) => void;
@@ -56,7 +56,7 @@ interface Sent {
 
 type PartitionOf<Response extends { topics: readonly { partitions: readonly unknown[] }[] }> =
   Response['topics'][number]['partitions'][number];
-export type FetchAnswer = FetchResponse['responses'][number]['partitions'][number];
+export type FetchPartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
 /** Elections take 100 to 200 ms, a silent leader is given up after 200, a leader gives up after 300. */
 export const timeouts = quorumTimeouts(100, 200);
@@ -68,16 +68,16 @@ export class QuorumHarness {
   readonly snapshots = new SnapshotStore();
   readonly node: QuorumNode;
   /** What the listener heard, in order. */
-  readonly heard: string[] = [];
+  readonly events: string[] = [];
   saved: ElectionState | undefined;
-  #sent: Sent[] = [];
+  #sent: SentRequest[] = [];
 
   constructor(options: HarnessOptions = {}) {
     const { nodeId = 1, voters = [1, 2, 3], logEpochs = [], random = () => 0 } = options;
     const { fetchMaxBytes = 1024 * 1024 } = options;
     if (options.snapshot !== undefined) this.snapshots.add(options.snapshot);
     this.saved = options.saved;
-    this.log = logOf(logEpochs);
+    this.log = createEpochLog(logEpochs);
     this.node = new QuorumNode({
       nodeId,
       voters,
@@ -100,14 +100,14 @@ export class QuorumHarness {
       listener: {
         handleCommit: (batches) => {
           for (const { baseOffset, epoch, records } of batches) {
-            this.heard.push(`${baseOffset}@${epoch} ${records.map((record) => Buffer.from(record))}`);
+            this.events.push(`${baseOffset}@${epoch} ${records.map((record) => Buffer.from(record))}`);
           }
         },
         handleLoadSnapshot: (snapshot) => {
           const { records } = decodeSnapshot(snapshot);
-          this.heard.push(`snapshot ${snapshot.offset}@${snapshot.epoch} ${records.map(String)}`);
+          this.events.push(`snapshot ${snapshot.offset}@${snapshot.epoch} ${records.map(String)}`);
         },
-        handleLeaderChange: (leaderId, epoch) => this.heard.push(`leader ${leaderId} epoch ${epoch}`),
+        handleLeaderChange: (leaderId, epoch) => this.events.push(`leader ${leaderId} epoch ${epoch}`),
       },
     });
   }
@@ -118,8 +118,8 @@ export class QuorumHarness {
   }
 
   /** Lets time pass, timer by timer. */
-  pass(milliseconds: number): void {
-    const end = this.timers.now + milliseconds;
+  advance(durationMs: number): void {
+    const end = this.timers.now + durationMs;
     for (
       let at = this.timers.nextDeadline();
       at !== undefined && at <= end;
@@ -131,106 +131,119 @@ export class QuorumHarness {
   }
 
   /** What the node has sent since this was last asked, as `to: api`. */
-  sent(): readonly string[] {
-    const sent = this.#sent.map(({ to, request }) => `${to}: ${nameOf(request)}`);
+  drainSent(): readonly string[] {
+    const sent = this.#sent.map(({ to, request }) => `${to}: ${requestName(request)}`);
     this.#sent = [];
     return sent;
   }
 
   /** Takes the oldest request that was sent of this API. */
-  take<Api extends QuorumApi>(
+  takeRequest<Api extends QuorumApi>(
     api: Api,
   ): {
     to: number;
     body: QuorumRequest<Api>['body'];
     reply(response: QuorumResponse<Api> | undefined): void;
   } {
-    const found = this.#sent.find(({ request }) => request.api === api);
+    const match = this.#sent.find(({ request }) => request.api === api);
     assert.ok(
-      found !== undefined,
+      match !== undefined,
       `no ${api} was sent, only ${this.#sent.map(({ request }) => request.api)}`,
     );
-    this.#sent = this.#sent.filter((sent) => sent !== found);
-    return { to: found.to, body: found.request.body as QuorumRequest<Api>['body'], reply: found.reply };
+    this.#sent = this.#sent.filter((sent) => sent !== match);
+    return { to: match.to, body: match.request.body as QuorumRequest<Api>['body'], reply: match.reply };
   }
 
   /** Stands for election at the first timeout and wins it with the help of node 2. */
   becomeLeader(): this {
     this.#sent = [];
-    this.pass(timeouts.electionTimeout);
-    this.answerVote(true);
+    this.advance(timeouts.electionTimeout);
+    this.respondToVote(true);
     // What is left are pre-votes of the round that is over.
     while (this.#sent.length > 2) this.#sent.shift();
-    this.answerVote(true);
+    this.respondToVote(true);
     return this;
   }
 
   becomeFollower(leaderId: number, epoch: number): this {
-    this.begin(leaderId, epoch);
+    this.beginQuorumEpoch(leaderId, epoch);
     return this;
   }
 
   /** Answers the oldest Vote request, in the epoch it was asked in. */
-  answerVote(granted: boolean): void {
-    const { body, reply } = this.take('Vote');
+  respondToVote(granted: boolean): void {
+    const { body, reply } = this.takeRequest('Vote');
     const epoch = body.topics[0]?.partitions[0]?.replicaEpoch ?? -1;
     reply(voteResponse({ leaderId: -1, epoch }, errorCodes.NONE, granted));
   }
 
   /** Answers the oldest Fetch. */
-  answerFetch(leader: { leaderId: number; epoch: number }, answer: Partial<FetchAnswer> = {}): void {
-    this.take('Fetch').reply(
-      fetchResponse(leader, { errorCode: errorCodes.NONE, highWatermark: -1, records: [], ...answer }),
+  respondToFetch(
+    leader: { leaderId: number; epoch: number },
+    overrides: Partial<FetchPartitionResponse> = {},
+  ): void {
+    this.takeRequest('Fetch').reply(
+      fetchResponse(leader, { errorCode: errorCodes.NONE, highWatermark: -1, records: [], ...overrides }),
     );
   }
 
   /** Asks the node for its vote. */
-  vote(asked: {
+  vote(options: {
     from: number;
     epoch: number;
     log: OffsetAndEpoch;
     preVote?: boolean;
     to?: number;
   }): PartitionOf<VoteResponse> {
-    const { from, epoch, log, preVote = false, to = 1 } = asked;
+    const { from, epoch, log, preVote = false, to = 1 } = options;
     const { body } = voteRequest(to, { leaderId: from, epoch, log, preVote });
-    return first(ask<VoteResponse>((respond) => this.node.handleVote(body, respond)));
+    return firstPartition(captureResponse<VoteResponse>((respond) => this.node.handleVote(body, respond)));
   }
 
-  begin(leaderId: number, epoch: number, to = 1): PartitionOf<LeaderResponse> {
+  beginQuorumEpoch(leaderId: number, epoch: number, to = 1): PartitionOf<LeaderResponse> {
     const { body } = beginQuorumEpochRequest(to, { leaderId, epoch });
-    return first(ask<LeaderResponse>((respond) => this.node.handleBeginQuorumEpoch(body, respond)));
+    return firstPartition(
+      captureResponse<LeaderResponse>((respond) => this.node.handleBeginQuorumEpoch(body, respond)),
+    );
   }
 
-  end(leaderId: number, epoch: number, successors: readonly number[]): PartitionOf<LeaderResponse> {
+  endQuorumEpoch(
+    leaderId: number,
+    epoch: number,
+    successors: readonly number[],
+  ): PartitionOf<LeaderResponse> {
     const { body } = endQuorumEpochRequest({ leaderId, epoch }, successors);
-    return first(ask<LeaderResponse>((respond) => this.node.handleEndQuorumEpoch(body, respond)));
+    return firstPartition(
+      captureResponse<LeaderResponse>((respond) => this.node.handleEndQuorumEpoch(body, respond)),
+    );
   }
 
   /** Asks the node for a piece of a snapshot. */
-  fetchSnapshot(asked: {
+  fetchSnapshot(options: {
     from: number;
     epoch: number;
     id: OffsetAndEpoch;
     position?: number;
     maxBytes?: number;
   }): SnapshotChunk {
-    const { from, epoch, id, position = 0, maxBytes = 1024 * 1024 } = asked;
+    const { from, epoch, id, position = 0, maxBytes = 1024 * 1024 } = options;
     const { body } = fetchSnapshotRequest(from, epoch, id, position, maxBytes);
-    const response = ask<FetchSnapshotResponse>((respond) => this.node.handleFetchSnapshot(body, respond));
-    return first(response);
+    const response = captureResponse<FetchSnapshotResponse>((respond) =>
+      this.node.handleFetchSnapshot(body, respond),
+    );
+    return firstPartition(response);
   }
 
   /**
    * Answers the oldest FetchSnapshot with what was asked for of this snapshot, or with what a test wants
    * instead.
    */
-  answerFetchSnapshot(
+  respondToFetchSnapshot(
     leader: { leaderId: number; epoch: number },
     snapshot: Snapshot,
-    instead: Partial<SnapshotChunk> = {},
+    overrides: Partial<SnapshotChunk> = {},
   ): void {
-    const { body, reply } = this.take('FetchSnapshot');
+    const { body, reply } = this.takeRequest('FetchSnapshot');
     const position = body.topics[0]?.partitions[0]?.position ?? -1;
     reply(
       fetchSnapshotResponse(leader, {
@@ -239,34 +252,34 @@ export class QuorumHarness {
         size: snapshot.bytes.length,
         position,
         unalignedRecords: snapshot.bytes.subarray(position, position + body.maxBytes),
-        ...instead,
+        ...overrides,
       }),
     );
   }
 
   /** Fetches from the node; the answers come into the list that is returned, at once or later. */
-  fetch(asked: {
+  fetch(options: {
     from: number;
     epoch: number;
     log: OffsetAndEpoch;
     highWatermark?: number;
     maxWaitMs?: number;
-  }): FetchAnswer[] {
-    const { from, epoch, log, highWatermark = -1, maxWaitMs = 50 } = asked;
-    const answers: FetchAnswer[] = [];
-    const ours = { ...log, startOffset: 0, highWatermark };
-    const { body } = fetchRequest(from, epoch, ours, { maxWaitMs, maxBytes: 1024 * 1024 });
+  }): FetchPartitionResponse[] {
+    const { from, epoch, log, highWatermark = -1, maxWaitMs = 50 } = options;
+    const responses: FetchPartitionResponse[] = [];
+    const localLog = { ...log, startOffset: 0, highWatermark };
+    const { body } = fetchRequest(from, epoch, localLog, { maxWaitMs, maxBytes: 1024 * 1024 });
     this.node.handleFetch(body, (response) => {
       const partition = response.responses[0]?.partitions[0];
       assert.ok(partition !== undefined);
-      answers.push(partition);
+      responses.push(partition);
     });
-    return answers;
+    return responses;
   }
 }
 
 /** Batches of one record each, as a leader of these epochs would have written them from `baseOffset` on. */
-export function batchesOf(epochs: readonly number[], baseOffset = 0): readonly Buffer[] {
+export function createEpochBatches(epochs: readonly number[], baseOffset = 0): readonly Buffer[] {
   return epochs.map((leaderEpoch, index) => {
     const value = Buffer.from(`record ${baseOffset + index}`);
     const records = [{ key: null, value, timestamp: 0 }];
@@ -275,27 +288,29 @@ export function batchesOf(epochs: readonly number[], baseOffset = 0): readonly B
 }
 
 /** A segment for each batch, so that each can be dropped. */
-export function logOf(epochs: readonly number[]): Log {
+export function createEpochLog(epochs: readonly number[]): Log {
   const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 1 } });
-  log.appendAsFollower(batchesOf(epochs));
+  log.appendAsFollower(createEpochBatches(epochs));
   return log;
 }
 
-function ask<Response>(handle: (respond: (response: Response) => void) => void): Response {
-  const answers: Response[] = [];
-  handle((response) => answers.push(response));
-  const [result] = answers;
-  assert.ok(result !== undefined && answers.length === 1, 'expected exactly one response');
+function captureResponse<Response>(handle: (respond: (response: Response) => void) => void): Response {
+  const responses: Response[] = [];
+  handle((response) => responses.push(response));
+  const [result] = responses;
+  assert.ok(result !== undefined && responses.length === 1, 'expected exactly one response');
   return result;
 }
 
-function first<Partition>(response: { topics: readonly { partitions: readonly Partition[] }[] }): Partition {
+function firstPartition<Partition>(response: {
+  topics: readonly { partitions: readonly Partition[] }[];
+}): Partition {
   const partition = response.topics[0]?.partitions[0];
   assert.ok(partition !== undefined, 'the response has a partition');
   return partition;
 }
 
-function nameOf(request: QuorumRequest): string {
+function requestName(request: QuorumRequest): string {
   if (request.api !== 'Vote') return request.api;
   const body = request.body as QuorumRequest<'Vote'>['body'];
   return body.topics[0]?.partitions[0]?.preVote === true ? 'PreVote' : 'Vote';

@@ -15,14 +15,14 @@ import { decodeRecords } from '../../../../src/protocol/records.ts';
 
 const id = { offset: 123, epoch: 4 };
 
-function snapshotOf(count: number) {
+function createSnapshot(count: number) {
   const records = Array.from({ length: count }, (_, index) => Buffer.from(`record ${index}`));
   return encodeSnapshot(id, { lastContainedLogTimestamp: 5_000, records });
 }
 
 describe('a snapshot', () => {
   it('is a header, batches of at most 1024 records, and a footer, with offsets from 0 and its own epoch', () => {
-    const { bytes } = snapshotOf(2500);
+    const { bytes } = createSnapshot(2500);
     const batches = [...batchPositions(bytes)].map((position) => [
       isControl(bytes, position),
       readBaseOffset(bytes, position),
@@ -39,7 +39,7 @@ describe('a snapshot', () => {
   });
 
   it("begins and ends with Kafka's control records, byte by byte", () => {
-    const { bytes } = snapshotOf(0);
+    const { bytes } = createSnapshot(0);
     const records = [...batchPositions(bytes)].flatMap((position) => [
       ...decodeRecords(bytes.subarray(position)),
     ]);
@@ -52,7 +52,7 @@ describe('a snapshot', () => {
   });
 
   it('gives back what was put in', () => {
-    const snapshot = snapshotOf(1500);
+    const snapshot = createSnapshot(1500);
     const { lastContainedLogTimestamp, records } = decodeSnapshot(snapshot);
     assert.equal(lastContainedLogTimestamp, 5_000);
     assert.equal(snapshotTimestamp(snapshot), 5_000);
@@ -61,17 +61,18 @@ describe('a snapshot', () => {
   });
 
   it('is the same bytes wherever it is written', () => {
-    assert.ok(snapshotOf(10).bytes.equals(snapshotOf(10).bytes));
+    assert.ok(createSnapshot(10).bytes.equals(createSnapshot(10).bytes));
   });
 
   it('is refused when a bit is wrong, when it is cut short, and when something follows', () => {
-    const { bytes } = snapshotOf(20);
+    const { bytes } = createSnapshot(20);
     fc.assert(
-      fc.property(fc.nat(bytes.length - 1), fc.nat(7), (at, bit) => {
+      fc.property(fc.nat(bytes.length - 1), fc.nat(7), (byteIndex, bit) => {
         const damaged = Buffer.from(bytes);
-        damaged.writeUInt8(bytes.readUInt8(at) ^ (1 << bit), at);
+        damaged.writeUInt8(bytes.readUInt8(byteIndex) ^ (1 << bit), byteIndex);
         // The base offset is outside the checksum and says nothing that is used.
-        if ([...batchPositions(bytes)].some((position) => at >= position && at < position + 8)) return;
+        if ([...batchPositions(bytes)].some((position) => byteIndex >= position && byteIndex < position + 8))
+          return;
         assert.throws(() => decodeSnapshot({ ...id, bytes: damaged }), RecordError);
       }),
     );
@@ -84,18 +85,18 @@ describe('a snapshot', () => {
   });
 
   it('is refused as that of another epoch', () => {
-    assert.throws(() => decodeSnapshot({ ...snapshotOf(1), epoch: 5 }), RecordError);
+    assert.throws(() => decodeSnapshot({ ...createSnapshot(1), epoch: 5 }), RecordError);
   });
 });
 
 describe('the snapshots that a node keeps', () => {
-  const of = (offset: number) =>
+  const snapshotAt = (offset: number) =>
     encodeSnapshot({ offset, epoch: 1 }, { lastContainedLogTimestamp: 0, records: [] });
 
   it('are in order, each once, found by their whole id, and dropped from the oldest on', () => {
     const store = new SnapshotStore();
-    const ten = of(10);
-    for (const snapshot of [of(20), ten, of(10), of(30)]) store.add(snapshot);
+    const ten = snapshotAt(10);
+    for (const snapshot of [snapshotAt(20), ten, snapshotAt(10), snapshotAt(30)]) store.add(snapshot);
     assert.deepEqual(
       store.all.map(({ offset }) => offset),
       [10, 20, 30],

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { QuorumHarness } from './quorumHarness.ts';
 
-const empty = { offset: 0, epoch: 0 };
+const emptyLog = { offset: 0, epoch: 0 };
 
 describe('Vote', () => {
   it('is granted once in an epoch, is saved first, and is granted again to the same candidate only', () => {
     const harness = new QuorumHarness().start();
-    const granted = harness.vote({ from: 2, epoch: 1, log: empty });
+    const granted = harness.vote({ from: 2, epoch: 1, log: emptyLog });
     assert.deepEqual(granted, {
       partitionIndex: 0,
       errorCode: errorCodes.NONE,
@@ -17,17 +17,17 @@ describe('Vote', () => {
       voteGranted: true,
     });
     assert.deepEqual(harness.saved, { epoch: 1, votedId: 2, leaderId: -1 });
-    assert.equal(harness.vote({ from: 3, epoch: 1, log: empty }).voteGranted, false);
-    assert.equal(harness.vote({ from: 2, epoch: 1, log: empty }).voteGranted, true);
-    assert.equal(harness.vote({ from: 3, epoch: 2, log: empty }).voteGranted, true);
+    assert.equal(harness.vote({ from: 3, epoch: 1, log: emptyLog }).voteGranted, false);
+    assert.equal(harness.vote({ from: 2, epoch: 1, log: emptyLog }).voteGranted, true);
+    assert.equal(harness.vote({ from: 3, epoch: 2, log: emptyLog }).voteGranted, true);
     assert.deepEqual(harness.saved, { epoch: 2, votedId: 3, leaderId: -1 });
   });
 
   it('is remembered over a restart', () => {
     const saved = { epoch: 4, votedId: 2, leaderId: -1 };
     const harness = new QuorumHarness({ saved }).start();
-    assert.equal(harness.vote({ from: 3, epoch: 4, log: empty }).voteGranted, false);
-    assert.equal(harness.vote({ from: 2, epoch: 4, log: empty }).voteGranted, true);
+    assert.equal(harness.vote({ from: 3, epoch: 4, log: emptyLog }).voteGranted, false);
+    assert.equal(harness.vote({ from: 2, epoch: 4, log: emptyLog }).voteGranted, true);
   });
 
   it('goes to nobody whose log lacks what this one has: epochs count before offsets', () => {
@@ -41,30 +41,37 @@ describe('Vote', () => {
     for (const [log, granted] of cases) {
       for (const preVote of [false, true]) {
         const harness = new QuorumHarness({ logEpochs: [1, 1, 2] }).start();
-        const answer = harness.vote({ from: 2, epoch: 5, log, preVote });
-        assert.equal(answer.voteGranted, granted, `${JSON.stringify(log)}, preVote ${preVote}`);
-        assert.equal(answer.errorCode, errorCodes.NONE);
+        const response = harness.vote({ from: 2, epoch: 5, log, preVote });
+        assert.equal(response.voteGranted, granted, `${JSON.stringify(log)}, preVote ${preVote}`);
+        assert.equal(response.errorCode, errorCodes.NONE);
       }
     }
   });
 
   it('is fenced when its epoch is old', () => {
     const harness = new QuorumHarness().start().becomeFollower(3, 7);
-    const answer = harness.vote({ from: 2, epoch: 6, log: empty });
-    assert.equal(answer.errorCode, errorCodes.FENCED_LEADER_EPOCH);
-    assert.equal(answer.voteGranted, false);
-    assert.deepEqual([answer.leaderId, answer.leaderEpoch], [3, 7]);
+    const response = harness.vote({ from: 2, epoch: 6, log: emptyLog });
+    assert.equal(response.errorCode, errorCodes.FENCED_LEADER_EPOCH);
+    assert.equal(response.voteGranted, false);
+    assert.deepEqual([response.leaderId, response.leaderEpoch], [3, 7]);
   });
 
   it('refuses who is no voter, who means another node, and what cannot be', () => {
     const harness = new QuorumHarness().start();
-    const errorOf = (asked: Parameters<typeof harness.vote>[0]): number => harness.vote(asked).errorCode;
-    assert.equal(errorOf({ from: 9, epoch: 1, log: empty }), errorCodes.INCONSISTENT_VOTER_SET);
-    assert.equal(errorOf({ from: 1, epoch: 1, log: empty }), errorCodes.INCONSISTENT_VOTER_SET);
-    assert.equal(errorOf({ from: -1, epoch: 1, log: empty }), errorCodes.INVALID_REQUEST);
-    assert.equal(errorOf({ from: 2, epoch: 1, log: { offset: -1, epoch: 0 } }), errorCodes.INVALID_REQUEST);
-    assert.equal(errorOf({ from: 2, epoch: 1, log: { offset: 1, epoch: 1 } }), errorCodes.INVALID_REQUEST);
-    assert.equal(errorOf({ from: 2, epoch: 1, log: empty, to: 3 }), errorCodes.INVALID_VOTER_KEY);
+    const voteErrorCode = (request: Parameters<typeof harness.vote>[0]): number =>
+      harness.vote(request).errorCode;
+    assert.equal(voteErrorCode({ from: 9, epoch: 1, log: emptyLog }), errorCodes.INCONSISTENT_VOTER_SET);
+    assert.equal(voteErrorCode({ from: 1, epoch: 1, log: emptyLog }), errorCodes.INCONSISTENT_VOTER_SET);
+    assert.equal(voteErrorCode({ from: -1, epoch: 1, log: emptyLog }), errorCodes.INVALID_REQUEST);
+    assert.equal(
+      voteErrorCode({ from: 2, epoch: 1, log: { offset: -1, epoch: 0 } }),
+      errorCodes.INVALID_REQUEST,
+    );
+    assert.equal(
+      voteErrorCode({ from: 2, epoch: 1, log: { offset: 1, epoch: 1 } }),
+      errorCodes.INVALID_REQUEST,
+    );
+    assert.equal(voteErrorCode({ from: 2, epoch: 1, log: emptyLog, to: 3 }), errorCodes.INVALID_VOTER_KEY);
     const topics = [{ topicName: 'orders', partitions: [] }];
     harness.node.handleVote({ clusterId: null, voterId: 1, topics }, (response) => {
       assert.deepEqual(response, { errorCode: errorCodes.INVALID_REQUEST, topics: [] });
@@ -87,7 +94,7 @@ describe('PreVote', () => {
   it('changes nothing on the node that is asked', () => {
     const harness = new QuorumHarness().start();
     for (const from of [2, 3]) {
-      assert.equal(harness.vote({ from, epoch: 0, log: empty, preVote: true }).voteGranted, true);
+      assert.equal(harness.vote({ from, epoch: 0, log: emptyLog, preVote: true }).voteGranted, true);
     }
     assert.equal(harness.saved, undefined);
     assert.equal(harness.node.epoch, 0);
@@ -98,17 +105,17 @@ describe('PreVote', () => {
     const preVote = (): boolean =>
       harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true }).voteGranted;
     assert.equal(preVote(), true, 'the leader has not responded yet');
-    harness.answerFetch({ leaderId: 2, epoch: 1 });
+    harness.respondToFetch({ leaderId: 2, epoch: 1 });
     assert.equal(preVote(), false, 'the leader responds');
-    harness.take('Fetch').reply(undefined);
+    harness.takeRequest('Fetch').reply(undefined);
     assert.equal(preVote(), true, 'the connection broke');
     assert.equal(harness.node.leaderId, 2, 'the leader is unchanged');
   });
 
   it('is refused by the leader', () => {
     const harness = new QuorumHarness().start().becomeLeader();
-    const answer = harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true });
-    assert.deepEqual([answer.voteGranted, answer.leaderId, answer.leaderEpoch], [false, 1, 1]);
+    const response = harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true });
+    assert.deepEqual([response.voteGranted, response.leaderId, response.leaderEpoch], [false, 1, 1]);
     assert.equal(harness.node.isLeader, true);
   });
 
@@ -121,13 +128,13 @@ describe('PreVote', () => {
 
   it('of a candidate or resigned node depends on the log alone; its vote is taken', () => {
     const candidate = new QuorumHarness().start();
-    candidate.pass(100);
-    candidate.answerVote(true);
+    candidate.advance(100);
+    candidate.respondToVote(true);
     const resigned = new QuorumHarness({ saved: { epoch: 1, votedId: 1, leaderId: 1 } }).start();
     for (const harness of [candidate, resigned]) {
       assert.equal(harness.node.epoch, 1);
-      assert.equal(harness.vote({ from: 2, epoch: 1, log: empty, preVote: true }).voteGranted, true);
-      assert.equal(harness.vote({ from: 2, epoch: 1, log: empty }).voteGranted, false);
+      assert.equal(harness.vote({ from: 2, epoch: 1, log: emptyLog, preVote: true }).voteGranted, true);
+      assert.equal(harness.vote({ from: 2, epoch: 1, log: emptyLog }).voteGranted, false);
     }
   });
 });

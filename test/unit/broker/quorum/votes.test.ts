@@ -6,16 +6,16 @@ import { Votes } from '../../../../src/broker/quorum/votes.ts';
 
 describe('a majority', () => {
   it('of votes is more than half of all voters; the vote is lost when that has become impossible', () => {
-    const answers = fc.array(fc.constantFrom('yes', 'no', 'none'), { minLength: 0, maxLength: 8 });
+    const ballots = fc.array(fc.constantFrom('yes', 'no', 'none'), { minLength: 0, maxLength: 8 });
     fc.assert(
-      fc.property(answers, (others) => {
+      fc.property(ballots, (others) => {
         const voters = [0, ...others.keys()].map((_, index) => index);
         const votes = new Votes(voters, 0);
-        others.forEach((answer, index) => {
-          if (answer !== 'none') votes.record(index + 1, answer === 'yes');
+        others.forEach((ballot, index) => {
+          if (ballot !== 'none') votes.record(index + 1, ballot === 'yes');
         });
-        const granted = 1 + others.filter((answer) => answer === 'yes').length;
-        const rejected = others.filter((answer) => answer === 'no').length;
+        const granted = 1 + others.filter((ballot) => ballot === 'yes').length;
+        const rejected = others.filter((ballot) => ballot === 'no').length;
         assert.equal(votes.isGranted, granted > voters.length / 2);
         assert.equal(votes.isRejected, voters.length - rejected <= voters.length / 2);
       }),
@@ -42,7 +42,7 @@ describe('a majority', () => {
 
   it('of voters is heard again only when enough of them have fetched anew', () => {
     const progress = new ReplicaProgress([2, 3, 4, 5]);
-    const heard = [2, 2, 3, 3, 4, 9, 4, 5].map((id) => progress.recordFetch(id, 0, 0, 0));
-    assert.deepEqual(heard, [false, false, true, false, true, false, false, true]);
+    const hasQuorum = [2, 2, 3, 3, 4, 9, 4, 5].map((id) => progress.recordFetch(id, 0, 0, 0));
+    assert.deepEqual(hasQuorum, [false, false, true, false, true, false, false, true]);
   });
 });

@@ -5,7 +5,7 @@ import type { Log } from '../../../../src/broker/log/log.ts';
 import { LogCleaner } from '../../../../src/broker/replica/logCleaner.ts';
 import { Partition } from '../../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
-import { appendKeyed, compactedLog, keyed, keyedBatch } from '../log/cleaningLog.ts';
+import { appendKeyed, compactedLog, keyedBatch, readKeyedRecords } from '../log/cleaningLog.ts';
 import { topic } from './follower.ts';
 
 const backoffMs = 1000;
@@ -70,7 +70,7 @@ describe('the log cleaner', () => {
     node.pass(10);
     assert.deepEqual(node.dirtyFrom, [3, 2]);
     assert.deepEqual(
-      node.partitions.map(({ log }) => keyed(log).length),
+      node.partitions.map(({ log }) => readKeyedRecords(log).length),
       [2, 2],
     );
   });
@@ -85,7 +85,7 @@ describe('the log cleaner', () => {
     node.partitions[0]?.appendFetched([], log.logEndOffset, 0);
     node.pass(backoffMs + 50);
     assert.deepEqual(node.dirtyFrom, [5]);
-    assert.deepEqual(keyed(log), ['2 b:1', '4 a:4', '5 b:2']);
+    assert.deepEqual(readKeyedRecords(log), ['2 b:1', '4 a:4', '5 b:2']);
   });
 
   it('does a large log in steps, and leaves one that is taken away from the node', () => {
@@ -94,14 +94,14 @@ describe('the log cleaner', () => {
     const log = make();
     const node = new CleaningNode(log);
     node.pass(backoffMs);
-    assert.deepEqual([keyed(log).length, node.dirtyFrom], [20, [0]]);
+    assert.deepEqual([readKeyedRecords(log).length, node.dirtyFrom], [20, [0]]);
     node.pass(500);
-    assert.deepEqual([keyed(log).length, node.dirtyFrom], [2, [19]]);
+    assert.deepEqual([readKeyedRecords(log).length, node.dirtyFrom], [2, [19]]);
     const removed = make();
     const other = new CleaningNode(removed);
     other.pass(backoffMs);
     other.gone.add(other.partitions[0] as Partition);
     other.pass(500);
-    assert.equal(keyed(removed).length, 20);
+    assert.equal(readKeyedRecords(removed).length, 20);
   });
 });

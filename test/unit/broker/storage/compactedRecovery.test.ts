@@ -6,7 +6,7 @@ import { recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
 import { PartitionDirectory } from '../../../../src/broker/storage/partitionDirectory.ts';
 import type { Storage, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { allBatches, noon } from '../log/batches.ts';
-import { appendKeyed, clean, keyed, keyedBatch } from '../log/cleaningLog.ts';
+import { appendKeyed, clean, keyedBatch, readKeyedRecords } from '../log/cleaningLog.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
 const configs = {
@@ -44,10 +44,10 @@ describe('Recovery of a compacted log', () => {
     const { log, reopened } = keptLog();
     appendKeyed(log, keyedBatch('k:1'), keyedBatch('k:2'), keyedBatch('j:3'), keyedBatch('j:4'));
     clean(log);
-    assert.deepEqual(keyed(log), ['1 k:2', '2 j:3', '3 j:4']);
+    assert.deepEqual(readKeyedRecords(log), ['1 k:2', '2 j:3', '3 j:4']);
     assert.equal(log.segments[0]?.sizeBytes, 0);
     assert.deepEqual(ends(reopened()), ends(log));
-    assert.deepEqual(keyed(reopened()), keyed(log));
+    assert.deepEqual(readKeyedRecords(reopened()), readKeyedRecords(log));
     const offsets = (each: Log) =>
       each.segments.map(({ baseOffset, nextOffset }) => [baseOffset, nextOffset]);
     assert.deepEqual(offsets(reopened()), offsets(log));
@@ -90,7 +90,11 @@ describe('Recovery of a compacted log', () => {
             new RecordedStorage().under(''),
             others,
           );
-          assert.deepEqual(keyed(found), keyed(log), `${name} cut off at ${size}, after ${count} repairs`);
+          assert.deepEqual(
+            readKeyedRecords(found),
+            readKeyedRecords(log),
+            `${name} cut off at ${size}, after ${count} repairs`,
+          );
         }
       }
     }
@@ -102,12 +106,12 @@ describe('Recovery of a compacted log', () => {
     clean(log);
     appendKeyed(log, keyedBatch('g:6'));
     clean(log, noon + 1);
-    assert.deepEqual(keyed(log), ['1 j:2', '3 i:4', '4 h:5', '5 g:6']);
+    assert.deepEqual(readKeyedRecords(log), ['1 j:2', '3 i:4', '4 h:5', '5 g:6']);
     log.truncateTo(3);
     assert.deepEqual(ends(log), { start: 0, end: 3 });
     assert.deepEqual(ends(reopened()), ends(log));
     appendKeyed(log, keyedBatch('k:7'));
-    assert.deepEqual(keyed(reopened()), ['1 j:2', '3 k:7']);
+    assert.deepEqual(readKeyedRecords(reopened()), ['1 j:2', '3 k:7']);
     assert.deepEqual(ends(reopened()), ends(log));
   });
 

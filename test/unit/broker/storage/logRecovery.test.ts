@@ -11,7 +11,7 @@ import {
 } from '../../../../src/broker/storage/partitionDirectory.ts';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { batchPositions, readBaseOffset } from '../../../../src/protocol/recordBatch.ts';
-import { allBatches, batchOf, noon, sequencedBatch } from '../log/batches.ts';
+import { allBatches, createBatch, noon, sequencedBatch } from '../log/batches.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
 const configs = { ...defaultLogConfig, segmentBytes: 400 };
@@ -87,7 +87,7 @@ class History {
       case 'append':
         for (const size of each.sizes) {
           const batch =
-            size % 2 === 0 ? sequencedBatch({ id: 7 }, this.#sequence++) : batchOf('v'.repeat(size), 'w');
+            size % 2 === 0 ? sequencedBatch({ id: 7 }, this.#sequence++) : createBatch('v'.repeat(size), 'w');
           assert.equal(log.appendAsLeader(batch, this.#epoch, noon, 'client').error, 0);
         }
         break;

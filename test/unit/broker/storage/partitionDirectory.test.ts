@@ -5,7 +5,7 @@ import { LogMemory } from '../../../../src/broker/log/logMemory.ts';
 import { Segment } from '../../../../src/broker/log/segment.ts';
 import { recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
 import { PartitionDirectory } from '../../../../src/broker/storage/partitionDirectory.ts';
-import { allBatches, append, batchOf } from '../log/batches.ts';
+import { allBatches, append, createBatch } from '../log/batches.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
 describe('PartitionDirectory', () => {
@@ -13,7 +13,7 @@ describe('PartitionDirectory', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
-    append(log, batchOf('a'), batchOf('b'));
+    append(log, createBatch('a'), createBatch('b'));
     assert.deepEqual([...filesUnder(storage.files(), 't-0/').keys()].sort(), [
       '00000000000000000000.index',
       '00000000000000000000.log',
@@ -27,7 +27,7 @@ describe('PartitionDirectory', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
-    append(log, ...['a', 'b', 'c', 'd'].map((value) => batchOf(value)));
+    append(log, ...['a', 'b', 'c', 'd'].map((value) => createBatch(value)));
     const before = storage.length;
     const [, kept, , active] = allBatches(log);
     assert.ok(kept !== undefined && active !== undefined);
@@ -54,7 +54,7 @@ describe('PartitionDirectory', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 150 }, files });
-    append(log, batchOf('a'), batchOf('b'), batchOf('c'));
+    append(log, createBatch('a'), createBatch('b'), createBatch('c'));
     assert.equal(log.segments.length, 2);
     const [kept = Buffer.alloc(0)] = allBatches(log);
     const before = storage.length;

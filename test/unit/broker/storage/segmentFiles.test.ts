@@ -6,7 +6,7 @@ import {
 } from '../../../../src/broker/storage/segmentFiles.ts';
 import { readBatchSize, readLastOffset } from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { append, newLog, noon } from '../log/batches.ts';
+import { append, createLog, noon } from '../log/batches.ts';
 
 /** A batch of one record at a time of its own. */
 function at(timestamp: number, size: number): Buffer {
@@ -24,7 +24,7 @@ describe('Files of a segment', () => {
   });
 
   it('are indexed every 4 KB by the last offset of a batch, and by the newest time so far', () => {
-    const log = newLog();
+    const log = createLog();
     append(log, at(noon, 3000), at(noon + 9, 3000), at(noon + 5, 3000), at(noon + 2, 3000), at(noon + 7, 10));
     const [segment] = log.segments;
     assert.ok(segment !== undefined);

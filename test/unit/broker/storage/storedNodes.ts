@@ -5,7 +5,7 @@ import type { StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { deleteTopicsApi } from '../../../../src/protocol/messages/deleteTopics.ts';
 import { isControl } from '../../../../src/protocol/recordBatch.ts';
 import { zeroUuid } from '../../../../src/protocol/schema.ts';
-import { allBatches, contents } from '../log/batches.ts';
+import { allBatches, formatRecords } from '../log/batches.ts';
 import { assertError, TestCluster } from '../testCluster.ts';
 import { filesUnder, type RecordedStorage } from './recordedStorage.ts';
 
@@ -51,7 +51,7 @@ function recordsOf(test: TestCluster, topic: string): readonly string[] {
   const leader = leaderOf(test, topic);
   const { log } = test.replica(leader, topic);
   test.until('all is committed', () => test.replica(leader, topic).highWatermark === log.logEndOffset);
-  return contents(allBatches(log).filter((batch) => !isControl(batch, 0)));
+  return formatRecords(allBatches(log).filter((batch) => !isControl(batch, 0)));
 }
 
 export function valuesOf(test: TestCluster, topic: string): string[] {
