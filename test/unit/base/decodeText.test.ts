@@ -1,4 +1,4 @@
-// Texts as editors, Windows and spreadsheets save them.
+// Tests decoding of text in the encodings that editors, Windows and spreadsheets use.
 import assert from 'node:assert/strict';
 import iconv from 'iconv-lite';
 import { decodeText } from '../../../src/base/decodeText.ts';
@@ -12,7 +12,7 @@ function bytes(...parts: readonly (string | readonly number[])[]): Uint8Array {
   );
 }
 
-describe('A text', () => {
+describe('decodeText', () => {
   for (const [description, encoded, encoding, isGuessed] of [
     ['in UTF-8', Buffer.from(korean), 'utf8', false],
     ['in UTF-8 with a BOM', bytes([0xef, 0xbb, 0xbf], korean), 'utf8', false],
@@ -27,17 +27,17 @@ describe('A text', () => {
     ['in UTF-16 BE without a BOM', iconv.encode(korean, 'utf16be'), 'utf16be', false],
     ['in EUC-KR with the Windows extensions (CP949)', iconv.encode(korean, 'cp949'), 'euckr', true],
   ] as const) {
-    it(`${description} is the same`, () => {
+    it(`decodes text ${description}`, () => {
       assert.deepEqual(decodeText(encoded), { text: korean, encoding, isGuessed });
     });
   }
 
-  it('in Windows-1252 has its dashes and its euro', () => {
+  it('decodes dashes and the euro sign in Windows-1252', () => {
     const expected = { text: western, encoding: 'windows1252', isGuessed: true };
     assert.deepEqual(decodeText(iconv.encode(western, 'windows1252')), expected);
   });
 
-  it('is in the encoding that its format has, where it is no Unicode', () => {
+  it('falls back to the encoding of the file format if the text is not Unicode', () => {
     const latin = Buffer.from('password=Gr\xfc\xdfe\x80', 'latin1');
     const expected = { text: 'password=Grüße\x80', encoding: 'iso88591', isGuessed: false };
     assert.deepEqual(decodeText(latin, 'iso88591'), expected);
@@ -46,28 +46,28 @@ describe('A text', () => {
     assert.equal(decodeText(Buffer.from(korean), 'iso88591')?.encoding, 'utf8');
   });
 
-  it('in a byte array that begins within a larger one is read from there', () => {
+  it('respects the byte offset of a subarray', () => {
     assert.equal(decodeText(bytes('xxtopic').subarray(2))?.text, 'topic');
   });
 
-  it('may hold a replacement character of its own', () => {
+  it('accepts valid UTF-8 that contains a replacement character', () => {
     assert.deepEqual(decodeText(bytes('a\uFFFDb')), { text: 'a\uFFFDb', encoding: 'utf8', isGuessed: false });
   });
 
-  it('in UTF-8 with a damaged letter stays one, and says so', () => {
+  it('decodes UTF-8 with a damaged character as UTF-8, and marks the encoding as guessed', () => {
     const expected = { text: `${korean}\uFFFD`, encoding: 'utf8', isGuessed: true };
     assert.deepEqual(decodeText(bytes(korean, [0xec])), expected);
   });
 
-  it('has lines, whatever ends them', () => {
+  it('converts a single CR to LF', () => {
     assert.equal(decodeText(bytes('a\rb\r\nc\nd\r'))?.text, 'a\nb\r\nc\nd\n');
   });
 
-  it('may be empty', () => {
+  it('decodes empty input', () => {
     assert.deepEqual(decodeText(new Uint8Array()), { text: '', encoding: 'utf8', isGuessed: false });
   });
 
-  it('is not what a picture or a key store holds', () => {
+  it('returns undefined for binary data such as images and key stores', () => {
     const picture = bytes([0x89], 'PNG\r\n', [0x1a, 0x0a, 0, 0, 0, 0x0d], 'IHDR', [0, 0, 1, 0]);
     assert.equal(decodeText(picture), undefined);
     assert.equal(decodeText(bytes(korean, [0])), undefined);

@@ -1,13 +1,13 @@
-/** Looking while somebody watches, never twice at once. */
+/** Tests that the poller runs only while it is active, and never runs two polls concurrently. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Poller } from '../../../src/base/poller.ts';
 import { useFakeClock } from '../fakeClock.ts';
 
-describe('poller', () => {
+describe('Poller', () => {
   const clock = useFakeClock();
 
-  it('looks at once when somebody watches, and again after a while', async () => {
+  it('polls immediately when activated, and then periodically until deactivated', async () => {
     let polls = 0;
     const poller = new Poller(async () => {
       polls++;
@@ -37,7 +37,7 @@ describe('poller', () => {
     poller.dispose();
   });
 
-  it('never looks twice at once, and looks again for who asked meanwhile', async () => {
+  it('never polls concurrently, and polls once more for requests made during a poll', async () => {
     let [polls, busy] = [0, 0];
     const poller = new Poller(async () => {
       assert.equal(++busy, 1);

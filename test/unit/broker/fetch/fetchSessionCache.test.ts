@@ -1,4 +1,4 @@
-/** Fetch sessions as the leader keeps them: what is looked at, who is told what, and which sessions end. */
+/** Tests fetch sessions on the leader: the contents of incremental responses, and when sessions end. */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
@@ -8,7 +8,7 @@ import { fetchBody, TestCluster } from '../testCluster.ts';
 type Request = Decoded<typeof fetchApi.request>;
 type Response = Decoded<typeof fetchApi.response>;
 
-/** Node 1 leads `orders`; the test is node 2, whose replica does not fetch by itself. */
+/** A cluster in which node 1 leads `orders`. Node 2 is killed, and the test sends its fetch requests. */
 class TestLeader {
   readonly test = TestCluster.started({ configs: { 'replica.lag.time.max.ms': '60000' } });
   readonly responses: Response[] = [];
@@ -45,8 +45,8 @@ class TestLeader {
   }
 }
 
-describe('the sessions of followers', () => {
-  it('answer the first fetch at once, and then what is new', () => {
+describe('follower fetch sessions', () => {
+  it('responds to the first fetch immediately, and to later fetches when there is new data', () => {
     const leader = new TestLeader();
     leader.fetch({ sessionId: 0, sessionEpoch: 0 }, 0);
     const [{ sessionId } = { sessionId: 0 }] = leader.responses;
@@ -57,7 +57,7 @@ describe('the sessions of followers', () => {
     assert.equal(leader.responses[1]?.responses[0]?.partitions[0]?.partitionIndex, 0);
   });
 
-  it('tell anew what a follower names again: it may have passed over the answer', () => {
+  it('resends the state of a partition that the follower lists again, because it may have skipped the response', () => {
     const leader = new TestLeader();
     leader.test.until('2 is out of sync', () => leader.test.replica(1, 'orders').isr.length === 1);
     leader.test.produce(1, 'orders', ['a']);
@@ -69,7 +69,7 @@ describe('the sessions of followers', () => {
     assert.equal(leader.responses[2]?.responses[0]?.partitions[0]?.highWatermark, 1);
   });
 
-  it('answer what waits, without news, when the follower asks for something else', () => {
+  it('completes a pending fetch with an empty response when the follower sends another fetch', () => {
     const leader = new TestLeader();
     leader.fetch({ sessionId: 0, sessionEpoch: 0 }, 0);
     const sessionId = leader.responses[0]?.sessionId ?? 0;
@@ -78,7 +78,7 @@ describe('the sessions of followers', () => {
     assert.deepEqual([leader.responses.length, leader.responses[1]?.responses], [2, []]);
   });
 
-  it('say how far a follower is that was none in between, though it has nothing new to say', () => {
+  it('records the position of a replica that was removed and added again, even if its fetch lists no partitions', () => {
     const leader = new TestLeader();
     leader.test.until('2 is out of sync', () => leader.test.replica(1, 'orders').isr.length === 1);
     leader.fetch({ sessionId: 0, sessionEpoch: 0 }, 0);
@@ -93,7 +93,7 @@ describe('the sessions of followers', () => {
     assert.ok(!replica.awaitsFirstFetch(2));
   });
 
-  it('end with the next full fetch, which may also be an old one that was under way for long', () => {
+  it('ends a session on the next full fetch, even if that is an old, delayed request', () => {
     const leader = new TestLeader();
     leader.fetch({ sessionId: 0, sessionEpoch: 0 }, 0);
     const sessionId = leader.responses[0]?.sessionId ?? 0;
@@ -105,8 +105,8 @@ describe('the sessions of followers', () => {
   });
 });
 
-describe('the sessions of consumers', () => {
-  it('end when they were not used for two minutes', () => {
+describe('consumer fetch sessions', () => {
+  it('evicts a session that has been idle for two minutes', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2]]);
     const topicId = test.topicId('orders');

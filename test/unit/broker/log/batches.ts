@@ -1,7 +1,4 @@
-/**
- * What the log's tests share: logs with small limits, batches to append, and a reading of what stands in a
- * log.
- */
+/** Shared helpers for the log tests. They create logs and batches, and read the contents of a log. */
 import assert from 'node:assert/strict';
 import type { AppendResult } from '../../../../src/broker/log/appendResult.ts';
 import { Log } from '../../../../src/broker/log/log.ts';
@@ -16,7 +13,7 @@ export function createLog(configs: Partial<LogConfig> = {}, startOffset = 0): Lo
   return new Log({ configs: { ...defaultLogConfig, ...configs }, startOffset });
 }
 
-/** A batch of plain records with these values, all at noon. */
+/** Creates a batch of records with the given values, no keys and the timestamp `noon`. */
 export function createBatch(...values: string[]): Buffer {
   return encodeBatch({
     records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp: noon })),
@@ -29,7 +26,7 @@ export interface TestProducer {
   readonly transactional?: boolean;
 }
 
-/** A batch of an idempotent producer: `count` records from `sequence` on. */
+/** Creates an idempotent producer's batch of `count` records, starting at `sequence`. */
 export function sequencedBatch(producer: TestProducer, sequence: number, count = 1): Buffer {
   const record = { key: Buffer.from('k'), value: Buffer.from(`s${sequence}`), timestamp: noon };
   return encodeBatch({
@@ -56,7 +53,7 @@ export function endTransaction(
   return log.appendAsLeader(marker, 0, noon, 'coordinator');
 }
 
-/** Appends as a client does, and insists that it works. */
+/** Appends batches as a client, and asserts that each append succeeds. */
 export function append(log: Log, ...batches: Buffer[]): void {
   for (const batch of batches) {
     const result = log.appendAsLeader(batch, 0, noon, 'client');
@@ -64,13 +61,13 @@ export function append(log: Log, ...batches: Buffer[]): void {
   }
 }
 
-/** Everything a follower would get, batch by batch. */
+/** Returns all batches of the log, as a follower would fetch them. */
 export function allBatches(log: Log): Buffer[] {
   const { records } = log.read(log.logStartOffset, Number.MAX_SAFE_INTEGER, log.logEndOffset, true);
   return records.flatMap((view) => Array.from(batchPositions(view), (position) => batchView(view, position)));
 }
 
-/** Records as `offset:value`. */
+/** Formats each record as `offset:value`. */
 export function formatRecords(records: readonly Buffer[]): string[] {
   return records.flatMap((view) =>
     Array.from(batchPositions(view)).flatMap((position) =>
@@ -79,7 +76,7 @@ export function formatRecords(records: readonly Buffer[]): string[] {
   );
 }
 
-/** Memory behind some logs, each piece counted once. */
+/** Returns the total size of the buffers that back the logs. A shared buffer is counted once. */
 export function allocatedBytes(...logs: readonly Log[]): number {
   const buffers = new Set(logs.flatMap((log) => log.segments.flatMap((segment) => [...segment.buffers])));
   return [...buffers].reduce((sum, buffer) => sum + buffer.byteLength, 0);

@@ -1,4 +1,4 @@
-/** What of a compacted log may be cleaned, and when it is worth the work. */
+/** Tests which range of a compacted log can be cleaned, and when cleaning is due. */
 import assert from 'node:assert/strict';
 import { findCleanableRange } from '../../../../src/broker/log/cleanableRange.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
@@ -8,7 +8,7 @@ import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
 
 const hourMs = 3_600_000;
 
-/** Four segments of one record each, an hour apart from noon on. */
+/** Creates a log with four segments of one record each, one hour apart, starting at `noon`. */
 function createHourlyLog(configs: Partial<LogConfig> = {}): Log {
   const log = compactedLog(configs);
   for (let index = 0; index < 4; index++) {
@@ -20,8 +20,8 @@ function createHourlyLog(configs: Partial<LogConfig> = {}): Log {
 const upperBound = (log: Log, now = noon, lastStableOffset = 4): number | undefined =>
   findCleanableRange(log, lastStableOffset, now)?.upperBound;
 
-describe('the cleanable part of a log', () => {
-  it('ends where the active segment begins, or the last stable offset is', () => {
+describe('findCleanableRange', () => {
+  it('ends the range at the active segment or the last stable offset, whichever comes first', () => {
     assert.equal(upperBound(createHourlyLog()), 3);
     assert.equal(upperBound(createHourlyLog(), noon, 3), 3);
     assert.equal(upperBound(createHourlyLog(), noon, 2), 2);
@@ -29,19 +29,19 @@ describe('the cleanable part of a log', () => {
     assert.equal(upperBound(compactedLog()), undefined);
   });
 
-  it('is nothing on a topic that is not compacted', () => {
+  it('returns no range for a topic that is not compacted', () => {
     assert.equal(upperBound(createHourlyLog({ cleanupPolicy: ['delete'] })), undefined);
     assert.equal(upperBound(createHourlyLog({ cleanupPolicy: ['compact', 'delete'] })), 3);
   });
 
-  it('ends before the first segment that is newer than min.compaction.lag.ms', () => {
+  it('ends the range before the first segment that is newer than min.compaction.lag.ms', () => {
     const log = createHourlyLog({ minCompactionLagMs: 2 * hourMs });
     assert.equal(upperBound(log, noon + 2 * hourMs - 1), undefined);
     assert.equal(upperBound(log, noon + 2 * hourMs), 1);
     assert.equal(upperBound(log, noon + 3 * hourMs), 2);
   });
 
-  it('begins where the last cleaning ended, at the log start, or where the log was truncated', () => {
+  it('starts the range at the end of the last cleaning, the log start offset or the truncation point', () => {
     const log = createHourlyLog();
     clean(log, noon, 2);
     assert.equal(findCleanableRange(log, 4, noon)?.firstDirtyOffset, 2);
@@ -52,7 +52,7 @@ describe('the cleanable part of a log', () => {
     assert.equal(findCleanableRange(advanced, 4, noon)?.firstDirtyOffset, 1);
   });
 
-  it('is worth the work when more than min.cleanable.dirty.ratio of the bytes are dirty', () => {
+  it('returns a range only if the dirty ratio exceeds min.cleanable.dirty.ratio', () => {
     const log = compactedLog();
     const batches = ['a:1', 'b:1', 'c:1', 'd:1'].map((pair) => keyedBatch(pair));
     appendKeyed(log, ...batches);
@@ -64,7 +64,7 @@ describe('the cleanable part of a log', () => {
     assert.equal(findCleanableRange(log, 5, noon), undefined);
   });
 
-  it('is worth it in any case once a dirty record is older than max.compaction.lag.ms', () => {
+  it('ignores the dirty ratio once a dirty record is older than max.compaction.lag.ms', () => {
     const log = createHourlyLog({ minCleanableDirtyRatio: 1, maxCompactionLagMs: 5 * hourMs });
     assert.equal(upperBound(log, noon + 5 * hourMs), undefined);
     assert.equal(upperBound(log, noon + 5 * hourMs + 1), 3);
@@ -73,7 +73,7 @@ describe('the cleanable part of a log', () => {
   });
 });
 
-describe('a segment is closed', () => {
+describe('segment rolling', () => {
   const countSegments = (configs: Partial<LogConfig>, times: readonly number[], random = 0): number => {
     const log = compactedLog({ segmentBytes: 100_000, ...configs }, undefined, () => random);
     for (const time of times)
@@ -81,14 +81,14 @@ describe('a segment is closed', () => {
     return log.segments.length;
   };
 
-  it('in time for max.compaction.lag.ms, where the topic is compacted', () => {
+  it('rolls after max.compaction.lag.ms if the topic is compacted', () => {
     const times = [noon, noon + hourMs, noon + hourMs + 1];
     assert.equal(countSegments({ maxCompactionLagMs: hourMs }, times), 2);
     assert.equal(countSegments({ maxCompactionLagMs: hourMs, cleanupPolicy: ['delete'] }, times), 1);
     assert.equal(countSegments({ maxCompactionLagMs: 2 * hourMs, segmentMs: hourMs }, times), 2);
   });
 
-  it('up to segment.jitter.ms earlier, by chance, and never by more than segment.ms', () => {
+  it('rolls up to segment.jitter.ms earlier at random, and caps the jitter at segment.ms', () => {
     const times = [noon, noon + 41, noon + 100];
     assert.equal(countSegments({ segmentMs: 100 }, times), 1);
     assert.equal(countSegments({ segmentMs: 100, segmentJitterMs: 60 }, times, 0.99), 2);
@@ -96,7 +96,7 @@ describe('a segment is closed', () => {
     assert.equal(countSegments({ segmentMs: 100, segmentJitterMs: 10_000 }, times, 0.99), 3);
   });
 
-  it('by the clock, when its first record has no time', () => {
+  it('uses the wall clock if the first record has no timestamp', () => {
     const log = compactedLog({ segmentBytes: 100_000, segmentMs: hourMs });
     for (const now of [noon, noon + hourMs, noon + hourMs + 1]) {
       log.appendAsLeader(keyedBatch('a:1', {}, -1), 0, now, 'client');

@@ -28,7 +28,7 @@ interface ModelBatch {
   readonly lastOffset: number;
   readonly producer: number | undefined;
   readonly lastSequence: number;
-  /** When it was first part of a cleaning, which is when the time of its tombstones begins to run. */
+  /** The time when the batch was first cleaned. The retention of its tombstones starts then. */
   cleanedAt: number | undefined;
 }
 
@@ -61,7 +61,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('reload' as const) }) },
 );
 
-/** A compacted log beside everything that was ever written to it. */
+/** A compacted log, and a model of everything that was written to it. */
 class History {
   log: Log;
   readonly #segmentBytes: number;
@@ -69,7 +69,7 @@ class History {
   #batches: ModelBatch[] = [];
   #start = 0;
   #end = 0;
-  /** Below it nothing is ever taken back. */
+  /** The committed offset. The log is never truncated below it. */
   #committed = 0;
   readonly #sequences = new Map<number, number>();
 
@@ -125,7 +125,8 @@ class History {
   }
 
   /**
-   * Of a producer whose last batch is not before the log's start, also when that batch has lost its records.
+   * Checks the last sequence of each producer whose last batch is at or after the log start offset, even if
+   * compaction has emptied that batch.
    */
   #checkSequences(): void {
     const known = new Map(
@@ -139,8 +140,8 @@ class History {
   }
 
   /**
-   * The last of each key is there, and below the cleaned end nothing else; but for tombstones whose time is
-   * over.
+   * Checks that the latest record of each key exists, unless it is an expired tombstone, and that the cleaned
+   * range has no superseded records.
    */
   #checkLatestPerKey(stored: ReadonlyMap<number, string>, written: readonly ModelRecord[]): void {
     const last = new Map(written.map((record) => [record.key, record]));
@@ -214,12 +215,15 @@ class History {
     }
   }
 
-  /** A replica that was empty fetches what is left: it must be able to tell the same. */
+  /**
+   * Replaces the log with a new replica that has fetched all of it. The replica must pass the same checks.
+   */
   #reload(): void {
     const follower = this.#createLog();
     follower.truncateFullyAndStartAt(this.#start);
     follower.appendAsFollower(allBatches(this.log));
-    // Whatever compaction took from the end, the next record has its place.
+    // If compaction removed the end of the log, keep the original so that the next record gets the right
+    // offset.
     if (follower.logEndOffset < this.log.logEndOffset) return;
     this.log = follower;
   }
@@ -232,7 +236,7 @@ class History {
     return this.#batches.find(({ lastOffset }) => lastOffset >= offset);
   }
 
-  /** The end of some batch at or after what is committed. */
+  /** Picks the end offset of a batch at or after the committed offset. */
   #pickBatchBoundary(where: number): number {
     const ends = this.#batches
       .map(({ lastOffset }) => lastOffset + 1)
@@ -245,8 +249,8 @@ class History {
   }
 }
 
-describe('Log: random histories of a compacted log', () => {
-  it('keep what a full replay would give, at the same offsets, and tombstones for their time', () => {
+describe('Log: random operations on a compacted log', () => {
+  it('keeps the latest record of each key at its offset, and keeps tombstones until they expire', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(1, 250, 600),

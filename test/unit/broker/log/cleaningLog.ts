@@ -1,6 +1,6 @@
 /**
- * What the tests of compaction share: keyed batches, a round of cleaning from beginning to end, a reading of
- * what is left.
+ * Shared helpers for the compaction tests. They create keyed batches, run a cleaning round and read the
+ * remaining records.
  */
 import { type CleanableRange, findCleanableRange } from '../../../../src/broker/log/cleanableRange.ts';
 import { CleaningRound } from '../../../../src/broker/log/cleaningRound.ts';
@@ -17,7 +17,7 @@ import {
 import { decodeRecords, encodeBatch, type NewBatch } from '../../../../src/protocol/records.ts';
 import { allBatches, noon } from './batches.ts';
 
-/** Compacted, with a segment for every batch, and clean as soon as anything is dirty. */
+/** Creates a compacted log that has one segment per batch and is cleanable as soon as anything is dirty. */
 export function compactedLog(
   configs: Partial<LogConfig> = {},
   compression?: Compression,
@@ -35,7 +35,7 @@ export function compactedLog(
   });
 }
 
-/** Pairs `k:v`; `k:` is a tombstone. */
+/** Creates a batch from space-separated `key:value` pairs. `key:` is a tombstone. */
 export function keyedBatch(pairs: string, batch: Omit<NewBatch, 'records'> = {}, timestamp = noon): Buffer {
   const records = pairs.split(' ').map((pair) => {
     const [key = '', value = ''] = pair.split(':');
@@ -44,16 +44,16 @@ export function keyedBatch(pairs: string, batch: Omit<NewBatch, 'records'> = {},
   return encodeBatch({ records, ...batch });
 }
 
-/** Appends as the leader, each batch to a segment of its own. */
+/** Appends as the leader. With the default configs, each batch gets its own segment. */
 export function appendKeyed(log: Log, ...batches: readonly Buffer[]): void {
   appendKeyedInEpoch(0, log, ...batches);
 }
 
-/** As a leader of this epoch. */
+/** Appends as the leader in the given epoch. */
 export function appendKeyedInEpoch(epoch: number, log: Log, ...batches: readonly Buffer[]): void {
   for (const batch of batches) {
     const segmentBytes = log.configs.segmentBytes;
-    // Refused if it were larger than segment.bytes; closed behind the one before all the same.
+    // A batch larger than segment.bytes would be rejected. The raised limit still rolls the previous segment.
     log.updateConfigs({ ...log.configs, segmentBytes: Math.max(segmentBytes, batch.length) });
     const { error, errorMessage } = log.appendAsLeader(
       batch,
@@ -66,7 +66,7 @@ export function appendKeyedInEpoch(epoch: number, log: Log, ...batches: readonly
   }
 }
 
-/** One whole round, if there is anything to clean. @returns what was cleaned */
+/** Runs a complete cleaning round if there is anything to clean, and returns the cleaned range. */
 export function clean(log: Log, now = noon, lastStableOffset = log.logEndOffset): CleanableRange | undefined {
   const range = findCleanableRange(log, lastStableOffset, now);
   if (range === undefined) return undefined;
@@ -75,7 +75,7 @@ export function clean(log: Log, now = noon, lastStableOffset = log.logEndOffset)
   return range;
 }
 
-/** Data records as `offset k:v`. */
+/** Returns the data records as `offset key:value`. */
 export function readKeyedRecords(log: Log): string[] {
   return allBatches(log).flatMap((bytes) =>
     Array.from(batchPositions(bytes)).flatMap((position) =>

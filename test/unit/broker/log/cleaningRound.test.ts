@@ -1,4 +1,4 @@
-/** Compaction, rule by rule: what Kafka's LogCleaner keeps, and what it takes. */
+/** Tests each compaction rule against the behaviour of Kafka's LogCleaner. */
 import assert from 'node:assert/strict';
 import { CleaningRound } from '../../../../src/broker/log/cleaningRound.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
@@ -20,7 +20,7 @@ import {
 
 const hourMs = 3_600_000;
 
-/** The offsets that each batch claims, `first-last`, and how many records it has left. */
+/** Returns the offset range and the remaining record count of each batch, as `first-last count`. */
 function batchRanges(log: Log): string[] {
   return allBatches(log).map(
     (batch) =>
@@ -29,7 +29,7 @@ function batchRanges(log: Log): string[] {
 }
 
 describe('compaction', () => {
-  it('keeps the last record of each key, at its offset, in a batch that keeps its bounds', () => {
+  it('keeps the latest record of each key at its offset, and preserves the offset range of its batch', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1 b:1 c:1'), keyedBatch('a:2'), keyedBatch('c:2 c:3'), keyedBatch('x:1'));
     clean(log);
@@ -41,7 +41,7 @@ describe('compaction', () => {
     }
   });
 
-  it('never touches the active segment, nor what is not decided yet', () => {
+  it('never cleans the active segment or beyond the last stable offset', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1'), keyedBatch('a:2'), keyedBatch('a:3'), keyedBatch('a:4'));
     assert.equal(clean(log, noon, 0), undefined);
@@ -51,7 +51,7 @@ describe('compaction', () => {
     assert.deepEqual(readKeyedRecords(log), ['2 a:3', '3 a:4']);
   });
 
-  it('reads only what is dirty to learn the last offsets, and cleans the rest by them', () => {
+  it('builds the offset map from the dirty range only, and applies it to the cleaned range too', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1 b:1'), keyedBatch('x:1'));
     clean(log);
@@ -60,7 +60,7 @@ describe('compaction', () => {
     assert.deepEqual(readKeyedRecords(log), ['0 a:1', '2 x:1', '3 b:2', '4 x:2']);
   });
 
-  it('leaves an empty batch where a leader epoch began, so that followers know where it did', () => {
+  it('keeps an empty batch at the start of a leader epoch, so that followers learn its start offset', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1'), keyedBatch('b:1'));
     appendKeyedInEpoch(3, log, keyedBatch('a:2'), keyedBatch('a:3'), keyedBatch('x:1'));
@@ -71,7 +71,7 @@ describe('compaction', () => {
     assert.deepEqual(follower.epochs.endOffsetFor(0, follower.logEndOffset), { epoch: 0, endOffset: 2 });
   });
 
-  it('removes a record without a key, which only a topic that was not compacted took', () => {
+  it('removes records without a key that were written before the topic was compacted', () => {
     const log = compactedLog({ cleanupPolicy: ['delete'] });
     appendKeyed(log, keyedBatch('a:1'));
     appendKeyed(log, createBatch('keyless'), keyedBatch('b:1'));
@@ -80,7 +80,7 @@ describe('compaction', () => {
     assert.deepEqual(readKeyedRecords(log), ['0 a:1', '2 b:1']);
   });
 
-  it('goes on another time when there are more keys than it has room for', () => {
+  it('continues in the next round when the offset map is full', () => {
     const log = compactedLog();
     appendKeyed(
       log,
@@ -99,7 +99,7 @@ describe('compaction', () => {
     assert.deepEqual(readKeyedRecords(log), ['3 b:2', '4 a:3', '5 x:1']);
   });
 
-  it('leaves an empty batch at the end of what it cleaned, so that readers come to that end', () => {
+  it('keeps an empty batch at the end of the cleaned range, so that consumers reach that offset', () => {
     const log = compactedLog();
     const producer = { producerId: 7, producerEpoch: 0 };
     const aborted = keyedBatch('a:2', { ...producer, baseSequence: 0, transactional: true });
@@ -120,10 +120,10 @@ describe('compaction', () => {
   });
 });
 
-describe('a tombstone', () => {
+describe('tombstones', () => {
   const retention = { deleteRetentionMs: hourMs };
 
-  it('stays until delete.retention.ms after it was first cleaned, by the horizon in its batch (KIP-534)', () => {
+  it('keeps a tombstone for delete.retention.ms after its first cleaning, using the delete horizon (KIP-534)', () => {
     const log = compactedLog(retention);
     appendKeyed(log, keyedBatch('a:1 b:1'), keyedBatch('a: c:1'), keyedBatch('x:1'));
     clean(log, noon);
@@ -142,7 +142,7 @@ describe('a tombstone', () => {
     assert.deepEqual(readKeyedRecords(log), ['1 b:1', '3 c:1', '5 x:2', '6 x:3']);
   });
 
-  it('keeps its first horizon when delete.retention.ms changes', () => {
+  it('keeps the original delete horizon when delete.retention.ms changes', () => {
     const log = compactedLog(retention);
     appendKeyed(log, keyedBatch('a:'), keyedBatch('x:1'));
     clean(log, noon);
@@ -152,7 +152,7 @@ describe('a tombstone', () => {
     assert.equal(header.readDeleteHorizon(allBatches(log)[0] ?? Buffer.alloc(0), 0), noon + hourMs);
   });
 
-  it('may be kept for ever', () => {
+  it('keeps a tombstone forever if delete.retention.ms is the maximum', () => {
     const log = compactedLog({ deleteRetentionMs: 2 ** 63 });
     appendKeyed(log, keyedBatch('a: b:1'), keyedBatch('x:1'), keyedBatch('x:2'));
     clean(log);
@@ -166,7 +166,7 @@ describe('a tombstone', () => {
 describe('compaction and producers', () => {
   const producer = (baseSequence: number) => ({ producerId: 7, producerEpoch: 1, baseSequence });
 
-  it('keeps the sequence of the last batch of a producer when its records are gone', () => {
+  it('keeps the last batch of a producer for its sequence, even if all its records are removed', () => {
     const log = compactedLog();
     appendKeyed(
       log,
@@ -181,19 +181,19 @@ describe('compaction and producers', () => {
     assert.ok(empty !== undefined);
     assert.equal(header.readCrc(empty, 0), computeCrc(empty));
     assert.equal(header.readMaxTimestamp(empty, 0), noon);
-    // A replica that has only this knows what comes next.
+    // A replica that has only the empty batch knows the next sequence.
     const follower = compactedLog({ segmentBytes: 1000 });
     follower.appendAsFollower(allBatches(log));
     const next = follower.appendAsLeader(keyedBatch('b:1', producer(3)), 1, noon, 'client');
     assert.equal(next.error, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER);
     assert.equal(follower.appendAsLeader(keyedBatch('b:1', producer(2)), 1, noon, 'client').error, 0);
-    // Another batch takes over that duty.
+    // A newer batch now holds the sequence, so the empty batch can be removed.
     appendKeyed(log, keyedBatch('b:1', producer(2)), keyedBatch('x:1'));
     clean(log);
     assert.deepEqual(batchRanges(log), ['3-3 1', '4-4 1', '5-5 1']);
   });
 
-  it('keeps the sequences of a batch that lost its last record', () => {
+  it('preserves the sequence range of a batch whose last record is removed', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1 b:1', producer(0)), keyedBatch('b:2'), keyedBatch('x:1'));
     clean(log);
@@ -219,7 +219,7 @@ describe('compaction and transactions', () => {
     log.updateConfigs({ ...log.configs, segmentBytes });
   };
 
-  it('takes the records of an aborted transaction at once, and never lets them replace others', () => {
+  it('removes aborted records immediately, and never lets them supersede other records', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1'), keyedBatch('a:2', transactional(0)));
     writeMarker(log, 'abort');
@@ -232,11 +232,11 @@ describe('compaction and transactions', () => {
     assert.deepEqual(readKeyedRecords(log), ['0 a:1', '3 c:1', '4 x:1']);
   });
 
-  it('keeps a marker while its transaction has batches, and delete.retention.ms longer', () => {
+  it('keeps a marker until delete.retention.ms after the last batch of its transaction is removed', () => {
     const log = compactedLog({ deleteRetentionMs: hourMs });
     appendKeyed(log, keyedBatch('a:1', transactional(0)));
     writeMarker(log, 'abort');
-    // Somebody else must be last, or the batch would stay for its sequence.
+    // The producer needs a later batch. Otherwise the aborted batch would be retained for its sequence.
     appendKeyed(log, keyedBatch('a:2', transactional(1)));
     writeMarker(log, 'commit');
     appendKeyed(log, keyedBatch('x:1'), keyedBatch('y:1'));
@@ -246,7 +246,8 @@ describe('compaction and transactions', () => {
     assert.equal(log.producers.abortedTransactions(0, 100).length, 1);
     appendKeyed(log, keyedBatch('y:2'));
     clean(log, noon);
-    // Without its records nobody is told of it any more: whoever would be might not find its end.
+    // Without its records, the aborted transaction is no longer reported, because a consumer might not find
+    // its marker.
     assert.equal(log.producers.abortedTransactions(0, 100).length, 0);
     assert.equal(batchRanges(log)[0], '1-1 1');
     appendKeyed(log, keyedBatch('y:3'));
@@ -255,7 +256,7 @@ describe('compaction and transactions', () => {
     assert.ok(batchRanges(log).includes('3-3 1'), 'the commit marker stays with its record');
   });
 
-  it('stops at the first transaction that is open', () => {
+  it('stops at the first open transaction', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1'), keyedBatch('a:2'), keyedBatch('b:1', transactional(0)));
     appendKeyed(log, keyedBatch('a:3'), keyedBatch('a:4'));
@@ -266,7 +267,7 @@ describe('compaction and transactions', () => {
 
 describe('compaction and compression', () => {
   for (const codec of [1, 2, 3, 4] as const) {
-    it(`writes a batch again with codec ${codec}`, () => {
+    it(`recompresses a batch with codec ${codec}`, () => {
       const log = compactedLog({}, codecs);
       appendKeyed(
         log,
@@ -280,7 +281,7 @@ describe('compaction and compression', () => {
     });
   }
 
-  it('leaves a batch whole that it cannot open, and lets it replace nothing', () => {
+  it('keeps a batch that it cannot decompress, and does not let it supersede other records', () => {
     const log = compactedLog();
     const compressed = keyedBatch('a:2 b:1', { codec: 1, compression: codecs });
     appendKeyed(log, keyedBatch('a:1'), compressed, keyedBatch('x:1'));
@@ -289,8 +290,8 @@ describe('compaction and compression', () => {
   });
 });
 
-describe('segments, cleaned', () => {
-  it('are put together as long as they fit into segment.bytes', () => {
+describe('cleaned segments', () => {
+  it('merges segments as long as they fit in segment.bytes', () => {
     const size = keyedBatch('a:1').length;
     const log = compactedLog({ segmentBytes: size * 2 });
     appendKeyed(log, ...['a:1', 'b:1', 'a:2', 'b:2', 'c:1', 'd:1', 'x:1'].map((pair) => keyedBatch(pair)));
@@ -310,7 +311,7 @@ describe('segments, cleaned', () => {
     );
   });
 
-  it('are read, searched and truncated over their gaps', () => {
+  it('supports reads, searches and truncation across offset gaps', () => {
     const log = compactedLog();
     appendKeyed(log, ...['a:1', 'b:1', 'a:2', 'a:3', 'a:4', 'b:2', 'x:1'].map((pair) => keyedBatch(pair)));
     clean(log);
@@ -330,7 +331,7 @@ describe('segments, cleaned', () => {
     assert.deepEqual(readKeyedRecords(log), ['3 c:1', '4 c:2']);
   });
 
-  it('leave the epochs as they are', () => {
+  it('leaves the leader epoch cache unchanged', () => {
     const log = compactedLog({ segmentBytes: 1000 });
     for (const epoch of [1, 2, 3]) log.appendAsLeader(keyedBatch('a:1'), epoch, noon, 'client');
     log.appendAsLeader(keyedBatch('x:1'), 3, noon, 'client');
@@ -341,7 +342,7 @@ describe('segments, cleaned', () => {
     assert.deepEqual(log.epochs.entries, entries);
   });
 
-  it('expire like others with compact,delete, empty ones too', () => {
+  it('applies retention with compact,delete, including to empty segments', () => {
     const log = compactedLog({ cleanupPolicy: ['compact', 'delete'], retentionMs: hourMs, segmentBytes: 1 });
     appendKeyed(log, ...['a:1', 'a:2', 'a:3', 'b:1'].map((pair) => keyedBatch(pair)));
     clean(log);
@@ -352,7 +353,7 @@ describe('segments, cleaned', () => {
     assert.deepEqual([log.logStartOffset, log.sizeBytes], [4, 0]);
   });
 
-  it('are not written again when nothing changes, so that replicas share their bytes', () => {
+  it('does not rewrite unchanged segments, so that replicas keep sharing their buffers', () => {
     const log = compactedLog();
     appendKeyed(log, keyedBatch('a:1'), keyedBatch('b:1'), keyedBatch('x:1'));
     const before = [...log.segments];
@@ -361,7 +362,7 @@ describe('segments, cleaned', () => {
   });
 });
 
-describe('a round of cleaning', () => {
+describe('CleaningRound', () => {
   const createLargeLog = (count = 40): Log => {
     const log = compactedLog({ segmentBytes: 2 ** 20 });
     for (let index = 0; index < count; index++) {
@@ -370,7 +371,7 @@ describe('a round of cleaning', () => {
     return log;
   };
 
-  it('takes many small steps, between which the log is read and appended to', () => {
+  it('runs in small steps, and allows reads and appends between them', () => {
     const log = createLargeLog();
     const view = log.read(0, 1000, 100, true).records[0];
     const originalBytes = Buffer.from(view ?? []);
@@ -389,7 +390,7 @@ describe('a round of cleaning', () => {
     );
   });
 
-  it('ends when the log is truncated, emptied, or no longer compacted', () => {
+  it('stops when the log is truncated, emptied or no longer compacted', () => {
     const changes: ((log: Log) => void)[] = [
       (log) => log.truncateTo(5),
       (log) => log.truncateFullyAndStartAt(100),
@@ -406,7 +407,7 @@ describe('a round of cleaning', () => {
     }
   });
 
-  it('ends when DeleteRecords has taken what it was about to replace', () => {
+  it('stops when DeleteRecords has removed the segments that it was about to replace', () => {
     const log = createLargeLog();
     const round = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
     assert.ok(round.step());
@@ -416,12 +417,12 @@ describe('a round of cleaning', () => {
     assert.equal(readKeyedRecords(log).length, 1);
   });
 
-  it('gives the memory of what it replaced back, once nobody views it', () => {
+  it('releases the memory of replaced segments once it is no longer referenced', () => {
     const log = createLargeLog(90);
     const before = allocatedBytes(log);
     assert.ok(before > 4_500_000, `${before} bytes`);
     clean(log);
-    // Two batches are left of four segments; the active one may share a chunk with the one before it.
+    // Two batches remain of four segments. The active segment may share a chunk with the previous one.
     const after = allocatedBytes(log);
     assert.ok(after < 1_600_000, `${after} of ${before} bytes`);
     log.updateConfigs({ ...log.configs, cleanupPolicy: ['delete'], retentionMs: 1 });

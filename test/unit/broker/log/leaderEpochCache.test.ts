@@ -9,37 +9,37 @@ const createCache = (...entries: (readonly [epoch: number, startOffset: number])
 const listEntries = (cache: LeaderEpochCache) =>
   cache.entries.map(({ epoch, startOffset }) => [epoch, startOffset]);
 
-/** Facts of Kafka's LeaderEpochFileCacheTest. */
+/** These cases follow Kafka's LeaderEpochFileCacheTest. */
 describe('LeaderEpochCache', () => {
-  it('knows nothing at first', () => {
+  it('is empty initially', () => {
     const cache = new LeaderEpochCache();
     assert.equal(cache.latestEpoch, undefined);
     assert.deepEqual(cache.endOffsetFor(0, 733), { epoch: -1, endOffset: -1 });
     assert.equal(cache.epochForOffset(0), undefined);
   });
 
-  it('ends the latest epoch at the log end', () => {
+  it('returns the log end offset as the end of the latest epoch', () => {
     assert.deepEqual(createCache([2, 9]).endOffsetFor(2, 733), { epoch: 2, endOffset: 733 });
   });
 
-  it('ends an epoch where the next begins, and rounds an unknown one down', () => {
+  it('ends an epoch at the start of the next one, and rounds an unknown epoch down', () => {
     const cache = createCache([2, 10], [4, 20], [7, 30]);
     assert.deepEqual(cache.endOffsetFor(2, 99), { epoch: 2, endOffset: 20 });
     assert.deepEqual(cache.endOffsetFor(3, 99), { epoch: 2, endOffset: 20 });
     assert.deepEqual(cache.endOffsetFor(6, 99), { epoch: 4, endOffset: 30 });
   });
 
-  it('is undefined for the future and for no epoch', () => {
+  it('returns -1 for a future or undefined epoch', () => {
     const cache = createCache([2, 10]);
     assert.deepEqual(cache.endOffsetFor(5, 99), { epoch: -1, endOffset: -1 });
     assert.deepEqual(cache.endOffsetFor(-1, 99), { epoch: -1, endOffset: -1 });
   });
 
-  it('answers an epoch older than all with the start of the first', () => {
+  it('returns the start of the first epoch for an older epoch', () => {
     assert.deepEqual(createCache([5, 11], [6, 12]).endOffsetFor(4, 99), { epoch: 4, endOffset: 11 });
   });
 
-  it('does not move an epoch forward, and lets a contradiction replace what it contradicts', () => {
+  it('never moves the start of an epoch forward, and replaces conflicting entries', () => {
     assert.deepEqual(listEntries(createCache([2, 6], [2, 7])), [[2, 6]]);
     assert.deepEqual(listEntries(createCache([2, 6], [2, 4])), [[2, 4]]);
     assert.deepEqual(listEntries(createCache([2, 6], [3, 6])), [[3, 6]]);
@@ -58,7 +58,7 @@ describe('LeaderEpochCache', () => {
     );
   });
 
-  it('truncates from the end, up to and with the offset', () => {
+  it('truncates from the end, including an epoch that starts at the offset', () => {
     for (const [offset, remaining] of [
       [5, 0],
       [6, 0],
@@ -74,7 +74,7 @@ describe('LeaderEpochCache', () => {
     }
   });
 
-  it('truncates from the start, keeping the epoch that the start falls into', () => {
+  it('truncates from the start, and keeps the epoch that contains the new start offset', () => {
     const expected: readonly (readonly [number, readonly (readonly number[])[]])[] = [
       [
         5,

@@ -15,7 +15,7 @@ import {
 const unlimitedBytes = Number.MAX_SAFE_INTEGER;
 
 describe('Log: append as leader', () => {
-  it('gives offsets and the leader epoch, and leaves every other byte as the producer sent it', () => {
+  it('assigns offsets and the leader epoch, and leaves all other bytes unchanged', () => {
     const log = createLog({}, 100);
     append(log, createBatch('a', 'b'));
     const sent = createBatch('c', 'd', 'e');
@@ -39,7 +39,7 @@ describe('Log: append as leader', () => {
     assert.deepEqual([log.logStartOffset, log.logEndOffset], [100, 105]);
   });
 
-  it('copies: the socket may reuse its bytes at once', () => {
+  it('copies the batch, so that the socket can reuse its buffer immediately', () => {
     const log = createLog();
     const sent = createBatch('precious');
     append(log, sent);
@@ -47,7 +47,7 @@ describe('Log: append as leader', () => {
     assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 1, true).records), ['0:precious']);
   });
 
-  it('writes its own time with LogAppendTime, with a CRC that fits', () => {
+  it('sets the timestamp and updates the CRC with LogAppendTime', () => {
     const log = createLog({ messageTimestampType: 'LogAppendTime' });
     const result = log.appendAsLeader(createBatch('a', 'b'), 0, noon + 5, 'client');
     assert.deepEqual([result.logAppendTime, result.maxTimestamp], [noon + 5, noon + 5]);
@@ -61,7 +61,7 @@ describe('Log: append as leader', () => {
     );
   });
 
-  it('takes several batches at once from a coordinator or the Raft leader', () => {
+  it('accepts multiple batches from a coordinator or the Raft leader', () => {
     const log = createLog();
     const result = log.appendAsLeader(
       Buffer.concat([createBatch('a'), createBatch('b', 'c')]),
@@ -73,7 +73,7 @@ describe('Log: append as leader', () => {
     assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 3, true).records), ['0:a', '1:b', '2:c']);
   });
 
-  it('appends nothing when a batch is refused', () => {
+  it('appends nothing if any batch is rejected', () => {
     const log = createLog();
     const bad = createBatch('b');
     bad[bad.length - 1] = 0xff;
@@ -82,13 +82,13 @@ describe('Log: append as leader', () => {
     assert.deepEqual([log.logEndOffset, log.sizeBytes], [0, 0]);
   });
 
-  it('ignores a partial batch behind the whole one, as Kafka does', () => {
+  it('ignores a trailing partial batch, as Kafka does', () => {
     const log = createLog();
     append(log, Buffer.concat([createBatch('a'), createBatch('b').subarray(0, 30)]));
     assert.equal(log.logEndOffset, 1);
   });
 
-  it('remembers where each leader epoch began', () => {
+  it('records the start offset of each leader epoch', () => {
     const log = createLog();
     for (const [value, epoch] of [
       ['a', 1],
@@ -123,13 +123,13 @@ describe('Log: read', () => {
     assert.equal(log.read(0, unlimitedBytes, 7, false).records.length, 1);
   });
 
-  it('returns one batch larger than allowed only when asked to (KIP-74)', () => {
+  it('returns a batch larger than maxBytes only with minOneBatch (KIP-74)', () => {
     assert.deepEqual(formatRecords(log.read(1, 10, 7, true).records), ['1:b', '2:c', '3:d']);
     assert.deepEqual(log.read(1, 10, 7, false), { records: [], bytes: 0, nextOffset: 1 });
     assert.deepEqual(formatRecords(log.read(0, first + 10, 7, true).records), ['0:a']);
   });
 
-  it('stops at the upper bound, not inside a batch', () => {
+  it('returns only whole batches below the upper bound', () => {
     assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 5, true).records), [
       '0:a',
       '1:b',
@@ -141,7 +141,7 @@ describe('Log: read', () => {
     assert.deepEqual(log.read(1, unlimitedBytes, 1, true), { records: [], bytes: 0, nextOffset: 1 });
   });
 
-  it('has nothing to read outside the log', () => {
+  it('returns nothing for an offset outside the log', () => {
     for (const offset of [-1, 7, 8]) {
       assert.deepEqual(log.read(offset, unlimitedBytes, 7, true), {
         records: [],
@@ -155,12 +155,12 @@ describe('Log: read', () => {
 describe('Log: memory', () => {
   const kilobyte = 'x'.repeat(1000);
 
-  it('is shared by three replicas', () => {
+  it('shares buffers between three replicas', () => {
     const leader = createLog();
     const followers = [createLog(), createLog()];
     for (let index = 0; index < 4000; index++) {
       append(leader, createBatch(kilobyte));
-      // One follower asks after each batch, the other now and then.
+      // One follower fetches after every batch, the other only occasionally.
       if (index % 7 === 0)
         followers[1]?.appendAsFollower(leader.read(followers[1].logEndOffset, 5000, 4000, true).records);
       followers[0]?.appendAsFollower(leader.read(index, unlimitedBytes, index + 1, true).records);
@@ -177,25 +177,25 @@ describe('Log: memory', () => {
     assert.ok(leaderBytes < leader.sizeBytes * 1.3, `${leaderBytes} bytes behind ${leader.sizeBytes}`);
   });
 
-  it('is used to nine tenths whatever the batches measure', () => {
+  it('uses more than 90% of the allocated memory for any batch size', () => {
     for (const size of [200, 5000, 63_000, 66_000, 300_000, 900_000]) {
       const log = createLog();
       const batch = createBatch('y'.repeat(size));
       while (log.sizeBytes < 24_000_000) append(log, batch);
-      // What is left of the last chunk does not count against the layout: it is for the batches to come.
+      // The unused part of the last chunk is not waste, because future batches will fill it.
       const used = log.sizeBytes / (allocatedBytes(log) - 1024 * 1024);
       assert.ok(used > 0.9, `batches of ${size} bytes use ${used.toFixed(2)}`);
     }
   });
 
-  it('is not taken by an empty log, and little of it by a small one', () => {
+  it('allocates nothing for an empty log, and little for a small one', () => {
     const log = createLog();
     assert.equal(allocatedBytes(log), 0);
     append(log, createBatch('small'));
     assert.ok(allocatedBytes(log) <= 1024);
   });
 
-  it('spends few bytes per batch on the index, but has an entry for every 4 KB', () => {
+  it('uses few index bytes per batch, but has an index entry for every 4 KB', () => {
     for (const [size, limit] of [
       [1000, 12],
       [1, 1],
@@ -209,7 +209,7 @@ describe('Log: memory', () => {
     }
   });
 
-  it('once written never changes, so that a response still in a socket stays true', () => {
+  it('never overwrites bytes, so that a response that is still being sent stays valid', () => {
     const log = createLog();
     append(log, createBatch('a'), createBatch('b'), createBatch('c'));
     const { records } = log.read(0, unlimitedBytes, 3, true);
@@ -222,7 +222,7 @@ describe('Log: memory', () => {
     assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 1, true).records), ['0:A']);
   });
 
-  it('is released with its segments', () => {
+  it('releases memory when segments are deleted', () => {
     const log = createLog({ segmentBytes: 100_000, retentionBytes: 300_000 });
     const batch = createBatch(kilobyte);
     for (let index = 0; index < 3000; index++) append(log, batch);
@@ -231,7 +231,7 @@ describe('Log: memory', () => {
     assert.ok(allocatedBytes(log) < before - 1_000_000);
   });
 
-  it('begins small again in a log that retention has emptied', () => {
+  it('starts with a small chunk again after retention has emptied the log', () => {
     const log = createLog({ retentionMs: 1000 });
     for (let index = 0; index < 100; index++) append(log, createBatch(kilobyte));
     log.enforceRetention(noon + 2000, 100);
@@ -242,7 +242,7 @@ describe('Log: memory', () => {
 });
 
 describe('Log: follower', () => {
-  it('keeps apart what does not stand side by side in memory', () => {
+  it('does not merge batches that are not adjacent in memory', () => {
     const leader = createLog();
     append(leader, createBatch('a'), createBatch('b'), createBatch('c'));
     const [a, , c] = allBatches(leader);
@@ -252,7 +252,7 @@ describe('Log: follower', () => {
     assert.deepEqual(formatRecords(follower.read(0, unlimitedBytes, 3, true).records), ['0:a', '2:c']);
   });
 
-  it('begins inside a batch when it is empty, where DeleteRecords has moved the start of the leader', () => {
+  it('lets an empty follower start inside a batch after DeleteRecords has moved the log start offset of the leader', () => {
     const leader = createLog();
     append(leader, createBatch('a', 'b', 'c'), createBatch('d'));
     leader.advanceLogStartOffset(2);
@@ -270,7 +270,7 @@ describe('Log: follower', () => {
     assert.throws(() => late.appendAsFollower([createBatch('a', 'b', 'c')]), { name: 'InvariantError' });
   });
 
-  it('takes batches as the leader has them, with gaps, but never from before its end', () => {
+  it('accepts batches with offset gaps, but rejects a batch below the log end offset', () => {
     const follower = createLog();
     const batchAt = (baseOffset: number): Buffer =>
       encodeBatch({ records: [{ key: null, value: Buffer.from('v') }], baseOffset, leaderEpoch: 3 });
@@ -282,7 +282,7 @@ describe('Log: follower', () => {
 });
 
 describe('Log: start and truncation', () => {
-  it('starts anew where it is told to', () => {
+  it('truncates fully and starts at the given offset', () => {
     const log = createLog();
     append(log, createBatch('a'), createBatch('b'));
     log.truncateFullyAndStartAt(40);
@@ -292,7 +292,7 @@ describe('Log: start and truncation', () => {
     assert.deepEqual(formatRecords(log.read(40, unlimitedBytes, 41, true).records), ['40:c']);
   });
 
-  it('forgets an epoch that began at its end and holds nothing, even when no record goes', () => {
+  it('removes an empty epoch at the log end offset, even if no record is truncated', () => {
     const log = createLog();
     log.appendAsLeader(createBatch('a'), 1, noon, 'client');
     log.epochs.assign(2, log.logEndOffset);
@@ -300,7 +300,7 @@ describe('Log: start and truncation', () => {
     assert.equal(log.epochs.latestEpoch, 1);
   });
 
-  it('is truncated inside its first batch, and again', () => {
+  it('can be truncated repeatedly inside its first batch', () => {
     const log = createLog();
     append(log, createBatch('a', 'b', 'c', 'd'));
     for (const offset of [3, 2, 1]) {
@@ -311,7 +311,7 @@ describe('Log: start and truncation', () => {
     assert.deepEqual(formatRecords(log.read(0, unlimitedBytes, 2, true).records), ['1:e']);
   });
 
-  it('moves its start forward only, into a batch if need be', () => {
+  it('only advances the log start offset, which may fall inside a batch', () => {
     const log = createLog();
     append(log, createBatch('a', 'b', 'c'));
     log.advanceLogStartOffset(2);

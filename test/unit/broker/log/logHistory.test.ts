@@ -7,7 +7,7 @@ import { createLog, noon } from './batches.ts';
 
 const unlimitedBytes = Number.MAX_SAFE_INTEGER;
 
-/** One step of a random history. */
+/** One operation in a random sequence. */
 type Step =
   | { readonly kind: 'append'; readonly sizes: readonly number[] }
   | { readonly kind: 'sync' | 'truncate' | 'advance'; readonly where: number }
@@ -20,7 +20,7 @@ interface ModelBatch {
   readonly bytes: Buffer;
 }
 
-/** A log as one would write it without a thought for speed. */
+/** A naive reference implementation of a log. */
 class ModelLog {
   batches: ModelBatch[] = [];
   start = 0;
@@ -71,13 +71,13 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('fail' as const) }) },
 );
 
-/** A leader and a follower beside their models; roles change when the leader fails. */
+/** A leader and a follower with their models. They swap roles when the leader fails. */
 class History {
   readonly logs = [createLog({ segmentBytes: 300_000 }), createLog({ segmentBytes: 500_000 })] as const;
   readonly models = [new ModelLog(), new ModelLog()] as const;
   leader: 0 | 1 = 0;
   epoch = 0;
-  /** Views handed out, and what they said then. */
+  /** The views that reads returned, each with a copy of its bytes at that time. */
   readonly views: { readonly view: Buffer; readonly originalBytes: Buffer }[] = [];
 
   apply(change: Step): void {
@@ -103,7 +103,7 @@ class History {
       case 'retain':
         log.updateConfigs({ ...log.configs, retentionBytes: change.bytes });
         log.enforceRetention(noon, log.logEndOffset);
-        // Which segments there are is the log's own business: the model follows where it begins.
+        // The model has no segments, so it adopts the start offset of the log.
         this.#advance(log, model, log.logStartOffset);
         assert.ok(log.sizeBytes < change.bytes + log.configs.segmentBytes + 300_000);
         return;
@@ -113,7 +113,7 @@ class History {
     }
   }
 
-  /** Compares a read of each log with its model's. */
+  /** Reads from each log and compares the result with its model. */
   compare(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): void {
     this.logs.forEach((log, index) => {
       const model = this.models[index];
@@ -125,7 +125,7 @@ class History {
       assert.ok(bytes.equals(model.read(from, maxBytes, Math.min(upperBound, model.end), minOneBatch)));
       assert.equal(read.bytes, bytes.length);
       const last = [...header.batchPositions(bytes)].at(-1);
-      // A truncation inside a batch takes all of it, and leaves nothing to read up to the end.
+      // Truncation inside a batch removes the whole batch, which leaves a gap before the log end offset.
       const isAfterLastBatch = model.batches.every(({ lastOffset }) => lastOffset < from);
       if (last === undefined) assert.equal(read.nextOffset, isAfterLastBatch ? model.end : from);
       else assert.ok(read.nextOffset > header.readLastOffset(bytes, last) && read.nextOffset <= model.end);
@@ -143,7 +143,7 @@ class History {
     model.end += sizes.length;
   }
 
-  /** The follower fetches once, after finding out where its log parts from the leader's. */
+  /** Truncates the follower to where its log diverges from the leader's, then fetches once. */
   #sync(maxBytes: number): void {
     const from = this.logs[this.leader];
     const to = this.leader === 0 ? 1 : 0;
@@ -190,8 +190,8 @@ function scaleToRange(where: number, from: number, to: number): number {
   return from + Math.floor((where / 1001) * (to - from + 1));
 }
 
-describe('Log: random histories', () => {
-  it('agree with a naive model, on the leader and on a follower that shares its bytes', () => {
+describe('Log: random operations', () => {
+  it('matches a naive model on the leader and on a follower that shares its buffers', () => {
     const readArguments = fc.tuple(
       fc.nat(10_000),
       fc.constantFrom(0, 100, 5000, 150_000, unlimitedBytes),

@@ -1,4 +1,4 @@
-/** What logs hold in memory: each piece once, whoever shares it, and nothing once nobody has it. */
+/** Tests the memory accounting of logs. A shared buffer is counted once, until no log references it. */
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { Log } from '../../../../src/broker/log/log.ts';
@@ -10,9 +10,7 @@ import { createBatch } from '../testCluster.ts';
 const noon = 1_700_000_000_000;
 const configs = { ...defaultLogConfig, segmentBytes: 4096 };
 
-/**
- * Counted anew from what the segments view; the writers' chunks are pieces that the segments view as well.
- */
+/** Recomputes the memory usage from the buffers of the segments. These include the writers' chunks. */
 function recountBytes(logs: readonly Log[]): number {
   const buffers = new Set(logs.flatMap(({ segments }) => segments.flatMap(({ buffers }) => [...buffers])));
   return [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
@@ -27,8 +25,8 @@ function copyAll(from: Log, to: Log): void {
   to.appendAsFollower(from.read(to.logEndOffset, 2 ** 30, from.logEndOffset, true).records);
 }
 
-describe('memory of logs', () => {
-  it('counts what replicas share once, until the last of them lets go', () => {
+describe('LogMemory', () => {
+  it('counts a shared buffer once, until the last replica releases it', () => {
     const memory = new LogMemory();
     const host = new LogHost({ memory });
     const [leader, follower] = [new Log({ configs, host }), new Log({ configs, host })];
@@ -44,7 +42,7 @@ describe('memory of logs', () => {
     assert.equal(memory.heldBytes, 0);
   });
 
-  it('holds a piece of its own for a large batch, and lets it go with its segment', () => {
+  it('allocates a separate buffer for a large batch, and releases it with its segment', () => {
     const memory = new LogMemory();
     const host = new LogHost({ memory });
     const log = new Log({ configs: { ...configs, segmentBytes: 200_100 }, host });
@@ -57,7 +55,7 @@ describe('memory of logs', () => {
     assert.ok(before - memory.heldBytes > 200_000);
   });
 
-  it('is exact after any history', () => {
+  it('stays accurate after any sequence of operations', () => {
     const step = fc.oneof(
       fc.record({ kind: fc.constant('append' as const), value: fc.integer({ min: 1, max: 3000 }) }),
       fc.record({ kind: fc.constant('copy' as const), value: fc.constant(0) }),
@@ -76,7 +74,7 @@ describe('memory of logs', () => {
           } else if (kind === 'copy') copyAll(leader, follower);
           else if (kind === 'advance') leader.advanceLogStartOffset(Math.min(value, leader.logEndOffset));
           else follower.truncateTo(Math.max(value, follower.logStartOffset));
-          // A writer may still hold one chunk of which no batch is left, at most as large as it makes them.
+          // A writer may still hold one chunk without any batches, up to the maximum chunk size.
           const extra = memory.heldBytes - recountBytes([leader, follower]);
           assert.ok(extra >= 0 && extra <= 1024 * 1024, `${extra} bytes too many after ${kind}`);
         }

@@ -1,4 +1,4 @@
-/** Memory is given back: the collector takes a chunk once no segment and no reader views it. */
+/** Tests that a chunk is garbage-collected once no segment or reader references it. */
 import assert from 'node:assert/strict';
 import { setImmediate as turn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
@@ -18,11 +18,14 @@ const removalMethods: Readonly<Record<string, (log: Log) => void>> = {
   truncation: (log) => log.truncateTo(0),
 };
 
-describe('the memory of a log', () => {
+describe('Log: garbage collection', () => {
   setFlagsFromString('--expose-gc');
   const collect: () => void = runInNewContext('gc');
 
-  /** A turn of the event loop: until it ends, what was looked at stays alive. */
+  /**
+   * Waits one event loop turn first, because a dereferenced WeakRef keeps its target alive until the turn
+   * ends.
+   */
   const areAlive = async (chunks: readonly WeakRef<ArrayBufferLike>[]): Promise<boolean[]> => {
     await turn();
     collect();
@@ -30,7 +33,7 @@ describe('the memory of a log', () => {
   };
 
   for (const [name, free] of Object.entries(removalMethods)) {
-    it(`is free after ${name}, once no answer views it any more`, async () => {
+    it(`frees memory after ${name}, once no response references it`, async () => {
       const log = fillLog(compactedLog());
       const chunk = firstChunk(log);
       const responses = [log.read(0, 100, log.logEndOffset, true).records];
@@ -41,7 +44,7 @@ describe('the memory of a log', () => {
     });
   }
 
-  it('is free when the partition is deleted', async () => {
+  it('frees memory when the partition is deleted', async () => {
     const disk = new Disk({ compression: undefined, random: () => 0 });
     const chunk = firstChunk(
       fillLog(disk.openLog({ id: 't', name: 'orders' }, 0, compactedLog().configs).log),
@@ -52,7 +55,7 @@ describe('the memory of a log', () => {
   });
 });
 
-/** Batches that have memory of their own, of one key. */
+/** Appends batches with the same key that are large enough to get their own buffers. */
 function fillLog(log: Log): Log {
   for (let index = 0; index < 4; index++) appendKeyed(log, keyedBatch(`a:${'v'.repeat(100_000)}`));
   return log;

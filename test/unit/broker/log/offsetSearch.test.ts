@@ -9,8 +9,8 @@ import { createLog, noon } from './batches.ts';
 const batchAt = (times: readonly number[], size = 0): Buffer =>
   encodeBatch({ records: times.map((timestamp) => ({ key: null, value: Buffer.alloc(size), timestamp })) });
 
-describe('search by time', () => {
-  it('finds the first record that is at least as new, inside a batch', () => {
+describe('offset search by timestamp', () => {
+  it('finds the first record at or after the timestamp, including inside a batch', () => {
     const log = createLog();
     for (const [epoch, times] of [
       [1, [10, 30, 20]],
@@ -27,7 +27,7 @@ describe('search by time', () => {
     assert.equal(createLog().maxTimestampOffset(5), undefined);
   });
 
-  it('opens compressed batches, and answers by the header when it cannot', () => {
+  it('decompresses batches, and falls back to the batch header without a codec', () => {
     const { configs } = createLog();
     const records = [10, 30, 20].map((timestamp) => ({ key: null, value: null, timestamp }));
     for (const [compression, expected] of [
@@ -40,7 +40,7 @@ describe('search by time', () => {
     }
   });
 
-  it('agrees with a plain search through all records', () => {
+  it('matches a linear search of all records', () => {
     const time = fc.integer({ min: 0, max: 60 });
     const batch = fc.record({
       times: fc.array(time, { minLength: 1, maxLength: 4 }),
@@ -59,7 +59,7 @@ describe('search by time', () => {
           });
           const end = timestamps.length - ((cutSeed % (timestamps.length + 1)) >> 2);
           log.truncateTo(end);
-          // Truncation removes a batch as a whole: search below the last whole one.
+          // Truncation removes whole batches, so search only up to the end of the last remaining batch.
           let wholeBatchesEnd = 0;
           for (const { times } of batches) {
             if (wholeBatchesEnd + times.length > end) break;

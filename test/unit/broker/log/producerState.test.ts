@@ -26,7 +26,7 @@ const send = (log: Log, producer: TestProducer, sequence: number, count = 1): nu
 const lastSequence = 0x7fffffff;
 
 describe('idempotent producers', () => {
-  it('may begin with any sequence where they are unknown, and go on from there', () => {
+  it('accepts any first sequence from an unknown producer, and continues from it', () => {
     const log = createLog();
     assert.deepEqual(
       [
@@ -39,7 +39,7 @@ describe('idempotent producers', () => {
     );
   });
 
-  it('get the offsets of the original for each of their last five batches, and nothing is appended', () => {
+  it('returns the original offsets for a duplicate of the last five batches, without appending', () => {
     const log = createLog();
     const batches = [0, 3, 6, 9, 12, 15].map((sequence) => sequencedBatch({ id: 7 }, sequence, 3));
     append(log, createBatch('before'), ...batches);
@@ -66,7 +66,7 @@ describe('idempotent producers', () => {
     assert.equal(send(log, { id: 7 }, 18), NONE);
   });
 
-  it('are told of gaps and of repetitions that are not exact', () => {
+  it('rejects sequence gaps and inexact duplicates', () => {
     const log = createLog();
     assert.equal(send(log, { id: 1 }, 0, 2), NONE);
     for (const [sequence, count] of [
@@ -85,7 +85,7 @@ describe('idempotent producers', () => {
     assert.equal(send(log, { id: 1 }, 2), NONE);
   });
 
-  it('start again from 0 with a new epoch, and are fenced with an old one', () => {
+  it('restarts at sequence 0 with a new epoch, and fences the old epoch', () => {
     const log = createLog();
     assert.equal(send(log, { id: 1 }, 0), NONE);
     assert.equal(send(log, { id: 1, epoch: 1 }, 1), OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -94,7 +94,7 @@ describe('idempotent producers', () => {
     assert.equal(send(log, { id: 1, epoch: 0 }, 0), INVALID_PRODUCER_EPOCH, 'a duplicate of an old epoch');
   });
 
-  it('count on from 2^31-1 to 0, between batches and within one', () => {
+  it('wraps the sequence from 2^31-1 to 0, between batches and within a batch', () => {
     const log = createLog();
     assert.equal(send(log, { id: 1, epoch: 15 }, lastSequence), NONE);
     assert.equal(send(log, { id: 1, epoch: 15 }, 1), OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -105,7 +105,7 @@ describe('idempotent producers', () => {
     assert.deepEqual([repeated.error, repeated.duplicate, repeated.firstOffset], [NONE, true, 2]);
   });
 
-  it('are followed on replicas without checks: the leader has made them', () => {
+  it('tracks producers on followers without validation, because the leader has validated them', () => {
     const leader = createLog();
     append(leader, sequencedBatch({ id: 1 }, 0));
     const [batch] = allBatches(leader);
@@ -121,7 +121,7 @@ describe('idempotent producers', () => {
     assert.equal(send(follower, { id: 1 }, 8), OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
-  it('are forgotten when they were silent for long, unless a transaction is open', () => {
+  it('expires an idle producer unless it has an open transaction', () => {
     const log = createLog({ producerIdExpirationMs: 1000 });
     append(log, sequencedBatch({ id: 1 }, 0), sequencedBatch({ id: 2, transactional: true }, 0));
     log.enforceRetention(noon + 999, 0);
@@ -134,14 +134,14 @@ describe('idempotent producers', () => {
     assert.equal(send(log, { id: 1 }, 50), NONE);
   });
 
-  it('stay known when retention takes their records', () => {
+  it('keeps the producer state after its records are deleted', () => {
     const log = createLog();
     append(log, sequencedBatch({ id: 1 }, 0));
     log.advanceLogStartOffset(1);
     assert.equal(send(log, { id: 1 }, 5), OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
-  it('are known after truncation by what is left', () => {
+  it('rebuilds the producer state from the remaining batches after truncation', () => {
     const log = createLog();
     append(log, sequencedBatch({ id: 1 }, 0), sequencedBatch({ id: 1 }, 1), sequencedBatch({ id: 2 }, 0));
     log.truncateTo(1);
@@ -152,7 +152,7 @@ describe('idempotent producers', () => {
     assert.equal(send(log, { id: 1 }, 1), NONE);
   });
 
-  it('are limited in number: the one silent for longest goes first', () => {
+  it('limits the number of producers, and evicts the least recently active one first', () => {
     const log = createLog();
     append(log, sequencedBatch({ id: 0, transactional: true }, 0));
     for (let id = 1; id <= 10_001; id++) {
@@ -168,7 +168,7 @@ describe('idempotent producers', () => {
 });
 
 describe('transactions in a log', () => {
-  it('begin with the first transactional batch and end with a marker', () => {
+  it('starts a transaction with the first transactional batch, and ends it with a marker', () => {
     const log = createLog();
     const producer = { id: 1, epoch: 3, transactional: true };
     append(log, createBatch('x'), sequencedBatch(producer, 0, 2), sequencedBatch(producer, 2));
@@ -197,7 +197,7 @@ describe('transactions in a log', () => {
     ]);
   });
 
-  it('are unstable until the marker is below the high watermark', () => {
+  it('treats a transaction as unstable until its marker is below the high watermark', () => {
     const log = createLog();
     append(log, sequencedBatch({ id: 1, transactional: true }, 0));
     endTransaction(log, { id: 1 }, 'commit');
@@ -205,7 +205,7 @@ describe('transactions in a log', () => {
     assert.deepEqual([log.lastStableOffset(1), log.lastStableOffset(2), log.lastStableOffset(3)], [0, 2, 3]);
   });
 
-  it('leave the last stable offset at the earliest open one', () => {
+  it('holds the last stable offset at the earliest open transaction', () => {
     const log = createLog();
     const [a, b, c] = [1, 2, 3].map((id) => ({ id, transactional: true })) as [
       TestProducer,
@@ -221,20 +221,20 @@ describe('transactions in a log', () => {
     assert.equal(log.lastStableOffset(7), 7);
   });
 
-  it('never leave it below the start of the log', () => {
+  it('never returns a last stable offset below the log start offset', () => {
     const log = createLog();
     append(log, sequencedBatch({ id: 1, transactional: true }, 0, 3), createBatch('x'));
     log.advanceLogStartOffset(2);
     assert.equal(log.lastStableOffset(4), 2);
   });
 
-  it('refuse other records of the same producer', () => {
+  it('rejects non-transactional records from a producer with an open transaction', () => {
     const log = createLog();
     assert.equal(send(log, { id: 1, transactional: true }, 0), NONE);
     assert.equal(send(log, { id: 1 }, 1), INVALID_TXN_STATE);
   });
 
-  it('fence by the marker: with its epoch, and with the epoch of the coordinator', () => {
+  it('fences by the producer epoch and the coordinator epoch of a marker', () => {
     const log = createLog();
     assert.equal(send(log, { id: 1, transactional: true }, 0), NONE);
     assert.equal(endTransaction(log, { id: 1, epoch: 1 }, 'abort', 5).error, NONE);
@@ -245,7 +245,7 @@ describe('transactions in a log', () => {
     assert.equal(send(log, { id: 1, epoch: 1, transactional: true }, 0), NONE);
   });
 
-  it('may end where the producer is unknown, and still fence', () => {
+  it('accepts a marker for an unknown producer, and fences its older epochs', () => {
     const log = createLog();
     assert.equal(endTransaction(log, { id: 1, epoch: 2 }, 'commit').error, NONE);
     assert.equal(send(log, { id: 1, epoch: 0 }, 0), INVALID_PRODUCER_EPOCH);
@@ -253,7 +253,7 @@ describe('transactions in a log', () => {
     assert.equal(send(log, { id: 1, epoch: 2 }, 0), NONE);
   });
 
-  it('keep sequences across a marker of the same epoch', () => {
+  it('keeps the sequence across a marker of the same epoch', () => {
     const log = createLog();
     const producer = { id: 1, transactional: true };
     assert.equal(send(log, producer, 0, 2), NONE);
@@ -262,7 +262,7 @@ describe('transactions in a log', () => {
     assert.equal(send(log, producer, 2), NONE);
   });
 
-  it('list the aborted ones that a fetch overlaps', () => {
+  it('lists the aborted transactions that overlap a fetch range', () => {
     const log = createLog();
     const [a, b] = [1, 2].map((id) => ({ id, transactional: true })) as [TestProducer, TestProducer];
     append(log, sequencedBatch(a, 0), sequencedBatch(b, 0), sequencedBatch(a, 1));
@@ -282,14 +282,17 @@ describe('transactions in a log', () => {
   });
 });
 
-describe('transactions at random', () => {
+describe('random transactions', () => {
   type Event = { readonly id: number; readonly kind: 'data' | 'commit' | 'abort' };
   const event: fc.Arbitrary<Event> = fc.record({
     id: fc.integer({ min: 1, max: 4 }),
     kind: fc.constantFrom('data', 'data', 'data', 'commit', 'abort'),
   });
 
-  /** Stable offset and aborted transactions straight from the list of events; offset = index. */
+  /**
+   * Computes the last stable offset and the aborted transactions directly from the events. The index of an
+   * event is its offset.
+   */
   const computeExpected = (events: readonly Event[], highWatermark: number) => {
     const open = new Map<number, number>();
     const aborted: string[] = [];
@@ -307,7 +310,7 @@ describe('transactions at random', () => {
     return { stable: Math.min(stable, ...open.values()), aborted };
   };
 
-  it('give the same stable offset and aborted list as their definition, on leader, follower and after truncation', () => {
+  it('matches the expected last stable offset and aborted transactions on the leader, on a follower and after truncation', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), fc.nat(100), fc.nat(100), (events, cut, watermark) => {
         const leader = createLog({ segmentBytes: 700 });

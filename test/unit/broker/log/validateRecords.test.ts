@@ -34,7 +34,9 @@ interface ValidationCase {
   readonly origin?: AppendOrigin;
 }
 
-/** What Kafka 4.4 answers to each (ProduceRequest.validateRecords, UnifiedLog and LogValidator). */
+/**
+ * The expected errors are those of Kafka 4.4 (ProduceRequest.validateRecords, UnifiedLog and LogValidator).
+ */
 const cases: readonly ValidationCase[] = [
   { description: 'empty input', batch: Buffer.alloc(0), error: 'INVALID_RECORD' },
   { description: 'part of a batch', batch: createBatch('a').subarray(0, 65), error: 'INVALID_RECORD' },
@@ -164,9 +166,9 @@ const cases: readonly ValidationCase[] = [
   },
 ];
 
-describe('validation of records', () => {
+describe('record validation', () => {
   for (const { description, batch, error, configs = {}, origin = 'client' } of cases) {
-    it(`answers ${error} to ${what}`, () => {
+    it(`returns ${error} for ${description}`, () => {
       const log = createLog(configs);
       const result = log.appendAsLeader(batch, 0, noon, origin);
       assert.equal(result.error, errorCodes[error], result.errorMessage);
@@ -175,7 +177,7 @@ describe('validation of records', () => {
     });
   }
 
-  it('notices every changed bit that the CRC covers', () => {
+  it('detects every flipped bit that the CRC covers', () => {
     const batch = createBatch('some value');
     for (let bit = header.crcStart * 8; bit < batch.length * 8; bit++) {
       const damaged = Buffer.from(batch);
@@ -188,7 +190,7 @@ describe('validation of records', () => {
     }
   });
 
-  it('never throws, whatever a client sends', () => {
+  it('never throws on corrupt client input', () => {
     const batch = sequencedBatch({ id: 5, transactional: true }, 3, 2);
     fc.assert(
       fc.property(
@@ -207,7 +209,7 @@ describe('validation of records', () => {
     );
   });
 
-  it('takes LogAppendTime that a producer set as CreateTime, where the topic says so', () => {
+  it("resets a producer's LogAppendTime flag if the topic uses CreateTime", () => {
     const log = createLog();
     const batch = encodeBatch({ records: [{ key: null, value: null }], logAppendTime: noon });
     assert.equal(log.appendAsLeader(batch, 0, noon, 'client').error, 0);
@@ -223,7 +225,7 @@ describe('validation on compacted topics', () => {
     { key: null, value: Buffer.from('v') },
   ];
   for (const codec of [undefined, 1, 2, 3, 4] as const) {
-    it(`refuses records without a key, ${codec === undefined ? 'uncompressed' : `with codec ${codec}`}`, () => {
+    it(`rejects records without a key, ${codec === undefined ? 'uncompressed' : `with codec ${codec}`}`, () => {
       const { configs } = createLog({ cleanupPolicy: ['compact'] });
       const log = new Log({ configs, host: new LogHost({ compression: codecs }) });
       const options = codec === undefined ? {} : { codec, compression: codecs };
@@ -241,7 +243,7 @@ describe('validation on compacted topics', () => {
     });
   }
 
-  it('lets transaction markers pass', () => {
+  it('accepts transaction markers', () => {
     assert.equal(
       createLog({ cleanupPolicy: ['compact', 'delete'] }).appendAsLeader(marker, 0, noon, 'coordinator')
         .error,

@@ -1,4 +1,4 @@
-/** Who hears of a commit, when, and in which order. */
+/** Tests when and in which order the listener and callbacks are notified of commits. */
 import assert from 'node:assert/strict';
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/broker/log/logConfig.ts';
@@ -9,8 +9,8 @@ import { QuorumHarness } from './quorumHarness.ts';
 
 const values = (...texts: string[]): Buffer[] => texts.map((text) => Buffer.from(text));
 
-describe('a commit', () => {
-  it('is delivered first, then acknowledged: batch by batch', () => {
+describe('commit notifications', () => {
+  it('delivers each batch to the listener before it acknowledges the batch', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const { events, node } = harness;
     events.length = 0;
@@ -24,7 +24,7 @@ describe('a commit', () => {
     assert.deepEqual(events.slice(3), ['3@1 c', '3 true']);
   });
 
-  it('that has happened is acknowledged at once, with or without leadership', () => {
+  it('acknowledges an already committed offset immediately, even after leadership is lost', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const last = harness.node.append(values('a')) ?? -1;
     harness.fetch({ from: 2, epoch: 1, log: { offset: 2, epoch: 1 } });
@@ -35,7 +35,7 @@ describe('a commit', () => {
     assert.deepEqual(results, [true, false]);
   });
 
-  it('is given up when leadership is lost, even if the record survives', () => {
+  it('fails a pending commit when leadership is lost, even if the record survives', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const results: boolean[] = [];
     harness.node.whenCommitted(harness.node.append(values('a')) ?? -1, (ok) => results.push(ok));
@@ -46,12 +46,12 @@ describe('a commit', () => {
     assert.deepEqual(harness.events.slice(-2), ['leader 2 epoch 2', '1@1 a']);
   });
 
-  it('is not to be had by a follower', () => {
+  it('rejects an append on a follower', () => {
     const harness = new QuorumHarness().start().becomeFollower(2, 1);
     assert.equal(harness.node.append(values('a')), undefined);
   });
 
-  it('may lead to the next: a listener appends while it is told', () => {
+  it('allows the listener to append during a notification', () => {
     const events: string[] = [];
     const node: QuorumNode = new QuorumNode({
       nodeId: 1,
@@ -81,7 +81,7 @@ describe('a commit', () => {
     assert.equal(node.highWatermark, 4);
   });
 
-  it('is silent after a crash', () => {
+  it('sends no notifications after the node is closed', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.node.whenCommitted(harness.node.append(values('a')) ?? -1, () => assert.fail('called back'));
     const { length } = harness.events;
@@ -91,7 +91,7 @@ describe('a commit', () => {
     assert.equal(harness.events.length, length);
   });
 
-  it('of a log longer than one read is replayed whole after a restart', () => {
+  it('replays the whole log after a restart, even if it takes several reads', () => {
     const log = new Log({ configs: defaultLogConfig });
     const createNode = (handleCommit: (count: number) => void): QuorumNode =>
       new QuorumNode({

@@ -1,13 +1,11 @@
-/**
- * How a node comes to stand for election, wins, loses and starts again: KIP-595 with the pre-vote of KIP-996.
- */
+/** Tests how a node starts, wins, loses and retries an election (KIP-595, with the pre-vote of KIP-996). */
 import assert from 'node:assert/strict';
 import { voteResponse } from '../../../../src/broker/quorum/messages.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { QuorumHarness, timeouts } from './quorumHarness.ts';
 
 describe('election', () => {
-  it('begins after a random time without a leader, between one and two election timeouts', () => {
+  it('starts after a random delay of one to two election timeouts without a leader', () => {
     for (const [random, waitMs] of [
       [0, 100],
       [0.5, 150],
@@ -23,7 +21,7 @@ describe('election', () => {
     }
   });
 
-  it('goes from pre-vote to vote to leadership with a majority each, saving before it asks', () => {
+  it('needs a majority for the pre-vote and for the vote, and saves its state before it requests votes', () => {
     const harness = new QuorumHarness().start();
     harness.advance(100);
     harness.respondToVote(true);
@@ -37,7 +35,7 @@ describe('election', () => {
     assert.deepEqual(harness.drainSent(), ['3: Vote', '2: BeginQuorumEpoch', '3: BeginQuorumEpoch']);
   });
 
-  it('of a single voter is won before start returns', () => {
+  it('elects a single voter before start returns', () => {
     const harness = new QuorumHarness({ voters: [1] }).start();
     assert.equal(harness.node.isLeader, true);
     assert.deepEqual([harness.node.epoch, harness.node.highWatermark, harness.node.logEndOffset], [1, 1, 1]);
@@ -57,7 +55,7 @@ describe('election', () => {
     assert.deepEqual(restarted.events, ['0@1 record 0', 'leader 1 epoch 2']);
   });
 
-  it('asks again a voter whose answer was lost', () => {
+  it('retries a vote request whose response was lost', () => {
     const harness = new QuorumHarness().start();
     harness.advance(100);
     harness.takeRequest('Vote').reply(undefined);
@@ -76,7 +74,7 @@ describe('election', () => {
     assert.equal(harness.node.epoch, 0, 'two of five are not a majority');
   });
 
-  it('that a majority does not want is given up: back to the known leader, or to waiting', () => {
+  it('returns to the known leader or to waiting when the pre-vote fails', () => {
     const following = new QuorumHarness().start().becomeFollower(2, 3);
     following.advance(timeouts.fetchTimeout);
     assert.deepEqual(following.drainSent(), ['2: Fetch', '2: PreVote', '3: PreVote']);
@@ -95,7 +93,7 @@ describe('election', () => {
     assert.deepEqual(waiting.drainSent(), ['2: PreVote', '3: PreVote']);
   });
 
-  it('that is lost as candidate pauses at random, then asks for pre-votes first', () => {
+  it('backs off for a random time after losing as a candidate, then starts with a pre-vote again', () => {
     const harness = new QuorumHarness({ random: () => 0.5 }).start();
     harness.advance(150);
     harness.respondToVote(true);
@@ -110,7 +108,7 @@ describe('election', () => {
     assert.equal(harness.node.epoch, 1);
   });
 
-  it('ends when someone else has won', () => {
+  it('ends when another node has won', () => {
     const harness = new QuorumHarness().start();
     harness.advance(100);
     harness.respondToVote(true);
@@ -122,7 +120,7 @@ describe('election', () => {
     assert.deepEqual(harness.saved, { epoch: 4, votedId: -1, leaderId: 3 });
   });
 
-  it('heeds no answer to a question of an earlier role', () => {
+  it('ignores a response to a request that was sent in a previous role', () => {
     const harness = new QuorumHarness().start();
     harness.advance(100);
     const staleRequest = harness.takeRequest('Vote');
@@ -131,7 +129,7 @@ describe('election', () => {
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [2, 1]);
   });
 
-  it('is not put off for ever by epochs that rise without a leader', () => {
+  it('is not postponed indefinitely by epochs that increase without a leader', () => {
     const harness = new QuorumHarness().start();
     harness.advance(60);
     harness.vote({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 }, preVote: true });
@@ -143,7 +141,7 @@ describe('election', () => {
 });
 
 describe('a restarted node', () => {
-  it('that led may neither lead nor vote in that epoch, and tells the others', () => {
+  it('resigns if it was the leader, and neither leads nor votes in that epoch', () => {
     const harness = new QuorumHarness({ saved: { epoch: 6, votedId: 1, leaderId: 1 } }).start();
     assert.equal(harness.node.isLeader, false);
     assert.equal(harness.node.leaderId, -1);
@@ -154,7 +152,7 @@ describe('a restarted node', () => {
     assert.deepEqual(harness.saved, { epoch: 7, votedId: -1, leaderId: -1 });
   });
 
-  it('that followed asks its leader at once', () => {
+  it('fetches from its leader immediately if it was a follower', () => {
     const harness = new QuorumHarness({
       saved: { epoch: 6, votedId: 3, leaderId: 3 },
       logEpochs: [5, 6],
@@ -168,7 +166,7 @@ describe('a restarted node', () => {
     assert.equal(body.replicaState.replicaId, 1);
   });
 
-  it('believes its log when that is of a later epoch than its saved state', () => {
+  it('uses the epoch of its log if that is higher than the saved epoch', () => {
     const harness = new QuorumHarness({
       saved: { epoch: 2, votedId: 1, leaderId: 1 },
       logEpochs: [1, 4],
@@ -177,7 +175,7 @@ describe('a restarted node', () => {
     assert.deepEqual(harness.drainSent(), []);
   });
 
-  it('does not follow itself, whatever the others still believe', () => {
+  it('does not follow itself when other nodes still report it as the leader', () => {
     const harness = new QuorumHarness({ saved: { epoch: 6, votedId: 1, leaderId: 1 } }).start();
     const topics = [
       {

@@ -1,5 +1,6 @@
 /**
- * A follower that needs what the leader has dropped: told so, it fetches a snapshot piece by piece (KIP-630).
+ * Tests how a follower fetches a snapshot in chunks when the leader has deleted the records that it needs
+ * (KIP-630).
  */
 import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
@@ -16,7 +17,9 @@ const snapshot = encodeSnapshot(
 const { offset, epoch } = snapshot;
 const snapshotId = { endOffset: offset, epoch };
 
-/** Leads epoch 1 with records 1 to `count` committed, of which the snapshot at `count` has replaced all. */
+/**
+ * Creates a leader of epoch 1 with `count` committed records, all replaced by a snapshot at offset `count`.
+ */
 function leaderWithSnapshot(count = 4): QuorumHarness {
   const harness = new QuorumHarness().start().becomeLeader();
   for (let index = 1; index < count; index++) harness.node.append([Buffer.from(`${index}`)]);
@@ -37,8 +40,8 @@ function chunkBytes({ unalignedRecords }: SnapshotChunk): Buffer {
   return Buffer.isBuffer(unalignedRecords) ? unalignedRecords : Buffer.concat([...unalignedRecords]);
 }
 
-describe('a snapshot of the log', () => {
-  it('holds nothing that could be taken back, and ends with a record of its epoch', () => {
+describe('createSnapshot', () => {
+  it('requires a committed end offset and the epoch of the last included record', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.node.append([Buffer.from('a')]);
     assert.throws(() => createSnapshot(harness, 2, 'not committed'), InvariantError);
@@ -49,7 +52,7 @@ describe('a snapshot of the log', () => {
     assert.equal(harness.snapshots.latest?.offset, 2);
   });
 
-  it('lets the log before the oldest that is kept go', () => {
+  it('deletes the log before the oldest retained snapshot', () => {
     const harness = leaderWithSnapshot(4);
     assert.deepEqual(
       harness.snapshots.all.map(({ offset: end }) => end),
@@ -61,7 +64,7 @@ describe('a snapshot of the log', () => {
 });
 
 describe('a leader with a snapshot', () => {
-  it('names it to whoever needs what came before', () => {
+  it('returns the snapshot ID to a follower that needs earlier records', () => {
     const harness = leaderWithSnapshot();
     for (const log of [
       { offset: 0, epoch: 0 },
@@ -80,7 +83,7 @@ describe('a leader with a snapshot', () => {
     );
   });
 
-  it('goes on as usual with who stands at its end or behind', () => {
+  it('serves fetches at or after the end of the snapshot from the log', () => {
     const harness = leaderWithSnapshot();
     harness.node.append([Buffer.from('next')]);
     const [response] = harness.fetch({ from: 3, epoch: 1, log: { offset: 4, epoch: 1 } });
@@ -90,7 +93,7 @@ describe('a leader with a snapshot', () => {
     assert.deepEqual(ahead?.divergingEpoch, { epoch: 1, endOffset: 5 });
   });
 
-  it('hands it out in pieces as large as they are wanted', () => {
+  it('returns the snapshot in chunks of the requested size', () => {
     const harness = leaderWithSnapshot();
     const snapshotBytes = harness.snapshots.latest?.bytes ?? Buffer.alloc(0);
     const chunks: Buffer[] = [];
@@ -109,7 +112,7 @@ describe('a leader with a snapshot', () => {
     assert.ok(Buffer.concat(chunks).equals(snapshotBytes));
   });
 
-  it("refuses with Kafka's errors, and says who leads", () => {
+  it("rejects invalid requests with Kafka's errors, and includes the current leader", () => {
     const harness = leaderWithSnapshot();
     const size = harness.snapshots.latest?.bytes.length ?? 0;
     const id = { offset: 4, epoch: 1 };
@@ -131,7 +134,7 @@ describe('a leader with a snapshot', () => {
     assert.deepEqual(currentLeader, { leaderId: 2, leaderEpoch: 1 });
   });
 
-  it('knows no other partition', () => {
+  it('rejects requests for anything but the metadata partition', () => {
     const harness = leaderWithSnapshot();
     const { body } = fetchSnapshotRequest(3, 1, { offset: 4, epoch: 1 }, 0, 100);
     const results: unknown[] = [];
@@ -155,7 +158,7 @@ describe('a leader with a snapshot', () => {
     ]);
   });
 
-  it('counts who fetches it as alive', () => {
+  it('counts a voter that fetches the snapshot as alive', () => {
     const harness = leaderWithSnapshot();
     for (let round = 0; round < 5; round++) {
       harness.advance(timeouts.fetchTimeout);
@@ -167,7 +170,7 @@ describe('a leader with a snapshot', () => {
   });
 });
 
-describe('a follower that is sent to a snapshot', () => {
+describe('a follower that is redirected to a snapshot', () => {
   function redirectedFollower(logEpochs: readonly number[] = [], fetchMaxBytes = 60): QuorumHarness {
     const saved = { epoch: 5, votedId: -1, leaderId: 2 };
     const harness = new QuorumHarness({ logEpochs, saved, fetchMaxBytes }).start();
@@ -180,7 +183,7 @@ describe('a follower that is sent to a snapshot', () => {
     for (let chunk = 0; chunk < chunks; chunk++) harness.respondToFetchSnapshot(leader, snapshot);
   }
 
-  it('fetches it in pieces, puts it in the place of its log, and fetches on behind it', () => {
+  it('fetches the snapshot in chunks, replaces its log, and resumes fetching after it', () => {
     const harness = redirectedFollower([1, 1, 3]);
     fetchAll(harness);
     assert.deepEqual(harness.events, ['leader 2 epoch 5', 'snapshot 10@4 a,b,c']);
@@ -199,7 +202,7 @@ describe('a follower that is sent to a snapshot', () => {
     );
   });
 
-  it('delivers what follows once, and in order', () => {
+  it('delivers the records after the snapshot once and in order', () => {
     const harness = redirectedFollower();
     fetchAll(harness);
     harness.respondToFetch(leader, { records: createEpochBatches([5, 5], 10), highWatermark: 12 });
@@ -207,7 +210,7 @@ describe('a follower that is sent to a snapshot', () => {
     assert.equal(harness.node.logEndOffset, 12);
   });
 
-  it('takes the snapshot for its log when it votes', () => {
+  it('uses the end of the snapshot as its log end in vote requests', () => {
     const harness = redirectedFollower();
     fetchAll(harness);
     harness.becomeFollower(3, 6);
@@ -216,7 +219,7 @@ describe('a follower that is sent to a snapshot', () => {
     assert.deepEqual([partition?.lastOffset, partition?.lastOffsetEpoch], [10, 4]);
   });
 
-  it('begins again when the leader has dropped it meanwhile', () => {
+  it('resumes fetching the log if the leader has deleted the snapshot in the meantime', () => {
     const harness = redirectedFollower([1]);
     harness.respondToFetchSnapshot(leader, snapshot);
     harness.respondToFetchSnapshot(leader, snapshot, { errorCode: errorCodes.SNAPSHOT_NOT_FOUND });
@@ -226,7 +229,7 @@ describe('a follower that is sent to a snapshot', () => {
     assert.equal(harness.snapshots.latest, undefined);
   });
 
-  it('stands for election when the leader is gone in the middle of it', () => {
+  it('starts an election if the leader fails during the download', () => {
     const harness = redirectedFollower();
     harness.respondToFetchSnapshot(leader, snapshot);
     harness.takeRequest('FetchSnapshot').reply(undefined);
@@ -234,7 +237,7 @@ describe('a follower that is sent to a snapshot', () => {
     assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
   });
 
-  it('keeps its log when the bytes are damaged', () => {
+  it('keeps its log if the snapshot is corrupt', () => {
     const damaged = { ...snapshot, bytes: Buffer.from(snapshot.bytes).fill(7, 100, 110) };
     const harness = redirectedFollower([1, 1], 10_000);
     harness.respondToFetchSnapshot(leader, damaged);
@@ -243,7 +246,7 @@ describe('a follower that is sent to a snapshot', () => {
     assert.deepEqual(harness.events, ['leader 2 epoch 5']);
   });
 
-  it('does not mix the pieces of two snapshots', () => {
+  it('does not mix chunks of different snapshots', () => {
     for (const mismatch of [
       { snapshotId: { endOffset: 11, epoch: 4 } },
       { position: 0 },
@@ -258,7 +261,7 @@ describe('a follower that is sent to a snapshot', () => {
     }
   });
 
-  it('stops the cluster rather than go back behind what was committed', () => {
+  it('throws an invariant error instead of discarding committed records', () => {
     const harness = new QuorumHarness({
       logEpochs: Array.from({ length: 12 }, () => 4),
       saved: { epoch: 5, votedId: -1, leaderId: 2 },
@@ -270,7 +273,7 @@ describe('a follower that is sent to a snapshot', () => {
 });
 
 describe('a node that starts with a snapshot', () => {
-  it('loads it, counts it as committed, and goes on with the log behind it', () => {
+  it('loads the snapshot, treats it as committed, and continues with the log after it', () => {
     const harness = new QuorumHarness({ snapshot, saved: { epoch: 5, votedId: -1, leaderId: 2 } });
     harness.log.truncateFullyAndStartAt(10);
     harness.log.appendAsFollower(createEpochBatches([5, 5], 10));
@@ -281,12 +284,12 @@ describe('a node that starts with a snapshot', () => {
     assert.deepEqual(harness.events.slice(2), ['10@5 record 10']);
   });
 
-  it('gives up a log that the snapshot has overtaken: the crash came in between', () => {
+  it('discards a log that ends before the snapshot because of a crash', () => {
     const { log, node } = new QuorumHarness({ snapshot, logEpochs: [1, 1, 1] });
     assert.deepEqual([log.logStartOffset, node.logEndOffset], [10, 10]);
   });
 
-  it('leads from there: followers without that past are sent to it', () => {
+  it('redirects followers that lack the earlier records to the snapshot when it leads', () => {
     const harness = new QuorumHarness({ snapshot }).start().becomeLeader();
     assert.equal(harness.node.logEndOffset, 11);
     const [response] = harness.fetch({ from: 3, epoch: harness.node.epoch, log: { offset: 0, epoch: 0 } });

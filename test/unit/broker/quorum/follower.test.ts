@@ -1,6 +1,4 @@
-/**
- * How a follower copies its leader's log, cuts its own where they part, and notices that the leader is gone.
- */
+/** Tests how a follower replicates the leader's log, truncates on divergence and detects a failed leader. */
 import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
 import { fetchResponse } from '../../../../src/broker/quorum/messages.ts';
@@ -14,7 +12,7 @@ function startFollower(logEpochs: readonly number[] = []): QuorumHarness {
   return new QuorumHarness({ logEpochs, saved }).start();
 }
 
-/** Epoch of each record in the log. */
+/** Returns the epoch of each record in the log. */
 function recordEpochs(harness: QuorumHarness): readonly (number | undefined)[] {
   return Array.from({ length: harness.node.logEndOffset }, (_, offset) =>
     harness.log.epochs.epochForOffset(offset),
@@ -22,7 +20,7 @@ function recordEpochs(harness: QuorumHarness): readonly (number | undefined)[] {
 }
 
 describe('a follower', () => {
-  it('appends what it fetches, learns the high watermark with it, and fetches on from there', () => {
+  it('appends fetched records, updates the high watermark, and fetches from the new log end offset', () => {
     const harness = startFollower([1]);
     harness.respondToFetch(leader, { records: createEpochBatches([1, 5], 1), highWatermark: 2 });
     assert.deepEqual(recordEpochs(harness), [1, 1, 5]);
@@ -40,7 +38,7 @@ describe('a follower', () => {
     );
   });
 
-  it('never counts as committed what it does not have', () => {
+  it('never advances the high watermark beyond its log end offset', () => {
     const harness = startFollower();
     harness.respondToFetch(leader, { records: createEpochBatches([1]), highWatermark: 7 });
     assert.equal(harness.node.highWatermark, 1);
@@ -51,7 +49,7 @@ describe('a follower', () => {
     assert.equal(harness.node.highWatermark, 2, 'the high watermark never decreases');
   });
 
-  it('cuts its log where it parts from the leader: at the smaller end of the last shared epoch', () => {
+  it('truncates a diverging log to the smaller end offset of the last common epoch', () => {
     const cases: readonly [
       ours: number[],
       diverging: { epoch: number; endOffset: number },
@@ -75,7 +73,7 @@ describe('a follower', () => {
     }
   });
 
-  it('stops the cluster rather than lose committed records', () => {
+  it('throws an invariant error instead of truncating committed records', () => {
     const harness = startFollower();
     harness.respondToFetch(leader, { records: createEpochBatches([1, 1]), highWatermark: 2 });
     const truncateCommitted = (): void =>
@@ -83,7 +81,7 @@ describe('a follower', () => {
     assert.throws(truncateCommitted, InvariantError);
   });
 
-  it('tries again after a pause when a fetch fails', () => {
+  it('retries a failed fetch after a backoff', () => {
     const failures: readonly ((harness: QuorumHarness) => void)[] = [
       (harness) => harness.takeRequest('Fetch').reply(undefined),
       (harness) => harness.respondToFetch(leader, { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER }),
@@ -98,7 +96,7 @@ describe('a follower', () => {
     }
   });
 
-  it('stands for election when the leader does not answer for a fetch timeout', () => {
+  it('starts an election when the leader does not respond within the fetch timeout', () => {
     const harness = startFollower();
     harness.advance(150);
     harness.respondToFetch(leader);
@@ -109,7 +107,7 @@ describe('a follower', () => {
     assert.equal(harness.node.leaderId, 2, 'it still knows the last leader');
   });
 
-  it('stands for election in its turn when the connection to its leader breaks', () => {
+  it('starts an election after a per-voter delay when the connection to the leader breaks', () => {
     for (const [nodeId, delayMs] of [
       [1, 0],
       [3, timeouts.retryBackoff],
@@ -122,14 +120,14 @@ describe('a follower', () => {
     }
   });
 
-  it('waits for a leader that has never answered', () => {
+  it('waits for the fetch timeout if the leader has never responded', () => {
     const harness = startFollower();
     harness.takeRequest('Fetch').reply(undefined);
     harness.advance(timeouts.fetchTimeout - 1);
     assert.deepEqual(harness.drainSent(), ['2: Fetch']);
   });
 
-  it('follows who leads now when the old leader says so', () => {
+  it('follows the new leader that the old leader reports', () => {
     const harness = startFollower();
     harness.respondToFetch({ leaderId: 3, epoch: 6 }, { errorCode: errorCodes.FENCED_LEADER_EPOCH });
     assert.deepEqual([harness.node.leaderId, harness.node.epoch], [3, 6]);
@@ -137,7 +135,7 @@ describe('a follower', () => {
     assert.deepEqual(harness.saved, { epoch: 6, votedId: -1, leaderId: 3 });
   });
 
-  it('takes no records from an answer of an older epoch', () => {
+  it('ignores the records in a response from an older epoch', () => {
     const harness = startFollower();
     const staleRequest = harness.takeRequest('Fetch');
     harness.becomeFollower(2, 6);
@@ -149,7 +147,7 @@ describe('a follower', () => {
 });
 
 describe('BeginQuorumEpoch', () => {
-  it('makes a follower, and is saved', () => {
+  it('makes the node a follower, and saves the state', () => {
     const harness = new QuorumHarness().start();
     const response = harness.beginQuorumEpoch(3, 4);
     assert.deepEqual(response, { partitionIndex: 0, errorCode: 0, leaderId: 3, leaderEpoch: 4 });
@@ -159,7 +157,7 @@ describe('BeginQuorumEpoch', () => {
     assert.deepEqual(harness.drainSent(), []);
   });
 
-  it('is fenced when its epoch is old, and refused from elsewhere', () => {
+  it('rejects an old epoch, an unknown voter, a second leader and a wrong recipient', () => {
     const harness = startFollower();
     assert.equal(harness.beginQuorumEpoch(2, 4).errorCode, errorCodes.FENCED_LEADER_EPOCH);
     assert.equal(harness.beginQuorumEpoch(9, 6).errorCode, errorCodes.INCONSISTENT_VOTER_SET);
@@ -172,7 +170,7 @@ describe('BeginQuorumEpoch', () => {
     assert.equal(harness.beginQuorumEpoch(3, 6, 2).errorCode, errorCodes.INVALID_VOTER_KEY);
   });
 
-  it('keeps the vote given in that epoch', () => {
+  it('keeps the vote that was cast in that epoch', () => {
     const harness = new QuorumHarness({ saved: { epoch: 4, votedId: 2, leaderId: -1 } }).start();
     harness.beginQuorumEpoch(3, 4);
     assert.deepEqual(harness.saved, { epoch: 4, votedId: 2, leaderId: 3 });
@@ -180,7 +178,7 @@ describe('BeginQuorumEpoch', () => {
 });
 
 describe('EndQuorumEpoch', () => {
-  it('makes the first successor stand at once, and the others after it', () => {
+  it('makes the first successor start an election immediately, and the others later', () => {
     const waits = [
       [[1, 3], 0],
       [[3, 1], 50],
@@ -198,7 +196,7 @@ describe('EndQuorumEpoch', () => {
     }
   });
 
-  it('releases followers from their loyalty', () => {
+  it('allows followers to grant pre-votes', () => {
     const harness = startFollower();
     harness.respondToFetch(leader);
     harness.endQuorumEpoch(2, 5, [3, 1]);
@@ -208,7 +206,7 @@ describe('EndQuorumEpoch', () => {
     );
   });
 
-  it('is fenced when its epoch is old', () => {
+  it('rejects an old epoch', () => {
     const harness = startFollower();
     assert.equal(harness.endQuorumEpoch(2, 4, [1]).errorCode, errorCodes.FENCED_LEADER_EPOCH);
     harness.drainSent();

@@ -1,4 +1,4 @@
-/** What a leader answers to fetches, what it commits, and when it gives up. */
+/** Tests how a leader responds to fetches, commits records and resigns. */
 import assert from 'node:assert/strict';
 import { decodeControlKey } from '../../../../src/protocol/controlRecords.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
@@ -15,7 +15,7 @@ function concatRecords(response: FetchPartitionResponse | undefined): Buffer {
 }
 
 describe('a new leader', () => {
-  it('begins its epoch with a LeaderChange record and announces itself', () => {
+  it('starts its epoch with a LeaderChange record, and sends BeginQuorumEpoch', () => {
     const harness = new QuorumHarness({
       logEpochs: [1, 1],
       saved: { epoch: 1, votedId: -1, leaderId: -1 },
@@ -41,7 +41,7 @@ describe('a new leader', () => {
     assert.deepEqual(harness.drainSent(), ['3: Vote', '2: BeginQuorumEpoch', '3: BeginQuorumEpoch']);
   });
 
-  it('repeats itself to voters that do not fetch', () => {
+  it('resends BeginQuorumEpoch to voters that do not fetch', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.drainSent();
     harness.advance(timeouts.fetchTimeout / 2 - 1);
@@ -50,7 +50,7 @@ describe('a new leader', () => {
     assert.deepEqual(harness.drainSent(), ['3: BeginQuorumEpoch']);
   });
 
-  it('commits records of older epochs only with one of its own', () => {
+  it('commits records of older epochs only together with a record of its own epoch', () => {
     const harness = new QuorumHarness({
       logEpochs: [1, 1, 1],
       saved: { epoch: 1, votedId: -1, leaderId: -1 },
@@ -71,7 +71,7 @@ describe('a new leader', () => {
 });
 
 describe('Fetch from a leader', () => {
-  it('is refused for another epoch, by a follower, and when it cannot be', () => {
+  it('rejects a wrong epoch, an invalid position and a request to a follower', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const fetchErrorCode = (epoch: number, log = { offset: 0, epoch: 0 }): number | undefined =>
       harness.fetch({ from: 2, epoch, log })[0]?.errorCode;
@@ -86,7 +86,7 @@ describe('Fetch from a leader', () => {
     assert.deepEqual(response?.currentLeader, { leaderId: 3, leaderEpoch: 2 });
   });
 
-  it('of any other topic is an invalid request', () => {
+  it('rejects a request that is not for the metadata topic', () => {
     const harness = new QuorumHarness().start().becomeFollower(2, 1);
     const { body } = harness.takeRequest('Fetch');
     harness.node.handleFetch({ ...body, topics: [] }, (response) => {
@@ -94,7 +94,7 @@ describe('Fetch from a leader', () => {
     });
   });
 
-  it('brings records past the high watermark, as they are in the log', () => {
+  it('returns records beyond the high watermark, exactly as they are stored', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.node.append([Buffer.from('a'), Buffer.from('b')]);
     const [response] = harness.fetch({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 } });
@@ -103,7 +103,7 @@ describe('Fetch from a leader', () => {
     assert.deepEqual(response?.currentLeader, { leaderId: 1, leaderEpoch: 1 });
   });
 
-  it('names the place where the logs part, and does not count there', () => {
+  it('returns the diverging epoch, and does not count the fetch towards the high watermark', () => {
     const saved = { epoch: 5, votedId: -1, leaderId: -1 };
     const harness = new QuorumHarness({ logEpochs: [1, 1, 3], saved }).start().becomeLeader();
     const fetchDivergingEpoch = (offset: number, epoch: number) => {
@@ -121,7 +121,7 @@ describe('Fetch from a leader', () => {
     assert.ok(concatRecords(valid).length > 0);
   });
 
-  it('with nothing new waits for records, for the high watermark, or for its time to pass', () => {
+  it('waits for new records, a new high watermark or the maximum wait time', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const end = { offset: 1, epoch: 1 };
     const waiting = harness.fetch({ from: 2, epoch: 1, log: end, highWatermark: 1 });
@@ -143,7 +143,7 @@ describe('Fetch from a leader', () => {
     assert.equal(harness.fetch({ from: 3, epoch: 1, log: next, highWatermark: 2, maxWaitMs: 0 }).length, 1);
   });
 
-  it('that waits is answered when leadership ends', () => {
+  it('completes a pending fetch when leadership ends', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const waiting = harness.fetch({ from: 2, epoch: 1, log: { offset: 1, epoch: 1 }, highWatermark: 1 });
     harness.becomeFollower(3, 2);
@@ -151,7 +151,7 @@ describe('Fetch from a leader', () => {
     assert.deepEqual(waiting[0]?.currentLeader, { leaderId: 3, leaderEpoch: 2 });
   });
 
-  it('by a node that is no voter is served and not counted', () => {
+  it('does not count the fetch of a non-voter', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.fetch({ from: -1, epoch: 1, log: { offset: 1, epoch: 1 } });
     harness.fetch({ from: 9, epoch: 1, log: { offset: 1, epoch: 1 } });
@@ -185,7 +185,7 @@ describe('leadership', () => {
     assert.deepEqual(partition?.preferredSuccessors.slice(0, 3).sort(), [2, 3, 4]);
   });
 
-  it('given up is not taken again in the same epoch', () => {
+  it('is not resumed in the same epoch after the leader resigns', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.advance(300);
     assert.equal(harness.node.append(record), undefined);
@@ -194,7 +194,7 @@ describe('leadership', () => {
     assert.deepEqual([harness.node.epoch, harness.node.isLeader], [2, false]);
   });
 
-  it('handed over by a shutdown names the successors, longest log first, and is silent afterwards', () => {
+  it('is handed over on shutdown to successors ordered by log length, and the node then sends nothing', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.fetch({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 } });
     harness.fetch({ from: 3, epoch: 1, log: { offset: 1, epoch: 1 } });
@@ -213,7 +213,7 @@ describe('leadership', () => {
     assert.deepEqual(harness.fetch({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 } }), []);
   });
 
-  it('is described with what each voter is known to have', () => {
+  it('describes the known progress of each voter', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.node.append(record);
     const startMs = harness.timers.now;

@@ -1,6 +1,6 @@
 /**
- * One quorum node in a test: its clock is turned by hand, its requests are caught, its peers are played by
- * the test.
+ * A test harness for one quorum node. The test advances its clock, captures its requests and acts as its
+ * peers.
  */
 import assert from 'node:assert/strict';
 import { Log } from '../../../../src/broker/log/log.ts';
@@ -38,11 +38,11 @@ import { encodeBatch } from '../../../../src/protocol/records.ts';
 export interface HarnessOptions {
   readonly nodeId?: number;
   readonly voters?: readonly number[];
-  /** What an earlier life saved. */
+  /** The election state that a previous run saved. */
   readonly saved?: ElectionState;
-  /** One record each, by its epoch. */
+  /** The epochs of the records in the initial log, one per record. */
   readonly logEpochs?: readonly number[];
-  /** What an earlier life left. */
+  /** The snapshot that a previous run saved. */
   readonly snapshot?: Snapshot;
   readonly fetchMaxBytes?: number;
   readonly random?: () => number;
@@ -58,16 +58,19 @@ type PartitionOf<Response extends { topics: readonly { partitions: readonly unkn
   Response['topics'][number]['partitions'][number];
 export type FetchPartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
-/** Elections take 100 to 200 ms, a silent leader is given up after 200, a leader gives up after 300. */
+/**
+ * The election timeout is 100 to 200 ms and the fetch timeout is 200 ms. A leader without a majority resigns
+ * after 300 ms.
+ */
 export const timeouts = quorumTimeouts(100, 200);
 
 export class QuorumHarness {
   readonly timers = new Timers(1000);
   readonly log: Log;
-  /** Of which only the latest is kept. */
+  /** Only the latest snapshot is retained. */
   readonly snapshots = new SnapshotStore();
   readonly node: QuorumNode;
-  /** What the listener heard, in order. */
+  /** The listener calls, in order. */
   readonly events: string[] = [];
   saved: ElectionState | undefined;
   #sent: SentRequest[] = [];
@@ -117,7 +120,7 @@ export class QuorumHarness {
     return this;
   }
 
-  /** Lets time pass, timer by timer. */
+  /** Advances the clock, and fires each timer at its deadline. */
   advance(durationMs: number): void {
     const end = this.timers.now + durationMs;
     for (
@@ -130,14 +133,14 @@ export class QuorumHarness {
     this.timers.advanceTo(end);
   }
 
-  /** What the node has sent since this was last asked, as `to: api`. */
+  /** Returns and clears the captured requests, formatted as `to: api`. */
   drainSent(): readonly string[] {
     const sent = this.#sent.map(({ to, request }) => `${to}: ${requestName(request)}`);
     this.#sent = [];
     return sent;
   }
 
-  /** Takes the oldest request that was sent of this API. */
+  /** Removes and returns the oldest captured request of the given API. */
   takeRequest<Api extends QuorumApi>(
     api: Api,
   ): {
@@ -154,12 +157,12 @@ export class QuorumHarness {
     return { to: match.to, body: match.request.body as QuorumRequest<Api>['body'], reply: match.reply };
   }
 
-  /** Stands for election at the first timeout and wins it with the help of node 2. */
+  /** Starts an election at the first timeout and wins it with the vote of node 2. */
   becomeLeader(): this {
     this.#sent = [];
     this.advance(timeouts.electionTimeout);
     this.respondToVote(true);
-    // What is left are pre-votes of the round that is over.
+    // Discard the remaining requests of the finished pre-vote round.
     while (this.#sent.length > 2) this.#sent.shift();
     this.respondToVote(true);
     return this;
@@ -170,14 +173,14 @@ export class QuorumHarness {
     return this;
   }
 
-  /** Answers the oldest Vote request, in the epoch it was asked in. */
+  /** Responds to the oldest Vote request, using the epoch of that request. */
   respondToVote(granted: boolean): void {
     const { body, reply } = this.takeRequest('Vote');
     const epoch = body.topics[0]?.partitions[0]?.replicaEpoch ?? -1;
     reply(voteResponse({ leaderId: -1, epoch }, errorCodes.NONE, granted));
   }
 
-  /** Answers the oldest Fetch. */
+  /** Responds to the oldest Fetch request. */
   respondToFetch(
     leader: { leaderId: number; epoch: number },
     overrides: Partial<FetchPartitionResponse> = {},
@@ -187,7 +190,7 @@ export class QuorumHarness {
     );
   }
 
-  /** Asks the node for its vote. */
+  /** Sends a Vote request to the node. */
   vote(options: {
     from: number;
     epoch: number;
@@ -218,7 +221,7 @@ export class QuorumHarness {
     );
   }
 
-  /** Asks the node for a piece of a snapshot. */
+  /** Sends a FetchSnapshot request to the node. */
   fetchSnapshot(options: {
     from: number;
     epoch: number;
@@ -235,8 +238,8 @@ export class QuorumHarness {
   }
 
   /**
-   * Answers the oldest FetchSnapshot with what was asked for of this snapshot, or with what a test wants
-   * instead.
+   * Responds to the oldest FetchSnapshot request with the requested chunk of `snapshot`. `overrides` replaces
+   * fields of the response.
    */
   respondToFetchSnapshot(
     leader: { leaderId: number; epoch: number },
@@ -257,7 +260,7 @@ export class QuorumHarness {
     );
   }
 
-  /** Fetches from the node; the answers come into the list that is returned, at once or later. */
+  /** Sends a Fetch request to the node. The response is added to the returned array, immediately or later. */
   fetch(options: {
     from: number;
     epoch: number;
@@ -278,7 +281,7 @@ export class QuorumHarness {
   }
 }
 
-/** Batches of one record each, as a leader of these epochs would have written them from `baseOffset` on. */
+/** Creates one single-record batch for each leader epoch, starting at `baseOffset`. */
 export function createEpochBatches(epochs: readonly number[], baseOffset = 0): readonly Buffer[] {
   return epochs.map((leaderEpoch, index) => {
     const value = Buffer.from(`record ${baseOffset + index}`);
@@ -287,7 +290,7 @@ export function createEpochBatches(epochs: readonly number[], baseOffset = 0): r
   });
 }
 
-/** A segment for each batch, so that each can be dropped. */
+/** Creates a log with one segment per batch, so that each batch can be deleted separately. */
 export function createEpochLog(epochs: readonly number[]): Log {
   const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 1 } });
   log.appendAsFollower(createEpochBatches(epochs));

@@ -1,4 +1,4 @@
-/** The bytes of a snapshot: Kafka's checkpoint format, and nothing of it taken on trust. */
+/** Tests that snapshots use Kafka's checkpoint format, and that decoding validates them. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeSnapshot, encodeSnapshot, snapshotTimestamp } from '../../../../src/broker/quorum/snapshot.ts';
@@ -20,8 +20,8 @@ function createSnapshot(count: number) {
   return encodeSnapshot(id, { lastContainedLogTimestamp: 5_000, records });
 }
 
-describe('a snapshot', () => {
-  it('is a header, batches of at most 1024 records, and a footer, with offsets from 0 and its own epoch', () => {
+describe('snapshot encoding', () => {
+  it('writes a header, batches of at most 1024 records and a footer, with offsets from 0 and the snapshot epoch', () => {
     const { bytes } = createSnapshot(2500);
     const batches = [...batchPositions(bytes)].map((position) => [
       isControl(bytes, position),
@@ -38,20 +38,21 @@ describe('a snapshot', () => {
     ]);
   });
 
-  it("begins and ends with Kafka's control records, byte by byte", () => {
+  it("encodes the header and footer exactly like Kafka's control records", () => {
     const { bytes } = createSnapshot(0);
     const records = [...batchPositions(bytes)].flatMap((position) => [
       ...decodeRecords(bytes.subarray(position)),
     ]);
     const hex = records.map(({ key, value }) => [key?.toString('hex'), value?.toString('hex')]);
-    // Keys: version 0, types 3 and 4. The header: version 0, 5000 ms, no tagged fields.
+    // The keys have version 0 and types 3 and 4. The header has version 0, timestamp 5000 and no tagged
+    // fields.
     assert.deepEqual(hex, [
       ['00000003', '00000000000000001388' + '00'],
       ['00000004', '000000'],
     ]);
   });
 
-  it('gives back what was put in', () => {
+  it('round-trips the timestamp and the records', () => {
     const snapshot = createSnapshot(1500);
     const { lastContainedLogTimestamp, records } = decodeSnapshot(snapshot);
     assert.equal(lastContainedLogTimestamp, 5_000);
@@ -60,17 +61,17 @@ describe('a snapshot', () => {
     assert.equal(String(records[1499]), 'record 1499');
   });
 
-  it('is the same bytes wherever it is written', () => {
+  it('is deterministic', () => {
     assert.ok(createSnapshot(10).bytes.equals(createSnapshot(10).bytes));
   });
 
-  it('is refused when a bit is wrong, when it is cut short, and when something follows', () => {
+  it('rejects a flipped bit, a truncated snapshot and trailing bytes', () => {
     const { bytes } = createSnapshot(20);
     fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.nat(7), (byteIndex, bit) => {
         const damaged = Buffer.from(bytes);
         damaged.writeUInt8(bytes.readUInt8(byteIndex) ^ (1 << bit), byteIndex);
-        // The base offset is outside the checksum and says nothing that is used.
+        // The base offset is not covered by the checksum, and it is not used.
         if ([...batchPositions(bytes)].some((position) => byteIndex >= position && byteIndex < position + 8))
           return;
         assert.throws(() => decodeSnapshot({ ...id, bytes: damaged }), RecordError);
@@ -84,16 +85,16 @@ describe('a snapshot', () => {
     assert.throws(() => decodeSnapshot({ ...id, bytes: Buffer.concat([bytes, bytes]) }), RecordError);
   });
 
-  it('is refused as that of another epoch', () => {
+  it('rejects a snapshot with a mismatched epoch', () => {
     assert.throws(() => decodeSnapshot({ ...createSnapshot(1), epoch: 5 }), RecordError);
   });
 });
 
-describe('the snapshots that a node keeps', () => {
+describe('SnapshotStore', () => {
   const snapshotAt = (offset: number) =>
     encodeSnapshot({ offset, epoch: 1 }, { lastContainedLogTimestamp: 0, records: [] });
 
-  it('are in order, each once, found by their whole id, and dropped from the oldest on', () => {
+  it('sorts and deduplicates snapshots, finds them by offset and epoch, and removes the oldest first', () => {
     const store = new SnapshotStore();
     const ten = snapshotAt(10);
     for (const snapshot of [snapshotAt(20), ten, snapshotAt(10), snapshotAt(30)]) store.add(snapshot);

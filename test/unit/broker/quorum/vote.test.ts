@@ -1,4 +1,4 @@
-/** Who gets a vote or pre-vote, from a node in each role (KIP-595, KIP-996). */
+/** Tests when a node in each role grants a vote or a pre-vote (KIP-595, KIP-996). */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { QuorumHarness } from './quorumHarness.ts';
@@ -6,7 +6,7 @@ import { QuorumHarness } from './quorumHarness.ts';
 const emptyLog = { offset: 0, epoch: 0 };
 
 describe('Vote', () => {
-  it('is granted once in an epoch, is saved first, and is granted again to the same candidate only', () => {
+  it('grants the vote to only one candidate per epoch, and saves it', () => {
     const harness = new QuorumHarness().start();
     const granted = harness.vote({ from: 2, epoch: 1, log: emptyLog });
     assert.deepEqual(granted, {
@@ -23,14 +23,14 @@ describe('Vote', () => {
     assert.deepEqual(harness.saved, { epoch: 2, votedId: 3, leaderId: -1 });
   });
 
-  it('is remembered over a restart', () => {
+  it('remembers the vote across a restart', () => {
     const saved = { epoch: 4, votedId: 2, leaderId: -1 };
     const harness = new QuorumHarness({ saved }).start();
     assert.equal(harness.vote({ from: 3, epoch: 4, log: emptyLog }).voteGranted, false);
     assert.equal(harness.vote({ from: 2, epoch: 4, log: emptyLog }).voteGranted, true);
   });
 
-  it('goes to nobody whose log lacks what this one has: epochs count before offsets', () => {
+  it('rejects a candidate whose log is behind, comparing epochs before offsets', () => {
     const cases: readonly [log: { offset: number; epoch: number }, granted: boolean][] = [
       [{ offset: 2, epoch: 2 }, false],
       [{ offset: 3, epoch: 2 }, true],
@@ -48,7 +48,7 @@ describe('Vote', () => {
     }
   });
 
-  it('is fenced when its epoch is old', () => {
+  it('rejects an old epoch', () => {
     const harness = new QuorumHarness().start().becomeFollower(3, 7);
     const response = harness.vote({ from: 2, epoch: 6, log: emptyLog });
     assert.equal(response.errorCode, errorCodes.FENCED_LEADER_EPOCH);
@@ -56,7 +56,7 @@ describe('Vote', () => {
     assert.deepEqual([response.leaderId, response.leaderEpoch], [3, 7]);
   });
 
-  it('refuses who is no voter, who means another node, and what cannot be', () => {
+  it('rejects non-voters, requests for another node and invalid requests', () => {
     const harness = new QuorumHarness().start();
     const voteErrorCode = (request: Parameters<typeof harness.vote>[0]): number =>
       harness.vote(request).errorCode;
@@ -79,7 +79,7 @@ describe('Vote', () => {
     assert.equal(harness.saved?.votedId ?? -1, -1);
   });
 
-  it('deposes a leader only from a higher epoch', () => {
+  it('makes a leader step down only for a higher epoch', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     assert.equal(harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 0 } }).voteGranted, false);
     assert.equal(harness.node.isLeader, true);
@@ -91,7 +91,7 @@ describe('Vote', () => {
 });
 
 describe('PreVote', () => {
-  it('changes nothing on the node that is asked', () => {
+  it('does not change the state of the receiving node', () => {
     const harness = new QuorumHarness().start();
     for (const from of [2, 3]) {
       assert.equal(harness.vote({ from, epoch: 0, log: emptyLog, preVote: true }).voteGranted, true);
@@ -100,7 +100,7 @@ describe('PreVote', () => {
     assert.equal(harness.node.epoch, 0);
   });
 
-  it('is refused by a follower that the leader responds, and granted once it does not', () => {
+  it('is rejected by a follower only while its leader responds', () => {
     const harness = new QuorumHarness().start().becomeFollower(2, 1);
     const preVote = (): boolean =>
       harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true }).voteGranted;
@@ -112,21 +112,21 @@ describe('PreVote', () => {
     assert.equal(harness.node.leaderId, 2, 'the leader is unchanged');
   });
 
-  it('is refused by the leader', () => {
+  it('is rejected by the leader', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     const response = harness.vote({ from: 3, epoch: 1, log: { offset: 9, epoch: 1 }, preVote: true });
     assert.deepEqual([response.voteGranted, response.leaderId, response.leaderEpoch], [false, 1, 1]);
     assert.equal(harness.node.isLeader, true);
   });
 
-  it('may be asked in an epoch that has records, where a vote may not', () => {
+  it('is valid in an epoch that already has records, unlike a vote', () => {
     const harness = new QuorumHarness({ logEpochs: [1] }).start();
     const log = { offset: 1, epoch: 1 };
     assert.equal(harness.vote({ from: 2, epoch: 1, log, preVote: true }).voteGranted, true);
     assert.equal(harness.vote({ from: 2, epoch: 1, log }).errorCode, errorCodes.INVALID_REQUEST);
   });
 
-  it('of a candidate or resigned node depends on the log alone; its vote is taken', () => {
+  it('is granted by a candidate or resigned node based on the log alone, although it has already voted', () => {
     const candidate = new QuorumHarness().start();
     candidate.advance(100);
     candidate.respondToVote(true);

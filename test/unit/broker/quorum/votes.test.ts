@@ -1,11 +1,11 @@
-/** Counting: votes and log end offsets, held against the plain definition of a majority. */
+/** Checks the counting of votes and log end offsets against the definition of a majority. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ReplicaProgress } from '../../../../src/broker/quorum/replicaProgress.ts';
 import { Votes } from '../../../../src/broker/quorum/votes.ts';
 
-describe('a majority', () => {
-  it('of votes is more than half of all voters; the vote is lost when that has become impossible', () => {
+describe('majority', () => {
+  it('wins a vote with more than half of the voters, and loses it when that becomes impossible', () => {
     const ballots = fc.array(fc.constantFrom('yes', 'no', 'none'), { minLength: 0, maxLength: 8 });
     fc.assert(
       fc.property(ballots, (others) => {
@@ -22,7 +22,7 @@ describe('a majority', () => {
     );
   });
 
-  it('of log ends: more than half of the voters have come at least so far, and no further', () => {
+  it('returns the highest offset that more than half of the voters have reached', () => {
     const ends = fc.array(fc.integer({ min: -1, max: 20 }), { minLength: 0, maxLength: 8 });
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 20 }), ends, (leaderEnd, followerEnds) => {
@@ -40,7 +40,7 @@ describe('a majority', () => {
     );
   });
 
-  it('of voters is heard again only when enough of them have fetched anew', () => {
+  it('confirms the quorum each time that enough distinct voters have fetched again', () => {
     const progress = new ReplicaProgress([2, 3, 4, 5]);
     const hasQuorum = [2, 2, 3, 3, 4, 9, 4, 5].map((id) => progress.recordFetch(id, 0, 0, 0));
     assert.deepEqual(hasQuorum, [false, false, true, false, true, false, false, true]);
