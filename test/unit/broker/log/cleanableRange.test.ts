@@ -4,7 +4,7 @@ import { findCleanableRange } from '../../../../src/broker/log/cleanableRange.ts
 import type { Log } from '../../../../src/broker/log/log.ts';
 import type { LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { noon } from './batches.ts';
-import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
+import { appendKeyed, clean, compactedLog, keyedBatch } from './compactionHelpers.ts';
 
 const hourMs = 3_600_000;
 

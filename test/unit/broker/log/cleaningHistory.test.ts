@@ -6,7 +6,7 @@ import { crc32c } from '../../../../src/protocol/crc32c.ts';
 import { crcStart, readCrc } from '../../../../src/protocol/recordBatch.ts';
 import { decodeRecords } from '../../../../src/protocol/records.ts';
 import { allBatches, noon } from './batches.ts';
-import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
+import { appendKeyed, clean, compactedLog, keyedBatch } from './compactionHelpers.ts';
 
 const deleteRetentionMs = 1000;
 const producers = [undefined, 1, 2] as const;

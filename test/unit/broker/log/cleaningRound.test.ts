@@ -16,7 +16,7 @@ import {
   compactedLog,
   keyedBatch,
   readKeyedRecords,
-} from './cleaningLog.ts';
+} from './compactionHelpers.ts';
 
 const hourMs = 3_600_000;
 

@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { Disk } from '../../../../src/broker/disk.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import { noon } from './batches.ts';
-import { appendKeyed, clean, compactedLog, keyedBatch } from './cleaningLog.ts';
+import { appendKeyed, clean, compactedLog, keyedBatch } from './compactionHelpers.ts';
 
 const removalMethods: Readonly<Record<string, (log: Log) => void>> = {
   compaction: (log) => clean(log),

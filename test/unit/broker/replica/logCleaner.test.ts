@@ -5,7 +5,7 @@ import type { Log } from '../../../../src/broker/log/log.ts';
 import { LogCleaner } from '../../../../src/broker/replica/logCleaner.ts';
 import { Partition } from '../../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
-import { appendKeyed, compactedLog, keyedBatch, readKeyedRecords } from '../log/cleaningLog.ts';
+import { appendKeyed, compactedLog, keyedBatch, readKeyedRecords } from '../log/compactionHelpers.ts';
 import { topic } from './follower.ts';
 
 const backoffMs = 1000;

@@ -6,7 +6,7 @@ import { recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
 import { PartitionDirectory } from '../../../../src/broker/storage/partitionDirectory.ts';
 import type { Storage, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { allBatches, noon } from '../log/batches.ts';
-import { appendKeyed, clean, keyedBatch, readKeyedRecords } from '../log/cleaningLog.ts';
+import { appendKeyed, clean, keyedBatch, readKeyedRecords } from '../log/compactionHelpers.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
 const configs = {
