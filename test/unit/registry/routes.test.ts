@@ -177,7 +177,7 @@ describe('compatibility levels', () => {
     ['Avro', order(), order(note), /note/],
     ['Protobuf', proto('message A { int32 n = 1; }'), proto('message A { string n = 1; }'), /int32/],
     ['JSON Schema', json({ type: 'string' }), json({ type: 'string', not: { const: '' } }), /"not"/],
-    ['another type of schema', order(), proto('message A {}'), /Protobuf/i],
+    ['different schema type', order(), proto('message A {}'), /Protobuf/i],
   ] as const) {
     it(`says why it refuses ${what}, until the level of the subject is NONE`, () => {
       const check = 'POST /compatibility/subjects/a/versions/latest?verbose=True';

@@ -52,7 +52,7 @@ describe('MemoryPlace', () => {
     await stop();
     const after = await start({ ports: [port ?? 0, 0, 0] });
     assert.deepEqual(lines, []);
-    assert.equal(existsSync(file()), false, 'the file is of no more use');
+    assert.equal(existsSync(file()), false, 'the file is deleted after the restore');
     assert.deepEqual(await after.topics(), ['__consumer_offsets', 'empty', 'orders']);
     assert.deepEqual(await after.configs('orders'), { 'retention.ms': '12345678' });
     assert.deepEqual(await after.read('orders'), ['0:a', '1:b', '2:c', '3:d']);

@@ -50,7 +50,7 @@ describe('Stored data', () => {
         await rm(join(directory(), node, metadata), { recursive: true });
     },
     'a byte of an old segment has changed': () => flip(join(directory(), oldSegment)),
-    'an old segment and the folder of another topic are gone': async () => {
+    'an old segment and the folder of another topic are missing': async () => {
       await rm(join(directory(), oldSegment));
       await rm(join(directory(), 'node-1/accounts-0'), { recursive: true });
     },

@@ -154,7 +154,7 @@ describe('an answer that comes too late', () => {
     answer(follower.latest, parted);
     answer(follower.latest, { records: written(['x', 'y'], 5, 2), highWatermark: 2 });
     assert.deepEqual(follower.values, ['a', 'b', 'x', 'y']);
-    assert.equal(askedBy(follower.latest).fetchOffset, 4, 'this tells the leader that all four are here');
+    assert.equal(askedBy(follower.latest).fetchOffset, 4, 'this fetch acknowledges all four records');
     answer(early, parted);
     assert.deepEqual(follower.values, ['a', 'b', 'x', 'y']);
   });

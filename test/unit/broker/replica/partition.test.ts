@@ -77,7 +77,7 @@ describe('the high watermark', () => {
     const leader = new Leader([1, 2, 3]);
     leader.append(3);
     leader.fetched(2, 3);
-    assert.equal(leader.highWatermark, 0, 'of the third nothing is known yet');
+    assert.equal(leader.highWatermark, 0, 'replica 3 has not fetched yet');
     leader.fetched(3, 1);
     assert.equal(leader.highWatermark, 1);
     leader.fetched(3, 3);
@@ -149,7 +149,11 @@ describe('the ISR', () => {
     assert.deepEqual(leader.proposals, []);
     leader.now = 150;
     leader.partition.maybeShrinkIsr();
-    assert.deepEqual(leader.proposals, [[1, 2]], 'the second is level, however long ago it said so');
+    assert.deepEqual(
+      leader.proposals,
+      [[1, 2]],
+      'replica 2 is caught up, regardless of when it last fetched',
+    );
   });
 
   it('keeps a follower that is always one fetch behind a busy leader', () => {

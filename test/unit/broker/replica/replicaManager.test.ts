@@ -179,17 +179,14 @@ describe('an ISR change under way', () => {
     assert.deepEqual(
       leader.proposed,
       [1, 2, 3],
-      'the third need not fetch once more: it may have nothing to say',
+      'replica 3 is added without another fetch, which may omit the partition',
     );
   });
 
   for (const [what, lose] of [
-    ['no answer', (leader: Leader) => leader.asked.at(-1)?.reply(undefined)],
-    ['a node that is not the controller', (leader: Leader) => leader.answer(0, errorCodes.NOT_CONTROLLER)],
-    [
-      'a broker epoch that is not known yet',
-      (leader: Leader) => leader.answer(errorCodes.STALE_BROKER_EPOCH),
-    ],
+    ['a lost response', (leader: Leader) => leader.asked.at(-1)?.reply(undefined)],
+    ['NOT_CONTROLLER', (leader: Leader) => leader.answer(0, errorCodes.NOT_CONTROLLER)],
+    ['STALE_BROKER_EPOCH', (leader: Leader) => leader.answer(errorCodes.STALE_BROKER_EPOCH)],
   ] as const) {
     it(`is in doubt after ${what}: it still counts, and is asked for again until something is known`, () => {
       const leader = new Leader([1]);
@@ -243,7 +240,7 @@ describe('an ISR change under way', () => {
     leader.asked[0]?.reply(undefined);
     leader.advance(5_000);
     const epochs = leader.asked.map(({ request }) => request.topics[0]?.partitions[0]?.partitionEpoch);
-    assert.deepEqual(epochs, [0, 1], 'first is not repeated; the second speaks of the new state');
+    assert.deepEqual(epochs, [0, 1], 'the first request is not retried, and the second uses the new epoch');
   });
 
   it('drops who has not caught up for replica.lag.time.max.ms, and counts it until that is settled', () => {

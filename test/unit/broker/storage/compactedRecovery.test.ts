@@ -81,7 +81,7 @@ describe('Recovery of a compacted log', () => {
         const left = new Map(whole);
         left.delete(name);
         if (size >= 0) left.set(name, { bytes: bytes.subarray(0, size), modified: 0 });
-        const repairs = new RecordedStorage(new Map([...left].map(([each, file]) => [`t-0/${each}`, file])));
+        const repairs = new RecordedStorage(new Map([...left].map(([path, file]) => [`t-0/${path}`, file])));
         opened(left, repairs.under(''), copies);
         for (let count = 0; count <= repairs.length; count++) {
           const others = count === repairs.length ? undefined : copies;

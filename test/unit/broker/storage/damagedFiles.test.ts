@@ -20,12 +20,12 @@ function flip(files: Files, path: string, position: number): void {
 /** Each does something to one file. */
 const harms: Readonly<Record<string, (files: Files, path: string) => void>> = {
   'has a flipped bit': (files, path) => flip(files, path, (files.get(path)?.bytes.length ?? 0) >> 1),
-  'is cut off': (files, path) => {
+  'is truncated': (files, path) => {
     const bytes = files.get(path)?.bytes ?? Buffer.alloc(0);
     files.set(path, { bytes: bytes.subarray(0, bytes.length >> 1), modified: 0 });
   },
   'is empty': (files, path) => files.set(path, { bytes: Buffer.alloc(0), modified: 0 }),
-  'is gone': (files, path) => files.delete(path),
+  'is missing': (files, path) => files.delete(path),
 };
 
 const written = Array.from({ length: 9 }, (_, index) => `order-${index}`);

@@ -133,7 +133,7 @@ describe('Recovery of a cluster', () => {
     const next = clusterOn(disksOf(storage, files), 4);
     assert.deepEqual(valuesOf(next, 'orders'), ['new-1']);
     assertError(next.produce(leader(next), 'orders', ['new-2'])?.errorCode, 'NONE');
-    next.until('all have it', () =>
+    next.until('all replicas have the records', () =>
       nodes.every((node) => next.replica(node, 'orders').log.logEndOffset === 2),
     );
     const third = filesUnder(storage.files(), 'node-3/');

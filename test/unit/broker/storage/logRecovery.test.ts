@@ -178,7 +178,9 @@ describe('Recovery of a log', () => {
      */
     const recovered = (harm: Harm, ...copies: readonly Harm[]) => {
       const files = harmed(history.storage.files(), harm);
-      const others = copies.map((each) => filesUnder(harmed(history.storage.files(), each), 't-0/'));
+      const others = copies.map((copyDamage) =>
+        filesUnder(harmed(history.storage.files(), copyDamage), 't-0/'),
+      );
       const repairs = new RecordedStorage(files);
       const log = recover(files, repairs, new LogCopies(others));
       const contents = contentsOf(open(log));
@@ -423,7 +425,7 @@ function checkCrash(history: History, count: number, torn: number): void {
     assert.ok(isRunOf(found.batches, before.batches) || isRunOf(found.batches, after.batches));
     const kept = before.batches.filter((batch) => after.batches.includes(batch));
     for (const batch of kept)
-      assert.ok(found.batches.includes(batch), 'a batch that was never removed is gone');
+      assert.ok(found.batches.includes(batch), 'a batch that was never removed is missing');
   }
   checkRepairs(repairs, found);
 }

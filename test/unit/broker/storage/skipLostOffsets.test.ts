@@ -41,8 +41,8 @@ describe('The end of a log that is gone from every broker', () => {
       copy.writeUInt8(copy.readUInt8(copy.length - 1) ^ 1, copy.length - 1);
       return copy;
     },
-    'was cut off by a power cut': withoutLast,
-    'was cut off inside a message': (bytes) => bytes.subarray(0, bytes.length - 1),
+    'was truncated by a power failure': withoutLast,
+    'was truncated inside a message': (bytes) => bytes.subarray(0, bytes.length - 1),
   };
   for (const [loss, harm] of Object.entries(losses)) {
     it(`is told, keeps its offsets, and leaves what stands before when it ${loss}`, () => {
@@ -114,7 +114,7 @@ describe('The end of a log that is gone from every broker', () => {
   });
 
   it('is not taken for that of a deleted topic that had the same name', () => {
-    checkUntouched(withCheckpoint(filesWith(), 9, 'before the topics were made'));
+    checkUntouched(withCheckpoint(filesWith(), 9, 'before the topics were created'));
   });
 
   it('is not where only a damaged checkpoint can have it', () => {
@@ -135,7 +135,7 @@ describe('The end of a log that is gone from every broker', () => {
 function withCheckpoint(
   found: StoredFiles,
   offset: number,
-  written: 'before the topics were made' | 'later',
+  written: 'before the topics were created' | 'later',
 ): StoredFiles {
   const bytes = Buffer.from(`0\n2\norders 0 ${offset}\nsingle 0 ${offset}\n`);
   const files = new Map([...found].map(([path, file]) => [path, { ...file, modified: 2 }]));
