@@ -19,7 +19,7 @@ function reset(): void {
 }
 
 /** @param line such as `GET /subjects` */
-function ask(line: string, body: unknown = {}): JsonFields {
+function send(line: string, body: unknown = {}): JsonFields {
   const [method = '', path = '', query] = line.split(/[ ?]/);
   const request = { method, path, query: new Map(new URLSearchParams(query)), body: JSON.stringify(body) };
   const { response, records = [] } = handleRegistryRequest(
@@ -32,9 +32,9 @@ function ask(line: string, body: unknown = {}): JsonFields {
   return response as JsonFields;
 }
 
-function codeOf(line: string, body?: unknown): number {
+function sendForCode(line: string, body?: unknown): number {
   try {
-    ask(line, body);
+    send(line, body);
     return 200;
   } catch (error) {
     if (error instanceof RegistryApiError) return error.code;
@@ -43,7 +43,7 @@ function codeOf(line: string, body?: unknown): number {
 }
 
 const register = (subject: string, body: unknown): JsonFields =>
-  ask(`POST /subjects/${subject}/versions`, body);
+  send(`POST /subjects/${subject}/versions`, body);
 const order = (...fields: readonly object[]) => ({
   schema: JSON.stringify({ type: 'record', name: 'Order', fields }),
 });
@@ -62,12 +62,12 @@ describe('registering schemas', () => {
     assert.deepEqual(register('a', spaced), first);
     assert.equal(log.length, 1);
     assert.deepEqual(register('b%2Fc', spaced), { ...first, subject: 'b/c' });
-    assert.deepEqual(ask('POST /subjects/a?deleted=False', spaced), first);
-    assert.deepEqual(ask(`GET /schemas/guids/${first.guid}`), first);
-    assert.deepEqual(ask('GET /schemas/ids/1/subjects'), ['a', 'b/c']);
-    assert.deepEqual(ask('GET //subjects/?subjectPrefix=b'), ['b/c']);
-    assert.equal(ask('GET /schemas/ids/1?subject=b%2Fc').subject, 'b/c');
-    assert.equal(ask('GET /subjects/a/versions/latest/schema'), order().schema);
+    assert.deepEqual(send('POST /subjects/a?deleted=False', spaced), first);
+    assert.deepEqual(send(`GET /schemas/guids/${first.guid}`), first);
+    assert.deepEqual(send('GET /schemas/ids/1/subjects'), ['a', 'b/c']);
+    assert.deepEqual(send('GET //subjects/?subjectPrefix=b'), ['b/c']);
+    assert.equal(send('GET /schemas/ids/1?subject=b%2Fc').subject, 'b/c');
+    assert.equal(send('GET /subjects/a/versions/latest/schema'), order().schema);
   });
 
   it('makes a new version for another default or another doc', () => {
@@ -80,22 +80,25 @@ describe('registering schemas', () => {
 
   it('takes Protobuf as text and as descriptor, and returns either', () => {
     register('a', proto('message Order { int64 id = 1; }'));
-    const descriptor = { schemaType: 'PROTOBUF', schema: ask('GET /schemas/ids/1?format=serialized').schema };
+    const descriptor = {
+      schemaType: 'PROTOBUF',
+      schema: send('GET /schemas/ids/1?format=serialized').schema,
+    };
     assert.match(String(descriptor.schema), /^[\w+/]+=*$/);
     assert.equal(register('a', descriptor).version, 1);
     reset();
     register('a', descriptor);
-    assert.match(String(ask('GET /schemas/ids/1').schema), /int64 id = 1;/);
+    assert.match(String(send('GET /schemas/ids/1').schema), /int64 id = 1;/);
   });
 
   it('returns a map in the form in which it was registered, and looks up either', () => {
     const text = proto('message Order { map<string, int32> items = 1; }');
     const { guid } = register('a', text);
-    const descriptor = { ...text, schema: ask('GET /schemas/ids/1?format=serialized').schema };
-    assert.equal(ask('POST /subjects/a', descriptor).id, 1);
+    const descriptor = { ...text, schema: send('GET /schemas/ids/1?format=serialized').schema };
+    assert.equal(send('POST /subjects/a', descriptor).id, 1);
     assert.notEqual(register('a', descriptor).guid, guid);
     assert.deepEqual(
-      [text, descriptor].map((body) => ask('POST /subjects/a', body).id),
+      [text, descriptor].map((body) => send('POST /subjects/a', body).id),
       [1, 2],
     );
   });
@@ -105,15 +108,15 @@ describe('registering schemas', () => {
     register('a', proto('message A {}'));
     register('b', { ...proto('import "a.proto"; message B { A a = 1; }'), references: references('a') });
     const c = proto('import "b.proto"; message C { B b = 1; }');
-    assert.equal(codeOf('POST /subjects/c/versions', c), 42201);
-    assert.equal(codeOf('POST /subjects/c/versions', { ...c, references: references('b', 2) }), 42201);
+    assert.equal(sendForCode('POST /subjects/c/versions', c), 42201);
+    assert.equal(sendForCode('POST /subjects/c/versions', { ...c, references: references('b', 2) }), 42201);
     assert.deepEqual(register('c', { ...c, references: references('b', -1) }).references, references('b'));
-    assert.deepEqual(ask('GET /subjects/b/versions/1/referencedby'), [3]);
-    assert.equal(codeOf('DELETE /subjects/b'), 42206);
-    ask('DELETE /subjects/c');
-    ask('DELETE /subjects/b');
-    assert.equal(codeOf('DELETE /subjects/b?permanent=true'), 42206);
-    assert.equal(codeOf('GET /schemas/ids/3?format=serialized'), 200);
+    assert.deepEqual(send('GET /subjects/b/versions/1/referencedby'), [3]);
+    assert.equal(sendForCode('DELETE /subjects/b'), 42206);
+    send('DELETE /subjects/c');
+    send('DELETE /subjects/b');
+    assert.equal(sendForCode('DELETE /subjects/b?permanent=true'), 42206);
+    assert.equal(sendForCode('GET /schemas/ids/3?format=serialized'), 200);
   });
 
   for (const [line, body, code] of [
@@ -138,7 +141,7 @@ describe('registering schemas', () => {
   ] as const) {
     it(`responds to ${line} ${JSON.stringify(body)} with ${code}`, () => {
       register('a', order());
-      assert.equal(codeOf(line, body), code);
+      assert.equal(sendForCode(line, body), code);
     });
   }
 });
@@ -152,7 +155,7 @@ describe('compatibility levels', () => {
     removedInSteps: [order(note), order(optionalNote), order()],
   };
 
-  for (const [compatibility, refused] of Object.entries({
+  for (const [compatibility, rejected] of Object.entries({
     NONE: [],
     BACKWARD: ['added'],
     FORWARD: ['removed'],
@@ -161,34 +164,37 @@ describe('compatibility levels', () => {
     FORWARD_TRANSITIVE: ['removed', 'removedInSteps'],
     FULL_TRANSITIVE: Object.keys(histories),
   })) {
-    it(`${compatibility} refuses a required field that is: ${refused.join(', ') || 'never'}`, () => {
-      ask('PUT /config', { compatibility });
-      const found = Object.entries(histories).flatMap(([subject, history]) => {
+    it(`${compatibility} refuses a required field that is: ${rejected.join(', ') || 'never'}`, () => {
+      send('PUT /config', { compatibility });
+      const incompatible = Object.entries(histories).flatMap(([subject, history]) => {
         for (const body of history.slice(0, -1)) register(subject, body);
-        const { is_compatible } = ask(`POST /compatibility/subjects/${subject}/versions`, history.at(-1));
-        assert.equal(codeOf(`POST /subjects/${subject}/versions`, history.at(-1)), is_compatible ? 200 : 409);
+        const { is_compatible } = send(`POST /compatibility/subjects/${subject}/versions`, history.at(-1));
+        assert.equal(
+          sendForCode(`POST /subjects/${subject}/versions`, history.at(-1)),
+          is_compatible ? 200 : 409,
+        );
         return is_compatible ? [] : [subject];
       });
-      assert.deepEqual(found, refused);
+      assert.deepEqual(incompatible, rejected);
     });
   }
 
-  for (const [what, first, next, reason] of [
+  for (const [description, first, next, reason] of [
     ['Avro', order(), order(note), /note/],
     ['Protobuf', proto('message A { int32 n = 1; }'), proto('message A { string n = 1; }'), /int32/],
     ['JSON Schema', json({ type: 'string' }), json({ type: 'string', not: { const: '' } }), /"not"/],
     ['different schema type', order(), proto('message A {}'), /Protobuf/i],
   ] as const) {
-    it(`says why it refuses ${what}, until the level of the subject is NONE`, () => {
+    it(`says why it refuses ${description}, until the level of the subject is NONE`, () => {
       const check = 'POST /compatibility/subjects/a/versions/latest?verbose=True';
-      assert.deepEqual(ask(check, first), { is_compatible: true, messages: [] });
+      assert.deepEqual(send(check, first), { is_compatible: true, messages: [] });
       register('a', first);
-      assert.match(String(ask(check, next).messages), reason);
+      assert.match(String(send(check, next).messages), reason);
       assert.throws(() => register('a', next), reason);
-      ask('PUT /config/a', { compatibility: 'none' });
+      send('PUT /config/a', { compatibility: 'none' });
       assert.equal(register('a', next).version, 2);
-      assert.deepEqual(ask('DELETE /config/a'), { compatibilityLevel: 'NONE' });
-      assert.deepEqual(ask('GET /config/a?defaultToGlobal=true'), { compatibilityLevel: 'BACKWARD' });
+      assert.deepEqual(send('DELETE /config/a'), { compatibilityLevel: 'NONE' });
+      assert.deepEqual(send('GET /config/a?defaultToGlobal=true'), { compatibilityLevel: 'BACKWARD' });
     });
   }
 });
@@ -196,28 +202,28 @@ describe('compatibility levels', () => {
 describe('deleting schemas', () => {
   beforeEach(reset);
 
-  for (const [path, notYet, already] of [
+  for (const [path, notSoftDeletedCode, alreadyDeletedCode] of [
     ['/subjects/a', 40405, 40404],
     ['/subjects/a/versions/1', 40407, 40406],
   ] as const) {
     it(`deletes ${path} softly, then permanently`, () => {
       register('a', order());
-      assert.equal(codeOf(`DELETE ${path}?permanent=true`), notYet);
-      ask(`DELETE ${path}`);
-      assert.equal(codeOf(`DELETE ${path}`), already);
-      assert.deepEqual([ask('GET /subjects'), ask('GET /subjects?deleted=true')], [[], ['a']]);
-      assert.equal(codeOf('GET /schemas/ids/1'), 200);
-      ask(`DELETE ${path}?permanent=true`);
-      assert.equal(codeOf('GET /schemas/ids/1'), 40403);
+      assert.equal(sendForCode(`DELETE ${path}?permanent=true`), notSoftDeletedCode);
+      send(`DELETE ${path}`);
+      assert.equal(sendForCode(`DELETE ${path}`), alreadyDeletedCode);
+      assert.deepEqual([send('GET /subjects'), send('GET /subjects?deleted=true')], [[], ['a']]);
+      assert.equal(sendForCode('GET /schemas/ids/1'), 200);
+      send(`DELETE ${path}?permanent=true`);
+      assert.equal(sendForCode('GET /schemas/ids/1'), 40403);
       assert.partialDeepStrictEqual(register('a', order(note)), { id: 2, version: 1 });
     });
   }
 
   it('gives a soft-deleted schema its id again, as a new version', () => {
     register('a', order());
-    ask('DELETE /subjects/a');
+    send('DELETE /subjects/a');
     assert.partialDeepStrictEqual(register('a', order()), { id: 1, version: 2 });
-    assert.deepEqual(ask('GET /subjects/a/versions'), [2]);
+    assert.deepEqual(send('GET /subjects/a/versions'), [2]);
   });
 
   it('leaves the same state after compaction', () => {
@@ -229,7 +235,7 @@ describe('deleting schemas', () => {
     const step = fc.tuple(line, fc.constantFrom(order(), order(note), order(optionalNote)));
     const property = fc.property(fc.array(step, { minLength: 10 }), (steps) => {
       reset();
-      for (const [request, body] of steps) codeOf(request, body);
+      for (const [request, body] of steps) sendForCode(request, body);
       const compacted = new RegistryStore();
       for (const record of log)
         if (record.value !== null && log.findLast(({ key }) => key === record.key) === record)

@@ -5,19 +5,19 @@ describe('Clock', () => {
   it('is the system clock while that goes forward, also by leaps', () => {
     const system = new FakeSystem();
     const clock = new Clock(system);
-    system.pass(10);
+    system.advance(10);
     assert.equal(clock.now(), 1_010);
-    system.setBy(60_000);
+    system.shiftWallClock(60_000);
     assert.equal(clock.now(), 61_010);
   });
 
   it('goes on when the system clock is set back', () => {
     const system = new FakeSystem();
     const clock = new Clock(system);
-    system.setBy(-900);
-    system.pass(5);
+    system.shiftWallClock(-900);
+    system.advance(5);
     assert.equal(clock.now(), 1_005);
-    system.pass(5);
+    system.advance(5);
     assert.equal(clock.now(), 1_010);
   });
 });
@@ -34,12 +34,12 @@ class FakeSystem {
     return this.#elapsed;
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#wall += ms;
     this.#elapsed += ms;
   }
 
-  setBy(ms: number): void {
+  shiftWallClock(ms: number): void {
     this.#wall += ms;
   }
 }

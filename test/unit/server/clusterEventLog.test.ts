@@ -8,7 +8,7 @@ import { ClusterEventLog } from '../../../src/server/clusterEventLog.ts';
 import type { ClusterEvent } from '../../../src/server/control.ts';
 import { TestCluster } from '../broker/testCluster.ts';
 
-function watched(configs: Readonly<Record<string, string>> = {}) {
+function startObservedCluster(configs: Readonly<Record<string, string>> = {}) {
   const observer: ClusterObserver = {
     topicAutoCreated: (name, clientId) => log.recordAutoCreate(name, clientId),
   };
@@ -19,7 +19,7 @@ function watched(configs: Readonly<Record<string, string>> = {}) {
     { event: (event) => events.push(event), line: (line) => lines.push(line) },
     () => test.now,
   );
-  const look = (): readonly string[] => {
+  const poll = (): readonly string[] => {
     const active = test.running.find(({ controller }) => controller !== undefined);
     if (active !== undefined) log.update(active.nodeId, active.image);
     return lines.splice(0);
@@ -27,113 +27,120 @@ function watched(configs: Readonly<Record<string, string>> = {}) {
   const controller = test.controllerId;
   const [second, third] = [1, 2, 3].filter((nodeId) => nodeId !== controller) as [number, number];
   test.createTopic('t', Array(6).fill([second, third, controller]));
-  return { test, events, look, controller, second, third };
+  return { test, events, look: poll, controller, second, third };
 }
 
 describe('ClusterLog', () => {
   it('says nothing when nothing happens', () => {
-    const { test, look, controller } = watched();
-    assert.deepEqual(look(), [`broker ${controller} is the controller`]);
+    const { test, look: poll, controller } = startObservedCluster();
+    assert.deepEqual(poll(), [`broker ${controller} is the controller`]);
     test.advance(10_000);
-    assert.deepEqual(look(), []);
+    assert.deepEqual(poll(), []);
   });
 
   it('says who lost leadership, who took over, and why', () => {
-    const { test, look, second, third } = watched();
-    look();
+    const { test, look: poll, second, third } = startObservedCluster();
+    poll();
     test.network.injectFault(second, { kind: 'isolated' });
     test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
-    assert.deepEqual(look(), [
+    assert.deepEqual(poll(), [
       `broker ${second} is fenced: it sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: new leader: broker ${third}; previous leader: broker ${second}, which sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: out of sync: broker ${second}`,
     ]);
     test.network.clearFault(second);
     test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
-    const back = look();
+    const recoveryLines = poll();
     assert.equal(
-      back[0],
+      recoveryLines[0],
       `broker ${second} is unfenced: it caught up and sends heartbeats to the controller`,
     );
-    assert.match(back.at(-1) ?? '', new RegExp(`: in sync again: broker ${second}$`));
+    assert.match(recoveryLines.at(-1) ?? '', new RegExp(`: in sync again: broker ${second}$`));
   });
 
   it('tells a stop from a crash', () => {
-    const { test, look, second, third } = watched();
-    look();
+    const { test, look: poll, second, third } = startObservedCluster();
+    poll();
     test.cluster.stopNode(second);
     test.until('it has stopped', () => test.cluster.nodeState(second) === 'stopped');
     test.until('another leads', () => test.replica(third, 't', 5).role === 'leader');
-    assert.match(look().join('\n'), new RegExp(`previous leader: broker ${second}, which is shutting down`));
+    assert.match(poll().join('\n'), new RegExp(`previous leader: broker ${second}, which is shutting down`));
   });
 
   it('names the controller before', () => {
-    const { test, look, controller } = watched();
-    look();
+    const { test, look: poll, controller } = startObservedCluster();
+    poll();
     test.cluster.killNode(controller);
     test.until('another controller', () => test.controllerId !== -1);
-    assert.deepEqual(look(), [
+    assert.deepEqual(poll(), [
       `broker ${test.controllerId} is the controller; previously broker ${controller}`,
     ]);
   });
 
   it('says of a leader that came back before it was missed that it restarted', () => {
-    const { test, look, second, third } = watched();
-    look();
+    const { test, look: poll, second, third } = startObservedCluster();
+    poll();
     test.cluster.killNode(second);
     test.cluster.startNode(second);
     const lines: string[] = [];
     test.until('it registers', () => {
-      lines.push(...look());
+      lines.push(...poll());
       return test.cluster.isReady && test.replica(third, 't', 5).role === 'leader';
     });
     assert.match(lines.join('\n'), new RegExp(`previous leader: broker ${second}, which restarted`));
   });
 
   it('tells the same as events, topics too, and when all is well again', () => {
-    const { test, events, look, second, third } = watched();
-    look();
+    const { test, events, look: poll, second, third } = startObservedCluster();
+    poll();
     events.length = 0;
     test.createTopic('u', [[second, third]]);
     test.network.injectFault(second, { kind: 'isolated' });
     test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
-    look();
+    poll();
     const kinds = new Set(events.map(({ type }) => type));
     assert.deepEqual([...kinds].toSorted(), ['fenced', 'isr', 'leader', 'topic']);
-    const moved = events.find((event) => event.type === 'leader');
-    assert.ok(moved?.type === 'leader' && moved.leader === third && moved.before === second);
-    assert.equal(moved.why, 'heartbeatTimeout');
+    const leaderEvent = events.find((event) => event.type === 'leader');
+    assert.ok(
+      leaderEvent?.type === 'leader' && leaderEvent.leader === third && leaderEvent.before === second,
+    );
+    assert.equal(leaderEvent.why, 'heartbeatTimeout');
     test.network.clearFault(second);
     test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
     test.advance(2_000);
-    look();
+    poll();
     assert.equal(events.filter(({ type }) => type === 'healthy').length, 1);
   });
 
   it('says of a leader that gets its partitions back that it is the preferred one', () => {
-    const { test, look, second, third } = watched({ 'leader.imbalance.check.interval.seconds': '5' });
-    look();
+    const {
+      test,
+      look: poll,
+      second,
+      third,
+    } = startObservedCluster({ 'leader.imbalance.check.interval.seconds': '5' });
+    poll();
     test.cluster.stopNode(second);
     test.until('another leads', () => test.replica(third, 't', 5).role === 'leader');
     test.until('it has stopped', () => test.cluster.nodeState(second) === 'stopped');
     test.cluster.startNode(second);
     test.until('it is back', () => test.replica(third, 't', 5).isr.length === 3);
-    look();
+    poll();
     test.until('it leads again', () => test.replica(second, 't', 5).role === 'leader');
-    assert.deepEqual(look(), [
+    assert.deepEqual(poll(), [
       `t-0, t-1, t-2, t-3 and 2 more: broker ${second}, the preferred leader, took over from broker ${third}`,
     ]);
   });
 
   it('tells which client had a topic created, and whether it had been deleted before', () => {
-    const { test, events, look } = watched({ 'auto.create.topics.enable': 'true' });
-    look();
+    const { test, events, look: poll } = startObservedCluster({ 'auto.create.topics.enable': 'true' });
+    poll();
     events.length = 0;
-    const ask = (name: string): void => {
+    const requestMetadata = (name: string): void => {
       const topics = [{ name, topicId: zeroUuid }];
       test.request(1, metadataApi, { topics, allowAutoTopicCreation: true });
       test.until(`${name} is there`, () => test.running.every(({ image }) => image.topicsByName.has(name)));
-      look();
+      poll();
     };
     const remove = (name: string): void => {
       test.request(test.controllerId, deleteTopicsApi, {
@@ -141,20 +148,20 @@ describe('ClusterLog', () => {
         timeoutMs: 1_000,
       });
       test.until('it is gone', () => !test.running.some(({ image }) => image.topicsByName.has(name)));
-      look();
+      poll();
     };
-    ask('u');
+    requestMetadata('u');
     remove('u');
-    ask('u');
+    requestMetadata('u');
     remove('u');
     test.createTopic('u', [[1, 2]]);
-    look();
-    const told = events.flatMap((event) => {
+    poll();
+    const topicEvents = events.flatMap((event) => {
       if (event.type !== 'topic') return [];
       const { type: _, at: __, topic: ___, ...rest } = event;
       return [rest];
     });
-    assert.deepEqual(told, [
+    assert.deepEqual(topicEvents, [
       { change: 'created', client: 'test' },
       { change: 'deleted' },
       { change: 'created', again: true, client: 'test' },
@@ -164,33 +171,37 @@ describe('ClusterLog', () => {
   });
 
   it('does not take a client for the maker of a topic that it was refused', () => {
-    const { test, events, look } = watched({
+    const {
+      test,
+      events,
+      look: poll,
+    } = startObservedCluster({
       'auto.create.topics.enable': 'true',
       'default.replication.factor': '5',
     });
-    look();
+    poll();
     events.length = 0;
     const topics = [{ name: 'u', topicId: zeroUuid }];
     test.request(1, metadataApi, { topics, allowAutoTopicCreation: true });
     test.advance(1_000);
     test.createTopic('u', [[1, 2]]);
-    look();
+    poll();
     assert.deepEqual(events, [{ type: 'topic', at: test.now, change: 'created', topic: 'u' }]);
   });
 
   it('tells of a topic that went and came back under its name between two looks', () => {
-    const { test, events, look } = watched();
-    look();
+    const { test, events, look: poll } = startObservedCluster();
+    poll();
     events.length = 0;
     test.request(test.controllerId, deleteTopicsApi, {
       topics: [{ name: 't', topicId: zeroUuid }],
       timeoutMs: 1_000,
     });
     test.createTopic('t', [[1, 2]]);
-    look();
-    const told = events.map((event) =>
+    poll();
+    const topicEvents = events.map((event) =>
       event.type === 'topic' ? `${event.change} ${event.topic}` : event.type,
     );
-    assert.deepEqual(told, ['deleted t', 'created t']);
+    assert.deepEqual(topicEvents, ['deleted t', 'created t']);
   });
 });

@@ -4,11 +4,11 @@ import { runControlCommand } from '../../../src/server/controlCommands.ts';
 type Server = Parameters<typeof runControlCommand>[0];
 
 describe('steering', () => {
-  let done: string[];
+  let calls: string[];
   let server: Server;
 
   beforeEach(() => {
-    done = [];
+    calls = [];
     server = {
       nodes: [
         { nodeId: 1, port: 9092, state: 'running' },
@@ -29,19 +29,19 @@ describe('steering', () => {
         droppedBytes: 5,
         refusing: true,
       },
-      killNode: (id) => void done.push(`kill ${id}`),
-      stopNode: async (id) => void done.push(`stop ${id}`),
-      startNode: async (id) => void done.push(`start ${id}`),
-      isolateNode: (id) => void done.push(`isolate ${id}`),
-      slowNode: (id, delayMs) => void done.push(`slow ${id} ${delayMs}`),
-      injectFault: (id, fault) => void done.push(`fault ${id} ${JSON.stringify(fault)}`),
-      healNode: (id) => void done.push(`heal ${id}`),
-      healAll: () => void done.push('heal all'),
-      advance: (by) => void done.push(`advance ${by}`),
+      killNode: (id) => void calls.push(`kill ${id}`),
+      stopNode: async (id) => void calls.push(`stop ${id}`),
+      startNode: async (id) => void calls.push(`start ${id}`),
+      isolateNode: (id) => void calls.push(`isolate ${id}`),
+      slowNode: (id, delayMs) => void calls.push(`slow ${id} ${delayMs}`),
+      injectFault: (id, fault) => void calls.push(`fault ${id} ${JSON.stringify(fault)}`),
+      healNode: (id) => void calls.push(`heal ${id}`),
+      healAll: () => void calls.push('heal all'),
+      advance: (by) => void calls.push(`advance ${by}`),
     };
   });
 
-  for (const [line, what, answer] of [
+  for (const [line, expectedCall, output] of [
     ['kill 1', 'kill 1', 'killed 1\n'],
     ['stop 2', 'stop 2', 'stopped 2\n'],
     ['start 3', 'start 3', 'started 3\n'],
@@ -88,15 +88,15 @@ describe('steering', () => {
     ['advance 7d', 'advance 7d', 'advanced 7d\n'],
   ] as const) {
     it(`does "${line.trim()}"`, async () => {
-      assert.equal(await runControlCommand(server, line), answer);
-      assert.deepEqual(done, [what]);
+      assert.equal(await runControlCommand(server, line), output);
+      assert.deepEqual(calls, [expectedCall]);
     });
   }
 
   it('says of a broker that is down already what it is, and leaves it alone', async () => {
     assert.equal(await runControlCommand(server, 'kill 3'), '3 is already killed\n');
     assert.equal(await runControlCommand(server, 'stop 3'), '3 is already killed\n');
-    assert.deepEqual(done, []);
+    assert.deepEqual(calls, []);
   });
 
   it('tells the state of brokers and memory, a line each', async () => {
@@ -136,7 +136,7 @@ describe('steering', () => {
         message: expected,
       });
     }
-    assert.deepEqual(done, []);
+    assert.deepEqual(calls, []);
   });
 
   it('does nothing for an empty line, and lists every command for help', async () => {
@@ -156,6 +156,6 @@ describe('steering', () => {
     ]) {
       assert.match(help, new RegExp(`^ +${verb}\\b`, 'm'));
     }
-    assert.deepEqual(done, []);
+    assert.deepEqual(calls, []);
   });
 });

@@ -56,9 +56,10 @@ describe('DirectoryLock', () => {
 
   it('is refused when it is another machine’s: nobody here knows whether that process lives', async () => {
     await writeFile(join(directory(), '.lock'), `${process.pid} build-7 a-boot/1`);
-    const refusal =
+    const expectedError =
       /The data directory is in use by process \d+ on build-7\. If that process is not a Kafka cluster, delete /;
-    if (process.platform === 'linux') await assert.rejects(DirectoryLock.acquire(directory(), 0), refusal);
+    if (process.platform === 'linux')
+      await assert.rejects(DirectoryLock.acquire(directory(), 0), expectedError);
   });
 
   it('is refused at once where what a dead process left cannot be moved away', async () => {

@@ -6,8 +6,8 @@ const mebibyte = 1024 * 1024;
 
 describe('A start on a full disk', () => {
   it('is refused with what is free and what is needed', async () => {
-    const free = async (): Promise<number> => 3 * mebibyte;
-    await assert.rejects(requireDiskSpace('/data', 4 * mebibyte, free), {
+    const getFreeBytes = async (): Promise<number> => 3 * mebibyte;
+    await assert.rejects(requireDiskSpace('/data', 4 * mebibyte, getFreeBytes), {
       name: 'StorageError',
       code: 'ENOSPC',
       message: 'The disk has 3 MB free, and the cluster needs 20 MB to start. (/data)',

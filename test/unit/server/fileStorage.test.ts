@@ -25,7 +25,7 @@ for (const flush of ['os', 'always'] as const) {
         },
       });
     });
-    const text = async (path: string): Promise<string> =>
+    const readText = async (path: string): Promise<string> =>
       (await readFile(join(directory(), path))).toString();
 
     it('does everything in order, and tells how far it is', async () => {
@@ -43,9 +43,9 @@ for (const flush of ['os', 'always'] as const) {
       storage.remove('never-there');
       await files.close();
       assert.equal(failure, undefined);
-      assert.equal(await text('node-1/t-0/0.log'), 'abcdx');
-      assert.equal(await text('node-1/meta'), 'new');
-      assert.equal(await text('node-1/gone-0/0.log'), 'again');
+      assert.equal(await readText('node-1/t-0/0.log'), 'abcdx');
+      assert.equal(await readText('node-1/meta'), 'new');
+      assert.equal(await readText('node-1/gone-0/0.log'), 'again');
       assert.deepEqual((await readdir(join(directory(), 'node-1'))).sort(), ['gone-0', 'meta', 't-0']);
       assert.equal(written.at(-1), queue.position);
     });
@@ -62,10 +62,13 @@ for (const flush of ['os', 'always'] as const) {
       storage.replace('meta', Buffer.from('m'));
       storage.sync();
       storage.replace('vouches', Buffer.from('v'));
-      const forced = await forcedBefore(join(directory(), 'node-1/vouches'), () => files.close());
+      const syncedPaths = await captureSyncsBefore(join(directory(), 'node-1/vouches'), () => files.close());
       assert.equal(failure, undefined);
       for (const path of ['t-0/0.log', 'meta', 't-0', '.'])
-        assert.ok(forced.has(join(directory(), 'node-1', path)), `${path} is not among ${[...forced]}`);
+        assert.ok(
+          syncedPaths.has(join(directory(), 'node-1', path)),
+          `${path} is not among ${[...syncedPaths]}`,
+        );
     });
 
     it('goes on with what comes while it writes, more files than it keeps open', async () => {
@@ -76,7 +79,7 @@ for (const flush of ['os', 'always'] as const) {
       }
       await files.close();
       assert.equal(failure, undefined);
-      for (const file of [0, 150, 299]) assert.equal(await text(`node-1/t-${file}/0.log`), '012');
+      for (const file of [0, 150, 299]) assert.equal(await readText(`node-1/t-${file}/0.log`), '012');
     });
 
     it('adds to what an earlier process has written', async () => {
@@ -84,7 +87,7 @@ for (const flush of ['os', 'always'] as const) {
       await writeFile(join(directory(), 'node-1/0.log'), 'before ');
       queue.forDirectory('node-1').append('0.log', Buffer.from('after'));
       await files.close();
-      assert.equal(await text('node-1/0.log'), 'before after');
+      assert.equal(await readText('node-1/0.log'), 'before after');
     });
 
     it('stops at the first thing that does not work, and says so', async () => {
@@ -103,28 +106,28 @@ for (const flush of ['os', 'always'] as const) {
 }
 
 /** @returns what `act` forces to disk, by the names that it has or is to have, before it opens `last` */
-async function forcedBefore(last: string, act: () => Promise<void>): Promise<ReadonlySet<string>> {
+async function captureSyncsBefore(last: string, action: () => Promise<void>): Promise<ReadonlySet<string>> {
   const { open } = fs;
-  const forced = new Set<string>();
-  let isOver = false;
+  const syncedPaths = new Set<string>();
+  let isLastOpened = false;
   fs.open = async (path, ...rest) => {
-    isOver ||= String(path).startsWith(last);
+    isLastOpened ||= String(path).startsWith(last);
     const handle = await open(path, ...rest);
     for (const name of ['sync', 'datasync'] as const) {
-      const force = handle[name].bind(handle);
+      const originalSync = handle[name].bind(handle);
       handle[name] = () => {
-        if (!isOver) forced.add(String(path).replace(/\.tmp$/, ''));
-        return force();
+        if (!isLastOpened) syncedPaths.add(String(path).replace(/\.tmp$/, ''));
+        return originalSync();
       };
     }
     return handle;
   };
   syncBuiltinESMExports();
   try {
-    await act();
+    await action();
   } finally {
     fs.open = open;
     syncBuiltinESMExports();
   }
-  return forced;
+  return syncedPaths;
 }

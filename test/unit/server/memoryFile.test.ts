@@ -12,7 +12,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
 const payments = { id: 'KhO9arq8kuLj1Hsp48vknQ', name: 'payments' };
-const boundless: WriteBudget = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+const unlimited: WriteBudget = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
 const segmentBytes = 1_000;
 
 describe('the file of a cluster in memory', () => {
@@ -35,27 +35,33 @@ describe('the file of a cluster in memory', () => {
     follower?.log.appendAsFollower(leader?.log.read(offset, segmentBytes, offset + 1, true).records ?? []);
   }
 
-  function write(room: WriteBudget): void {
-    const filesOf = (disk: Disk, index: number): ExportedDisk =>
+  function write(budget: WriteBudget): void {
+    const exportNode = (disk: Disk, index: number): ExportedDisk =>
       exportDisk(disk, { clusterId: 'c', nodeId: index + 1, directoryId: 'd' }, [1, 2]);
-    writeMemoryFile(file(), new Map(disks.map((disk, index) => [index + 1, filesOf(disk, index)])), room);
+    writeMemoryFile(
+      file(),
+      new Map(disks.map((disk, index) => [index + 1, exportNode(disk, index)])),
+      budget,
+    );
   }
 
   /** Offsets of the segments with records that a node finds again. */
-  function segments(node: number): readonly string[] {
-    const found = [...(readMemoryFile(file())?.nodes.get(node) ?? [])];
-    const logs = found.filter(([path, { bytes }]) => path.endsWith('.log') && bytes.length > 0);
+  function readSegments(node: number): readonly string[] {
+    const files = [...(readMemoryFile(file())?.nodes.get(node) ?? [])];
+    const logs = files.filter(([path, { bytes }]) => path.endsWith('.log') && bytes.length > 0);
     return logs.map(([path]) => path.replace(/-0\/0+(?=\d)/, ' ')).sort();
   }
 
   it('has what replicas share once', () => {
     append(orders, 0);
-    write(boundless);
-    assert.deepEqual([segments(1), segments(2)], [['orders 0.log'], ['orders 0.log']]);
+    write(unlimited);
+    assert.deepEqual([readSegments(1), readSegments(2)], [['orders 0.log'], ['orders 0.log']]);
     const path = 'orders-0/00000000000000000000.log';
-    const [one, other] = [...(readMemoryFile(file())?.nodes.values() ?? [])].map((files) => files.get(path));
-    assert.ok(one);
-    assert.equal(one, other);
+    const [first, second] = [...(readMemoryFile(file())?.nodes.values() ?? [])].map((files) =>
+      files.get(path),
+    );
+    assert.ok(first);
+    assert.equal(first, second);
   });
 
   it('has the newest messages when there is no room for all, of each log an end without a gap', () => {
@@ -65,9 +71,9 @@ describe('the file of a cluster in memory', () => {
     // Its clock was wrong: what came after it is newer all the same.
     append(payments, 9);
     append(payments, 3);
-    write({ ...boundless, bytes: 4 * segmentBytes });
-    assert.deepEqual(segments(1), ['orders 1.log', 'payments 1.log', 'payments 2.log']);
-    assert.deepEqual(segments(2), segments(1));
+    write({ ...unlimited, bytes: 4 * segmentBytes });
+    assert.deepEqual(readSegments(1), ['orders 1.log', 'payments 1.log', 'payments 2.log']);
+    assert.deepEqual(readSegments(2), readSegments(1));
     assert.deepEqual(
       readMemoryFile(file())?.missing,
       new Map([
@@ -79,28 +85,28 @@ describe('the file of a cluster in memory', () => {
 
   it('is whole when time is over in the middle of a segment', () => {
     append(payments, 1);
-    const pieces = [0, 1].map((baseOffset) => {
+    const batches = [0, 1].map((baseOffset) => {
       const records = [{ key: null, value: Buffer.alloc(10_000), timestamp: noon }];
       return encodeBatch({ records, baseOffset });
     });
-    disks[0]?.openLog(orders, 0, defaultLogConfig).log.appendAsFollower(pieces);
+    disks[0]?.openLog(orders, 0, defaultLogConfig).log.appendAsFollower(batches);
     const { now } = performance;
     // Each piece takes a second: one of payments, and half of orders.
     let seconds = 0;
     performance.now = () => seconds++;
     try {
-      write({ ...boundless, deadline: 2 });
+      write({ ...unlimited, deadline: 2 });
     } finally {
       performance.now = now;
     }
-    assert.deepEqual(segments(1), ['payments 0.log']);
+    assert.deepEqual(readSegments(1), ['payments 0.log']);
     assert.deepEqual(readMemoryFile(file())?.missing, new Map([['orders', 2]]));
   });
 
   it('is not there when it could not be written', () => {
     append(orders, 0);
     const broken = {
-      ...boundless,
+      ...unlimited,
       get bytes(): number {
         throw new Error('the disk is gone');
       },

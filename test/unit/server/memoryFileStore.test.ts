@@ -15,29 +15,29 @@ describe('MemoryPlace', () => {
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'memory', 'saved');
   let lines: string[] = [];
-  let place: MemoryFileStore | undefined;
+  let store: MemoryFileStore | undefined;
   let server: KafkaServer;
 
   /** As the worker does it. */
   async function start(options: Partial<ServerOptions> = {}): Promise<RawClient> {
     lines = [];
-    place = await MemoryFileStore.open(file(), nodeIds, (line) => lines.push(line));
+    store = await MemoryFileStore.open(file(), nodeIds, (line) => lines.push(line));
     const brokers = { ports: [0, 0, 0], autoCreateTopics: true, defaultPartitions: 1, topics: [] };
-    const usual = { ...brokers, defaultReplicationFactor: 3, memoryLimitMebibytes: 256 };
+    const defaults = { ...brokers, defaultReplicationFactor: 3, memoryLimitMebibytes: 256 };
     const onFailure = (error: unknown): never => {
       throw error;
     };
-    const host = { onFailure, log: () => {}, memoryChanged: () => {}, disks: place?.disks };
-    server = await startCluster({ ...usual, ...options }, host);
-    place?.deleteFile();
+    const host = { onFailure, log: () => {}, memoryChanged: () => {}, disks: store?.disks };
+    server = await startCluster({ ...defaults, ...options }, host);
+    store?.deleteFile();
     return new RawClient(server.nodes[0]?.port ?? 0);
   }
 
-  async function stop(milliseconds?: number): Promise<void> {
-    const told = lines.length;
-    const remains = await server.close();
-    await place?.close(remains, milliseconds);
-    assert.deepEqual(lines.slice(told), []);
+  async function stop(timeoutMs?: number): Promise<void> {
+    const lineCount = lines.length;
+    const finalState = await server.close();
+    await store?.close(finalState, timeoutMs);
+    assert.deepEqual(lines.slice(lineCount), []);
   }
 
   it('gives the next cluster topics, configs, messages and offsets, on brokers that share them', async () => {
@@ -91,9 +91,9 @@ describe('MemoryPlace', () => {
 
   it('is no reason not to start', async () => {
     writeFileSync(join(directory(), 'memory'), 'a file where the directory should be');
-    const wire = await start();
+    const client = await start();
     assert.match(lines.join(), /^the cluster data will be lost when this window closes: /);
-    assert.deepEqual(await wire.topics(), []);
+    assert.deepEqual(await client.topics(), []);
     await stop();
   });
 });

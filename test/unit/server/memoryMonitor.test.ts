@@ -6,7 +6,7 @@ import type { MemoryUsage } from '../../../src/broker/memoryLimit.ts';
 import { MemoryMonitor } from '../../../src/server/memoryMonitor.ts';
 
 const mebibyte = 1024 * 1024;
-const calm: MemoryUsage = {
+const normalUsage: MemoryUsage = {
   limitBytes: 64 * mebibyte,
   heldBytes: 10 * mebibyte,
   droppedBytes: 0,
@@ -15,30 +15,30 @@ const calm: MemoryUsage = {
 
 describe('memory watch', () => {
   it('tells figures first, and again when they differ by a mebibyte, at most once a second', () => {
-    const watch = new MemoryMonitor();
-    assert.deepEqual(watch.check(calm, 0), { lines: [] });
-    const more = { ...calm, heldBytes: 12 * mebibyte };
-    assert.equal(watch.check({ ...calm, heldBytes: calm.heldBytes + 1 }, 5_000), undefined);
-    assert.equal(watch.check(more, 999), undefined);
-    assert.deepEqual(watch.check(more, 1_000), { lines: [] });
+    const monitor = new MemoryMonitor();
+    assert.deepEqual(monitor.check(normalUsage, 0), { lines: [] });
+    const increasedUsage = { ...normalUsage, heldBytes: 12 * mebibyte };
+    assert.equal(monitor.check({ ...normalUsage, heldBytes: normalUsage.heldBytes + 1 }, 5_000), undefined);
+    assert.equal(monitor.check(increasedUsage, 999), undefined);
+    assert.deepEqual(monitor.check(increasedUsage, 1_000), { lines: [] });
   });
 
   it('has a line for the first record that goes, and none for the next', () => {
-    const watch = new MemoryMonitor();
-    watch.check(calm, 0);
-    const dropping = { ...calm, heldBytes: 60 * mebibyte, droppedBytes: 1 };
-    assert.deepEqual(watch.check(dropping, 1_000)?.lines, [
+    const monitor = new MemoryMonitor();
+    monitor.check(normalUsage, 0);
+    const dropping = { ...normalUsage, heldBytes: 60 * mebibyte, droppedBytes: 1 };
+    assert.deepEqual(monitor.check(dropping, 1_000)?.lines, [
       'memory: 60 of 64 MiB in use; the oldest messages are now deleted',
     ]);
-    assert.deepEqual(watch.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
+    assert.deepEqual(monitor.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
   });
 
   it('has a line when producers are refused, and one when they are served again', () => {
-    const watch = new MemoryMonitor();
-    watch.check(calm, 0);
-    const full = { ...calm, heldBytes: 64 * mebibyte, refusing: true };
-    assert.match(watch.check(full, 1_000)?.lines[0] ?? '', /producers get errors/);
-    assert.equal(watch.check(full, 2_000), undefined);
-    assert.match(watch.check(calm, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
+    const monitor = new MemoryMonitor();
+    monitor.check(normalUsage, 0);
+    const full = { ...normalUsage, heldBytes: 64 * mebibyte, refusing: true };
+    assert.match(monitor.check(full, 1_000)?.lines[0] ?? '', /producers get errors/);
+    assert.equal(monitor.check(full, 2_000), undefined);
+    assert.match(monitor.check(normalUsage, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
   });
 });

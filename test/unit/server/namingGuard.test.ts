@@ -13,7 +13,7 @@ import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
 const english = createFormattingLocalizer(englishLocalizer, 'en');
 
-function guarded(
+function createGuard(
   change: Partial<NamingConvention> = {},
   service?: string,
 ): { guard: NamingGuard; lines: string[] } {
@@ -25,7 +25,7 @@ function guarded(
 
 describe('the naming guard', () => {
   it('refuses what Create Topic refuses, in the same words', () => {
-    const { guard } = guarded();
+    const { guard } = createGuard();
     const rules = {
       existing: [],
       enforce: true,
@@ -34,8 +34,8 @@ describe('the naming guard', () => {
     };
     const names = ['orders', 'Shop.Order', 'shop.order.event.created.prod.v1', 'shop.order.event.placed.v1'];
     for (const name of [...names, 'orders-dlt', '__consumer_offsets', 'shop.order.event.create.v1']) {
-      const said = nameChoices(name, rules, english).find(({ action }) => action === 'refuse')?.detail;
-      assert.equal(guard.validate(name), said, name);
+      const expected = nameChoices(name, rules, english).find(({ action }) => action === 'refuse')?.detail;
+      assert.equal(guard.validate(name), expected, name);
     }
     assert.equal(
       guard.validate('orders'),
@@ -44,7 +44,7 @@ describe('the naming guard', () => {
   });
 
   it('lets pass what the convention says nothing about', () => {
-    const { guard, lines } = guarded({ ignore: ['legacy-*'] });
+    const { guard, lines } = createGuard({ ignore: ['legacy-*'] });
     const ignored = [
       '__transaction_state',
       '_schemas',
@@ -58,28 +58,28 @@ describe('the naming guard', () => {
   });
 
   it('knows the own service: a name that begins with it is not one of Debezium', () => {
-    assert.equal(guarded().guard.validate('shop.public.customers'), undefined);
-    assert.notEqual(guarded({}, 'shop').guard.validate('shop.public.customers'), undefined);
+    assert.equal(createGuard().guard.validate('shop.public.customers'), undefined);
+    assert.notEqual(createGuard({}, 'shop').guard.validate('shop.public.customers'), undefined);
   });
 
   it('lets names pass that were there when the convention was adopted, and no others', () => {
-    const { guard } = guarded();
+    const { guard } = createGuard();
     guard.enforce({ convention: defaultConvention, baseline: new Set(['orders']) });
     assert.equal(guard.validate('orders'), undefined);
     assert.notEqual(guard.validate('payments'), undefined);
   });
 
   it('leaves illegal names and collisions to Kafka', () => {
-    assert.equal(guarded().guard.validate('not legal'), undefined);
+    assert.equal(createGuard().guard.validate('not legal'), undefined);
   });
 
   it('refuses nothing where a departure is no more than a remark', () => {
     for (const severity of ['information', 'hint', 'off'] as const)
-      assert.equal(guarded({ severity }).guard.validate('orders'), undefined);
+      assert.equal(createGuard({ severity }).guard.validate('orders'), undefined);
   });
 
   it('changes while it runs', () => {
-    const { guard } = guarded();
+    const { guard } = createGuard();
     assert.notEqual(guard.validate('shop-order'), undefined);
     guard.enforce({ convention: { ...defaultConvention, template: '{service}-{domain}' } });
     assert.equal(guard.validate('shop-order'), undefined);
@@ -88,7 +88,7 @@ describe('the naming guard', () => {
   });
 
   it('tells of a refusal once, however often a client asks again', () => {
-    const { guard, lines } = guarded();
+    const { guard, lines } = createGuard();
     for (const name of ['orders', 'orders', 'payments', 'orders']) guard.validate(name);
     assert.deepEqual(
       lines.map((line) => line.replace(/:.*/, '')),

@@ -16,7 +16,7 @@ describe('Persistence', () => {
     Persistence.open({ directory: directory(), flush: 'os' }, nodeIds, (line) => lines.push(line));
 
   /** The first broker's log of the topic's first partition. */
-  const logOf = (persistence: Persistence, node = 1) =>
+  const openLog = (persistence: Persistence, node = 1) =>
     persistence.disk(node).openLog(orders, 0, defaultLogConfig).log;
 
   it('holds back what is told until what was done before is written, in order', async () => {
@@ -25,29 +25,29 @@ describe('Persistence', () => {
       persistence.startWriting();
       persistence.whenWritten(resolve);
     });
-    const said: string[] = [];
-    logOf(persistence).appendAsLeader(createBatch('a'), 0, noon, 'client');
-    persistence.whenWritten(() => said.push('first'));
-    persistence.whenWritten(() => said.push('second'));
-    assert.equal(said.length, 0);
+    const calls: string[] = [];
+    openLog(persistence).appendAsLeader(createBatch('a'), 0, noon, 'client');
+    persistence.whenWritten(() => calls.push('first'));
+    persistence.whenWritten(() => calls.push('second'));
+    assert.equal(calls.length, 0);
     persistence.startWriting();
     await persistence.close();
-    assert.deepEqual(said, ['first', 'second']);
-    persistence.whenWritten(() => said.push('at once'));
-    assert.equal(said.length, 3);
+    assert.deepEqual(calls, ['first', 'second']);
+    persistence.whenWritten(() => calls.push('at once'));
+    assert.equal(calls.length, 3);
   });
 
   it('finds everything again, and the cluster under its id', async () => {
     const before = await open();
-    for (const node of nodes) logOf(before, node).appendAsLeader(createBatch('a', 'b'), 3, noon, 'client');
+    for (const node of nodes) openLog(before, node).appendAsLeader(createBatch('a', 'b'), 3, noon, 'client');
     before.disk(2).saveQuorumState({ epoch: 5, votedId: 2, leaderId: -1 });
     before.disk(1).saveHighWatermark(orders.id, 0, 2);
     for (const node of nodes) before.disk(node).close();
     await before.close();
     const after = await open();
     assert.equal(after.clusterId, before.clusterId);
-    assert.equal(logOf(after, 3).logEndOffset, 2);
-    assert.deepEqual(logOf(after, 3).epochs.entries, [{ epoch: 3, startOffset: 0 }]);
+    assert.equal(openLog(after, 3).logEndOffset, 2);
+    assert.deepEqual(openLog(after, 3).epochs.entries, [{ epoch: 3, startOffset: 0 }]);
     assert.equal(after.disk(2).quorumState?.epoch, 5);
     assert.equal(after.disk(1).openLog(orders, 0, defaultLogConfig).highWatermark, 2);
     await after.close();
@@ -56,42 +56,42 @@ describe('Persistence', () => {
   it('keeps what replicas have in common once', async () => {
     const before = await open();
     for (const node of nodes) {
-      logOf(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
-      if (node !== 2) logOf(before, node).appendAsLeader(createBatch('b'), 3, noon, 'client');
+      openLog(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
+      if (node !== 2) openLog(before, node).appendAsLeader(createBatch('b'), 3, noon, 'client');
     }
     await before.close();
     const after = await open();
-    const pieces = nodes.flatMap((node) =>
-      logOf(after, node).segments.flatMap((segment) => [...segment.buffers]),
+    const buffers = nodes.flatMap((node) =>
+      openLog(after, node).segments.flatMap((segment) => [...segment.buffers]),
     );
-    assert.equal(new Set(pieces).size, 1);
+    assert.equal(new Set(buffers).size, 1);
     await after.close();
   });
 
   it('cuts a torn tail and says so', async () => {
     const before = await open();
-    logOf(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
+    openLog(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
     const file = join(directory(), 'node-1/orders-0/00000000000000000000.log');
     await writeFile(file, 'half a ba', { flag: 'a' });
     const lines: string[] = [];
     const after = await open(nodes, lines);
-    assert.equal(logOf(after).logEndOffset, 1);
+    assert.equal(openLog(after).logEndOffset, 1);
     assert.match(lines.join(), /broker 1: orders-0: truncated 9 bytes/);
     await after.close();
   });
 
   it('removes what a crash left half written', async () => {
     const before = await open();
-    logOf(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
+    openLog(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
-    const halves = ['meta.properties.tmp', 'orders-0/partition.metadata.tmp'];
-    for (const name of halves) await writeFile(join(directory(), 'node-1', name), 'half a fi');
+    const temporaryFiles = ['meta.properties.tmp', 'orders-0/partition.metadata.tmp'];
+    for (const name of temporaryFiles) await writeFile(join(directory(), 'node-1', name), 'half a fi');
     await (await open()).close();
-    const left = await readdir(join(directory(), 'node-1'), { recursive: true });
-    assert.ok(left.includes('orders-0/partition.metadata'));
+    const remaining = await readdir(join(directory(), 'node-1'), { recursive: true });
+    assert.ok(remaining.includes('orders-0/partition.metadata'));
     assert.deepEqual(
-      left.filter((name) => halves.includes(name)),
+      remaining.filter((name) => temporaryFiles.includes(name)),
       [],
     );
   });
@@ -142,12 +142,12 @@ describe('Persistence', () => {
     persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });
     await writeFile(join(directory(), 'node-1'), 'in the way');
     persistence.startWriting();
-    let told = false;
+    let wasCalled = false;
     persistence.whenWritten(() => {
-      told = true;
+      wasCalled = true;
     });
     await persistence.close();
     assert.equal(failures.length, 1);
-    assert.equal(told, false);
+    assert.equal(wasCalled, false);
   });
 });

@@ -18,16 +18,16 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 describe('the embedded schema registry', () => {
   const opened: { close(): Promise<unknown> }[] = [];
   afterEach(async () => {
-    for (const each of opened.splice(0).reverse()) await each.close();
+    for (const resource of opened.splice(0).reverse()) await resource.close();
   });
   const directory = temporaryDirectory();
   let server: KafkaServer;
   let lines: string[];
   let controller: number;
 
-  async function start(options: Partial<ServerOptions> = {}, place?: MemoryFileStore): Promise<void> {
+  async function start(options: Partial<ServerOptions> = {}, store?: MemoryFileStore): Promise<void> {
     const brokers = { ports: [0, 0, 0], autoCreateTopics: false, defaultPartitions: 3, topics: [] };
-    const usual = {
+    const defaults = {
       ...brokers,
       defaultReplicationFactor: 1,
       memoryLimitMebibytes: 64,
@@ -35,9 +35,9 @@ describe('the embedded schema registry', () => {
     };
     lines = [];
     server = await startCluster(
-      { ...usual, ...options },
+      { ...defaults, ...options },
       {
-        disks: place?.disks,
+        disks: store?.disks,
         createTopicPolicy: (name) => findViolation(name, { convention: defaultConvention })?.message,
         onFailure: (error) => assert.fail(String(error)),
         log: (line) => lines.push(line),
@@ -50,15 +50,15 @@ describe('the embedded schema registry', () => {
     opened.push(server);
   }
 
-  async function ask(method: string, path: string, body?: object, headers = {}): Promise<JsonFields> {
-    const sent = request(`${server.schemaRegistry?.url}${path}`, { method, headers, agent: false });
-    const [response] = await once(sent.end(JSON.stringify(body)), 'response');
+  async function send(method: string, path: string, body?: object, headers = {}): Promise<JsonFields> {
+    const httpRequest = request(`${server.schemaRegistry?.url}${path}`, { method, headers, agent: false });
+    const [response] = await once(httpRequest.end(JSON.stringify(body)), 'response');
     return (await json(response as IncomingMessage)) as JsonFields;
   }
 
   function register(name: string, doc = ''): Promise<JsonFields> {
     const schema = JSON.stringify({ type: 'record', name, doc, fields: [] });
-    return ask('POST', `/subjects/${name}/versions`, { schema });
+    return send('POST', `/subjects/${name}/versions`, { schema });
   }
 
   const addresses = (): readonly string[] => server.listening.map(({ host, port }) => `${host}:${port}`);
@@ -71,31 +71,31 @@ describe('the embedded schema registry', () => {
     return client;
   }
 
-  async function partition() {
+  async function getSchemasPartition() {
     return (await connect().metadata()).topics.find(({ name }) => name === '_schemas')?.partitions[0];
   }
 
   it('creates its topic at the first write, and gives concurrent writes ids of their own', async () => {
     await start();
-    assert.deepEqual(await ask('GET', '/subjects'), []);
-    assert.equal(await partition(), undefined);
+    assert.deepEqual(await send('GET', '/subjects'), []);
+    assert.equal(await getSchemasPartition(), undefined);
     const ids = (await Promise.all([...'abcabc'].map((name) => register(name)))).map(({ id }) => id);
     assert.deepEqual(ids.slice(0, 3), ids.slice(3));
     assert.deepEqual(ids.slice(3).sort(), [1, 2, 3]);
-    assert.equal((await partition())?.replicas.length, 3);
+    assert.equal((await getSchemasPartition())?.replicas.length, 3);
   });
 
   for (const failure of ['killNode', 'isolateNode'] as const) {
     it(`finishes a write on the next leader after ${failure}`, async () => {
       await start();
       await register('a');
-      const leader = (await partition())?.leader ?? -1;
+      const leader = (await getSchemasPartition())?.leader ?? -1;
       server.isolateNode(leader);
       const pending = register('b');
-      await ask('GET', '/subjects');
+      await send('GET', '/subjects');
       server[failure](leader);
       assert.partialDeepStrictEqual(await pending, { id: 2, version: 1 });
-      assert.deepEqual(await ask('GET', '/subjects'), ['a', 'b']);
+      assert.deepEqual(await send('GET', '/subjects'), ['a', 'b']);
     });
 
     it(`creates its topic right after ${failure} of the controller`, async () => {
@@ -109,7 +109,7 @@ describe('the embedded schema registry', () => {
     await start({ ports: [0] });
     await register('a');
     server.killNode(1);
-    assert.equal((await ask('GET', '/schemas/ids/1')).subject, 'a');
+    assert.equal((await send('GET', '/schemas/ids/1')).subject, 'a');
     assert.equal((await register('a')).id, 1);
     assert.equal((await register('b')).error_code, 50002);
     await server.startNode(1);
@@ -122,7 +122,7 @@ describe('the embedded schema registry', () => {
     const registered = await register('a');
     await server.close();
     await start({ storage });
-    assert.deepEqual(await ask('GET', '/schemas/ids/1'), registered);
+    assert.deepEqual(await send('GET', '/schemas/ids/1'), registered);
     assert.equal((await register('b')).id, 2);
   });
 
@@ -134,7 +134,7 @@ describe('the embedded schema registry', () => {
     await before?.close(await server.close());
     const after = await open();
     await start({}, after);
-    assert.deepEqual(await ask('GET', '/schemas/ids/1'), registered);
+    assert.deepEqual(await send('GET', '/schemas/ids/1'), registered);
     await after?.close();
   });
 
@@ -152,7 +152,7 @@ describe('the embedded schema registry', () => {
     assert.equal((await register('b')).id, 2);
     assert.match(lines.join('\n'), /skipped offset 1 of _schemas/);
     await client.deleteTopics(['_schemas']);
-    assert.deepEqual(await ask('GET', '/subjects'), []);
+    assert.deepEqual(await send('GET', '/subjects'), []);
     assert.equal((await register('c')).id, 1);
   });
 
@@ -164,10 +164,10 @@ describe('the embedded schema registry', () => {
   it('refuses web pages and what is too large', async () => {
     await start();
     for (const headers of [{ origin: 'http://page.test' }, { host: 'page.test:8081' }])
-      assert.equal((await ask('GET', '/subjects', undefined, headers)).error_code, 403);
+      assert.equal((await send('GET', '/subjects', undefined, headers)).error_code, 403);
     assert.equal((await register('a', 'x'.repeat(1_100_000))).error_code, 42209);
     assert.equal((await register('a', 'x'.repeat(5_000_000))).error_code, 413);
-    assert.deepEqual(await ask('GET', '/subjects', undefined, { host: 'localhost:8081' }), []);
+    assert.deepEqual(await send('GET', '/subjects', undefined, { host: 'localhost:8081' }), []);
   });
 
   it('is found through the brokers, which start without it when its port is taken', async () => {

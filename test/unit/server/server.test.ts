@@ -26,7 +26,7 @@ function start(options: Partial<ServerOptions> = {}): Promise<KafkaServer> {
   return startCluster({ ...brokers, ...options }, host);
 }
 
-function stateOf(server: KafkaServer, nodeId: number): string | undefined {
+function nodeState(server: KafkaServer, nodeId: number): string | undefined {
   return server.nodes.find((node) => node.nodeId === nodeId)?.state;
 }
 
@@ -36,10 +36,10 @@ describe('KafkaServer', () => {
     // Cut off, it cannot hand over what it leads: its stop would take long.
     server.isolateNode(2);
     const stops = [server.stopNode(2), server.stopNode(2)];
-    assert.equal(stateOf(server, 2), 'running');
+    assert.equal(nodeState(server, 2), 'running');
     server.killNode(2);
     await Promise.all(stops);
-    assert.equal(stateOf(server, 2), 'killed');
+    assert.equal(nodeState(server, 2), 'killed');
     await server.close();
   });
 
@@ -47,10 +47,10 @@ describe('KafkaServer', () => {
     const server = await start();
     const order: string[] = [];
     const stop = server.stopNode(2).then(() => order.push('stopped'));
-    const again = server.startNode(2).then(() => order.push('started'));
-    await Promise.all([stop, again]);
+    const restart = server.startNode(2).then(() => order.push('started'));
+    await Promise.all([stop, restart]);
     assert.deepEqual(order, ['stopped', 'started']);
-    assert.equal(stateOf(server, 2), 'running');
+    assert.equal(nodeState(server, 2), 'running');
     await server.close();
   });
 });

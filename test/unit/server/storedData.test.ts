@@ -12,7 +12,7 @@ import { unpack } from '../../storedData/packed.ts';
 import { type StoredCluster, startStoredCluster } from '../../storedData/startStoredCluster.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
-const numbered = orders.rounds.flat().map((value, offset) => `${offset}:${value}`);
+const expectedOrders = orders.rounds.flat().map((value, offset) => `${offset}:${value}`);
 /** The last message of each key. */
 const latest = new Map(accounts.rounds.flat().map((value) => [value.split('=')[0], value]));
 
@@ -21,20 +21,20 @@ describe('Stored data', () => {
   const running: StoredCluster[] = [];
   afterEach(() => Promise.all(running.splice(0).map((cluster) => cluster.close())));
 
-  const start = async (where = directory(), options: Partial<ServerOptions> = {}): Promise<StoredCluster> => {
-    const cluster = await startStoredCluster(where, options);
+  const start = async (path = directory(), options: Partial<ServerOptions> = {}): Promise<StoredCluster> => {
+    const cluster = await startStoredCluster(path, options);
     running.push(cluster);
     return cluster;
   };
 
-  for (const how of ['stopped', 'killed']) {
-    it(`of format 1 opens whole after it was ${how}`, async () => {
-      unpack(`format-1-${how}`, directory());
+  for (const shutdown of ['stopped', 'killed']) {
+    it(`of format 1 opens whole after it was ${shutdown}`, async () => {
+      unpack(`format-1-${shutdown}`, directory());
       // What it writes then, it opens as well.
       for (let round = 0; round < 2; round++) {
         const cluster = await start();
-        await hasEverything(cluster);
-        assert.deepEqual(reports(cluster), []);
+        await assertAllData(cluster);
+        assert.deepEqual(recoveryReports(cluster), []);
         await cluster.close();
       }
     });
@@ -44,22 +44,22 @@ describe('Stored data', () => {
   const oldSegment = 'node-1/orders-0/00000000000000000000.log';
   const damages: Readonly<Record<string, () => Promise<void>>> = {
     'a byte of one metadata log has changed': () =>
-      flip(join(directory(), 'node-1', metadata, `${'0'.repeat(20)}.log`)),
+      flipBit(join(directory(), 'node-1', metadata, `${'0'.repeat(20)}.log`)),
     'two brokers have no metadata any more': async () => {
       for (const node of ['node-2', 'node-3'])
         await rm(join(directory(), node, metadata), { recursive: true });
     },
-    'a byte of an old segment has changed': () => flip(join(directory(), oldSegment)),
+    'a byte of an old segment has changed': () => flipBit(join(directory(), oldSegment)),
     'an old segment and the folder of another topic are missing': async () => {
       await rm(join(directory(), oldSegment));
       await rm(join(directory(), 'node-1/accounts-0'), { recursive: true });
     },
   };
-  for (const [what, damage] of Object.entries(damages)) {
-    it(`opens whole when ${what}`, async () => {
+  for (const [description, damage] of Object.entries(damages)) {
+    it(`opens whole when ${description}`, async () => {
       unpack('format-1-stopped', directory());
       await damage();
-      await hasEverything(await start());
+      await assertAllData(await start());
     });
   }
 
@@ -68,11 +68,11 @@ describe('Stored data', () => {
     for (const node of ['node-1', 'node-2', 'node-3'])
       await rm(join(directory(), node, metadata), { recursive: true });
     const cluster = await start();
-    assert.deepEqual(await cluster.wire.read(orders.name), numbered);
+    assert.deepEqual(await cluster.wire.read(orders.name), expectedOrders);
     assert.equal(await cluster.wire.committed(groupId, orders.name), committed);
     assert.deepEqual(await cluster.wire.configs(orders.name), { 'retention.ms': '-1' });
     assert.match(
-      reports(cluster).join(),
+      recoveryReports(cluster).join(),
       /the metadata was damaged on all brokers: topics restored .*orders/,
     );
   });
@@ -86,12 +86,12 @@ describe('Stored data', () => {
     }
     const cluster = await start();
     assert.deepEqual(await cluster.wire.topics(), ['__consumer_offsets', accounts.name, orders.name]);
-    assert.match(reports(cluster).join(), /moved aside to forgotten-0\.1-stray/);
+    assert.match(recoveryReports(cluster).join(), /moved aside to forgotten-0\.1-stray/);
     await cluster.close();
     const storage = { directory: directory(), flush: 'os', restoresStrays: true } as const;
-    const again = await start(directory(), { storage });
-    assert.deepEqual(await again.wire.read('forgotten'), numbered);
-    await hasEverything(again, ['forgotten']);
+    const restarted = await start(directory(), { storage });
+    assert.deepEqual(await restarted.wire.read('forgotten'), expectedOrders);
+    await assertAllData(restarted, ['forgotten']);
   });
 
   it('begins without features that are newer, and keeps them once they are raised', async () => {
@@ -108,28 +108,28 @@ describe('Stored data', () => {
     // As a crash at this moment would leave it.
     cpSync(join(directory(), 'a'), join(directory(), 'b'), { recursive: true });
     await cluster.close();
-    const again = await start(join(directory(), 'b'));
-    assert.deepEqual(await again.wire.topics(), ['first']);
+    const restarted = await start(join(directory(), 'b'));
+    assert.deepEqual(await restarted.wire.topics(), ['first']);
   });
 });
 
 /** What its start has lost or mended. */
-function reports({ lines }: StoredCluster): readonly string[] {
+function recoveryReports({ lines }: StoredCluster): readonly string[] {
   return lines.filter((line) => /^broker \d+: /.test(line));
 }
 
-async function flip(path: string): Promise<void> {
+async function flipBit(path: string): Promise<void> {
   const bytes = await readFile(path);
   const middle = bytes.length >> 1;
   bytes.writeUInt8(bytes.readUInt8(middle) ^ 4, middle);
   await writeFile(path, bytes);
 }
 
-async function hasEverything({ wire }: StoredCluster, more: readonly string[] = []): Promise<void> {
-  assert.deepEqual(await wire.topics(), ['__consumer_offsets', accounts.name, ...more, orders.name]);
-  assert.deepEqual(await wire.read(orders.name), numbered);
-  const found = (await wire.read(accounts.name)).map((record) => record.slice(record.indexOf(':') + 1));
-  assert.deepEqual(new Map(found.map((value) => [value.split('=')[0], value])), latest);
+async function assertAllData({ wire }: StoredCluster, extraTopics: readonly string[] = []): Promise<void> {
+  assert.deepEqual(await wire.topics(), ['__consumer_offsets', accounts.name, ...extraTopics, orders.name]);
+  assert.deepEqual(await wire.read(orders.name), expectedOrders);
+  const values = (await wire.read(accounts.name)).map((record) => record.slice(record.indexOf(':') + 1));
+  assert.deepEqual(new Map(values.map((value) => [value.split('=')[0], value])), latest);
   assert.equal(await wire.committed(groupId, orders.name), committed);
   for (const { name, configs } of [orders, accounts]) {
     const stored = await wire.configs(name);

@@ -7,45 +7,51 @@ import { parseTokenKeys } from '../../../src/client/auth/tokenKeys.ts';
 import { createSignatureCheck } from '../../../src/server/tokenKeys.ts';
 
 const now = Date.parse('2026-05-04T10:00:00Z');
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
-const times = { issuedAt: now, expiresAt: now + hour };
+const times = { issuedAt: now, expiresAt: now + hourMs };
 
-function tokenOf(others: Readonly<Record<string, unknown>>, key?: KeyObject, keyId?: string): string {
+function createToken(others: Readonly<Record<string, unknown>>, key?: KeyObject, keyId?: string): string {
   return signToken({ ...times, others: { sub: 'anna', ...others } }, key, keyId);
 }
 
 describe('tokens without a signature', () => {
-  const verdict = (token: string, rules: TokenRules = {}, at = now) => checkToken(token, rules, at);
-  const reasonOf = (...args: Parameters<typeof verdict>) => {
-    const outcome = verdict(...args);
-    return 'reason' in outcome ? outcome.reason : 'accepted';
+  const validate = (token: string, rules: TokenRules = {}, at = now) => checkToken(token, rules, at);
+  const rejectionReason = (...args: Parameters<typeof validate>) => {
+    const result = validate(...args);
+    return 'reason' in result ? result.reason : 'accepted';
   };
 
   it('name the user until they expire', () => {
-    assert.deepEqual(verdict(tokenOf({})), { principal: 'anna', expiresAt: now + hour });
-    assert.match(reasonOf(tokenOf({}), {}, now + hour), /expired at 2026-05-04T11:00:00.000Z$/);
-    assert.match(reasonOf(tokenOf({}), {}, now - 1), /issued in the future/);
+    assert.deepEqual(validate(createToken({})), { principal: 'anna', expiresAt: now + hourMs });
+    assert.match(rejectionReason(createToken({}), {}, now + hourMs), /expired at 2026-05-04T11:00:00.000Z$/);
+    assert.match(rejectionReason(createToken({}), {}, now - 1), /issued in the future/);
     const byMail = { principalClaim: 'email' };
-    assert.deepEqual(verdict(tokenOf({ email: 'a@b' }), byMail), {
+    assert.deepEqual(validate(createToken({ email: 'a@b' }), byMail), {
       principal: 'a@b',
-      expiresAt: now + hour,
+      expiresAt: now + hourMs,
     });
-    assert.match(reasonOf(tokenOf({}), byMail), /no claim "email"/);
+    assert.match(rejectionReason(createToken({}), byMail), /no claim "email"/);
   });
 
   it('must be for whom the cluster is, from whom it trusts', () => {
     const rules = { issuer: 'https://idp', audience: ['kafka', 'dev'] };
-    assert.equal(reasonOf(tokenOf({ iss: 'https://idp', aud: ['x', 'dev'] }), rules), 'accepted');
-    assert.match(reasonOf(tokenOf({ iss: 'https://other', aud: 'dev' }), rules), /issuer is https:\/\/other/);
-    assert.match(reasonOf(tokenOf({ iss: 'https://idp' }), rules), /audience is not named.*kafka or dev/);
+    assert.equal(rejectionReason(createToken({ iss: 'https://idp', aud: ['x', 'dev'] }), rules), 'accepted');
+    assert.match(
+      rejectionReason(createToken({ iss: 'https://other', aud: 'dev' }), rules),
+      /issuer is https:\/\/other/,
+    );
+    assert.match(
+      rejectionReason(createToken({ iss: 'https://idp' }), rules),
+      /audience is not named.*kafka or dev/,
+    );
   });
 
   it('need every scope, and are told which', () => {
     const rules = { scope: ['read', 'write'] };
     for (const scope of ['write read x', ['read', 'write']])
-      assert.equal(reasonOf(tokenOf({ scope }), rules), 'accepted');
-    assert.deepEqual(verdict(tokenOf({ scope: 'read' }), rules), {
+      assert.equal(rejectionReason(createToken({ scope }), rules), 'accepted');
+    assert.deepEqual(validate(createToken({ scope: 'read' }), rules), {
       status: 'insufficient_scope',
       scope: '[read, write]',
       reason: 'the token lacks the scope write',
@@ -53,7 +59,7 @@ describe('tokens without a signature', () => {
   });
 
   it('are refused when they are none', () => {
-    const [header = '', claims = ''] = tokenOf({}).split('.');
+    const [header = '', claims = ''] = createToken({}).split('.');
     for (const text of [
       '',
       'x',
@@ -62,8 +68,12 @@ describe('tokens without a signature', () => {
       `${header}.${header}.`,
       '..',
     ])
-      if (text !== `${header}.${claims}`) assert.match(reasonOf(text), /^the token was rejected/, text);
-    assert.match(reasonOf(tokenOf({}, createSecretKey(Buffer.from('x')))), /is signed, but.*no key/);
+      if (text !== `${header}.${claims}`)
+        assert.match(rejectionReason(text), /^the token was rejected/, text);
+    assert.match(
+      rejectionReason(createToken({}, createSecretKey(Buffer.from('x')))),
+      /is signed, but.*no key/,
+    );
   });
 });
 
@@ -83,42 +93,42 @@ describe('signed tokens', () => {
     ...parseTokenKeys(JSON.stringify({ keys: [...jwks, { kty: 'RSA', use: 'enc' }] })),
     { kty: 'oct', k: Buffer.from('a secret').toString('base64url') },
   ]);
-  const reasonOf = (token: string, rules: TokenRules = {}, at = now) => {
-    const outcome = checkToken(token, rules, at, check);
-    return 'reason' in outcome ? outcome.reason : 'accepted';
+  const rejectionReason = (token: string, rules: TokenRules = {}, at = now) => {
+    const result = checkToken(token, rules, at, check);
+    return 'reason' in result ? result.reason : 'accepted';
   };
 
   it('are trusted when a known key has signed them', () => {
     for (const [kid, { privateKey }] of Object.entries(pairs)) {
-      assert.equal(reasonOf(tokenOf({}, privateKey)), 'accepted', kid);
-      assert.equal(reasonOf(tokenOf({}, privateKey, kid)), 'accepted', kid);
+      assert.equal(rejectionReason(createToken({}, privateKey)), 'accepted', kid);
+      assert.equal(rejectionReason(createToken({}, privateKey, kid)), 'accepted', kid);
     }
-    assert.equal(reasonOf(tokenOf({}, secret)), 'accepted');
+    assert.equal(rejectionReason(createToken({}, secret)), 'accepted');
   });
 
   it('are refused when another one has, or nobody', () => {
     const other = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
-    assert.match(reasonOf(tokenOf({}, other)), /signature is invalid/);
-    assert.match(reasonOf(tokenOf({}, pairs.ES256.privateKey, 'x')), /no trusted key/);
-    assert.match(reasonOf(tokenOf({}, pairs.ES256.privateKey, 'RS256')), /no trusted key/);
-    assert.match(reasonOf(tokenOf({})), /not signed/);
-    const [header, , signature] = tokenOf({}, secret).split('.');
-    const claims = tokenOf({ sub: 'root' }, secret).split('.')[1];
-    assert.match(reasonOf(`${header}.${claims}.${signature}`), /signature is invalid/);
+    assert.match(rejectionReason(createToken({}, other)), /signature is invalid/);
+    assert.match(rejectionReason(createToken({}, pairs.ES256.privateKey, 'x')), /no trusted key/);
+    assert.match(rejectionReason(createToken({}, pairs.ES256.privateKey, 'RS256')), /no trusted key/);
+    assert.match(rejectionReason(createToken({})), /not signed/);
+    const [header, , signature] = createToken({}, secret).split('.');
+    const claims = createToken({ sub: 'root' }, secret).split('.')[1];
+    assert.match(rejectionReason(`${header}.${claims}.${signature}`), /signature is invalid/);
   });
 
   it('are never checked with a public key as if it were a secret', () => {
     const pem = pairs.RS256.publicKey.export({ type: 'spki', format: 'pem' });
     const onlyPublic = createSignatureCheck(parseTokenKeys(String(pem)));
-    const forged = tokenOf({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
-    const outcome = checkToken(forged, {}, now, onlyPublic);
-    assert.match('reason' in outcome ? outcome.reason : '', /algorithm HS256/);
-    assert.ok('principal' in checkToken(tokenOf({}, pairs.RS256.privateKey), {}, now, onlyPublic));
+    const forged = createToken({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
+    const result = checkToken(forged, {}, now, onlyPublic);
+    assert.match('reason' in result ? result.reason : '', /algorithm HS256/);
+    assert.ok('principal' in checkToken(createToken({}, pairs.RS256.privateKey), {}, now, onlyPublic));
   });
 
   it('may be half a minute late', () => {
-    assert.equal(reasonOf(tokenOf({}, secret), {}, now + hour + 29_000), 'accepted');
-    assert.match(reasonOf(tokenOf({}, secret), {}, now + hour + 30_000), /expired/);
+    assert.equal(rejectionReason(createToken({}, secret), {}, now + hourMs + 29_000), 'accepted');
+    assert.match(rejectionReason(createToken({}, secret), {}, now + hourMs + 30_000), /expired/);
   });
 
   it('need keys that are some', () => {

@@ -17,7 +17,7 @@ describe('the thread of a cluster in memory', () => {
   );
 
   async function start(): Promise<boolean | undefined> {
-    const outcome = await cluster.start({
+    const result = await cluster.start({
       ports: [0],
       autoCreateTopics: true,
       defaultPartitions: 1,
@@ -26,21 +26,21 @@ describe('the thread of a cluster in memory', () => {
       topics: [],
       memoryFile: join(directory(), 'memory', 'saved'),
     });
-    assert.ok(outcome.kind === 'running');
-    return outcome.isRestored;
+    assert.ok(result.kind === 'running');
+    return result.isRestored;
   }
 
-  const wire = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
+  const createClient = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
 
   it('leaves it for the next one when that is asked for, and only then', async () => {
     assert.equal(await start(), false);
-    await wire().createTopic('orders', {});
+    await createClient().createTopic('orders', {});
     await cluster.stop(true);
     assert.equal(await start(), true);
-    assert.deepEqual(await wire().topics(), ['orders']);
+    assert.deepEqual(await createClient().topics(), ['orders']);
     await cluster.stop();
     assert.equal(await start(), false);
-    assert.deepEqual(await wire().topics(), []);
+    assert.deepEqual(await createClient().topics(), []);
     await cluster.stop();
   });
 });

@@ -15,7 +15,7 @@ import { createBatch } from '../testCluster.ts';
 type Response = Encodable<typeof fetchApi.response>;
 type PartitionResponse = Response['responses'][number]['partitions'][number];
 
-export interface Fetch {
+export interface CapturedFetch {
   readonly request: Decoded<typeof fetchApi.request>;
   reply(response: Response | undefined): void;
 }
@@ -23,14 +23,14 @@ export interface Fetch {
 export const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [] };
 
 /** Batches of one record each, with the epochs and offsets that the leader of them gave. */
-export function written(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
+export function leaderBatches(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
   for (const value of values) log.appendAsLeader(createBatch([value], 0), epoch, 0, 'client');
   return log.read(baseOffset, 2 ** 20, log.logEndOffset, true).records.map((bytes) => Buffer.from(bytes));
 }
 
-/** As `written`, all in one batch. */
-export function writtenTogether(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
+/** As `leaderBatches`, all in one batch. */
+export function singleLeaderBatch(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
   log.appendAsLeader(createBatch(values, 0), epoch, 0, 'client');
   return log.read(baseOffset, 2 ** 20, log.logEndOffset, true).records.map((bytes) => Buffer.from(bytes));
@@ -38,20 +38,20 @@ export function writtenTogether(values: readonly string[], epoch: number, baseOf
 
 export class TestFollower {
   readonly timers = new Timers(0);
-  readonly fetches: Fetch[] = [];
+  readonly fetches: CapturedFetch[] = [];
   readonly log = new Log({ configs: defaultLogConfig });
   readonly partition: Partition;
   readonly fetcher: ReplicaFetcher;
-  touched = 0;
+  changeCount = 0;
   /** Of the start of node 2 that runs now. */
   brokerEpoch = 7;
 
   /** @param history what the log holds: values by the epoch that wrote them */
   constructor(history: Readonly<Record<number, readonly string[]>> = {}, leaderEpoch = 5) {
     for (const [epoch, values] of Object.entries(history)) {
-      this.log.appendAsFollower(written(values, Number(epoch), this.log.logEndOffset));
+      this.log.appendAsFollower(leaderBatches(values, Number(epoch), this.log.logEndOffset));
     }
-    this.partition = this.partitionOf(0, this.log);
+    this.partition = this.createPartition(0, this.log);
     this.fetcher = new ReplicaFetcher(
       {
         nodeId: 2,
@@ -71,7 +71,7 @@ export class TestFollower {
   }
 
   /** A replica of node 2, not followed yet. */
-  partitionOf(index: number, log = new Log({ configs: defaultLogConfig })): Partition {
+  createPartition(index: number, log = new Log({ configs: defaultLogConfig })): Partition {
     return new Partition(
       {
         nodeId: 2,
@@ -84,7 +84,7 @@ export class TestFollower {
         isAlive: () => true,
         admit: () => undefined,
         onChange: () => {
-          this.touched += 1;
+          this.changeCount += 1;
         },
         onHighWatermarkChange: () => {},
         alterIsr: () => {},
@@ -98,13 +98,13 @@ export class TestFollower {
 
   /** The metadata log says that node 1 leads in this epoch. */
   follow(leaderEpoch: number, partition = this.partition): void {
-    partition.applyRegistration(registrationOf(leaderEpoch));
+    partition.applyRegistration(createRegistration(leaderEpoch));
     this.fetcher.add(partition);
     this.fetcher.restart();
   }
 
   /** The fetch under way that was sent last. */
-  get latest(): Fetch {
+  get latestFetch(): CapturedFetch {
     const fetch = this.fetches.at(-1);
     assert.ok(fetch !== undefined);
     return fetch;
@@ -117,37 +117,46 @@ export class TestFollower {
 }
 
 /** What a fetch asks of the one partition. */
-export function askedBy({ request }: Fetch) {
+export function requestedPartition({ request }: CapturedFetch) {
   const partition = request.topics[0]?.partitions[0];
   assert.ok(partition !== undefined);
   return partition;
 }
 
 /** Which partitions a fetch names. */
-export function namedBy({ request }: Fetch): readonly number[] {
+export function requestedPartitionIds({ request }: CapturedFetch): readonly number[] {
   return request.topics.flatMap(({ partitions }) => partitions.map(({ partition }) => partition));
 }
 
 /** @param sessionId 0: the leader keeps no session, so that each fetch names everything */
-export function answer(fetch: Fetch, partition: Partial<PartitionResponse>, sessionId = 0): void {
-  answerAll(fetch, [partition], sessionId);
+export function respond(fetch: CapturedFetch, partition: Partial<PartitionResponse>, sessionId = 0): void {
+  respondWithPartitions(fetch, [partition], sessionId);
 }
 
-export function answerAll(
-  fetch: Fetch,
+export function respondWithPartitions(
+  fetch: CapturedFetch,
   partitions: readonly Partial<PartitionResponse>[],
   sessionId: number,
 ): void {
-  const full = { partitionIndex: 0, errorCode: 0, highWatermark: 0, abortedTransactions: null, records: [] };
-  const told = partitions.map((partition) => ({ ...full, ...partition }));
+  const defaults = {
+    partitionIndex: 0,
+    errorCode: 0,
+    highWatermark: 0,
+    abortedTransactions: null,
+    records: [],
+  };
+  const partitionResponses = partitions.map((partition) => ({ ...defaults, ...partition }));
   fetch.reply({
     errorCode: 0,
     sessionId,
-    responses: told.length === 0 ? [] : [{ topic: '', topicId: topic.id, partitions: told }],
+    responses:
+      partitionResponses.length === 0
+        ? []
+        : [{ topic: '', topicId: topic.id, partitions: partitionResponses }],
   });
 }
 
-function registrationOf(leaderEpoch: number): PartitionRegistration {
+function createRegistration(leaderEpoch: number): PartitionRegistration {
   return {
     replicas: [1, 2],
     isr: [1, 2],

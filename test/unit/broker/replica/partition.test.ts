@@ -11,14 +11,14 @@ import { assertError, createBatch } from '../testCluster.ts';
 const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [] };
 
 /** Node 1 of three, with the controller and the followers in the test's hands. */
-class Leader {
+class TestLeader {
   now = 0;
   readonly proposals: (readonly number[])[] = [];
   readonly ineligible = new Set<number>();
   /** By broker, 0 when left out. */
-  readonly epochs = new Map<number, number>();
+  readonly brokerEpochs = new Map<number, number>();
   /** When followers last fetched anything. */
-  lastFetch = 0;
+  lastFetchMs = 0;
   readonly partition: Partition;
   #epoch = 0;
 
@@ -31,8 +31,8 @@ class Leader {
       admit: () => undefined,
       isAlive: () => true,
       isEligible: (broker: number) => !this.ineligible.has(broker),
-      getBrokerEpoch: (broker: number) => this.epochs.get(broker) ?? 0,
-      getLastFetchMs: () => this.lastFetch,
+      getBrokerEpoch: (broker: number) => this.brokerEpochs.get(broker) ?? 0,
+      getLastFetchMs: () => this.lastFetchMs,
       onChange: () => {},
       onHighWatermarkChange: () => {},
       alterIsr: (_partition: Partition, proposed: readonly number[]) => this.proposals.push(proposed),
@@ -60,10 +60,10 @@ class Leader {
   }
 
   append(count = 1): void {
-    for (let each = 0; each < count; each++) this.partition.append(createBatch(['x'], 0), 'client');
+    for (let index = 0; index < count; index++) this.partition.append(createBatch(['x'], 0), 'client');
   }
 
-  fetched(replica: number, offset: number, brokerEpoch = 0): void {
+  recordFetch(replica: number, offset: number, brokerEpoch = 0): void {
     this.partition.recordFollowerFetch(replica, brokerEpoch, offset, 0);
   }
 
@@ -74,76 +74,76 @@ class Leader {
 
 describe('the high watermark', () => {
   it('is what every in-sync replica has', () => {
-    const leader = new Leader([1, 2, 3]);
+    const leader = new TestLeader([1, 2, 3]);
     leader.append(3);
-    leader.fetched(2, 3);
+    leader.recordFetch(2, 3);
     assert.equal(leader.highWatermark, 0, 'replica 3 has not fetched yet');
-    leader.fetched(3, 1);
+    leader.recordFetch(3, 1);
     assert.equal(leader.highWatermark, 1);
-    leader.fetched(3, 3);
+    leader.recordFetch(3, 3);
     assert.equal(leader.highWatermark, 3);
   });
 
   it('follows a leader that is alone in sync', () => {
-    const leader = new Leader([1]);
+    const leader = new TestLeader([1]);
     leader.append(2);
     assert.equal(leader.highWatermark, 2);
   });
 
   it('never goes back', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(2);
-    leader.fetched(2, 2);
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 2);
+    leader.recordFetch(2, 1);
     assert.equal(leader.highWatermark, 2);
   });
 
   it('counts who has caught up and is about to join, so that nobody joins without it', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(1);
-    leader.fetched(3, 1);
+    leader.recordFetch(3, 1);
     leader.append(1);
-    leader.fetched(2, 2);
+    leader.recordFetch(2, 2);
     assert.equal(leader.highWatermark, 1);
   });
 
   it('stays while fewer are in sync than min.insync.replicas asks for (KIP-966)', () => {
-    const leader = new Leader([1], 2);
+    const leader = new TestLeader([1], 2);
     leader.append(1);
     assert.equal(leader.highWatermark, 0);
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 1);
     leader.apply({ isr: [1, 2] });
     assert.equal(leader.highWatermark, 1);
   });
 
   it('cannot be asked for more replicas than there are', () => {
-    assert.equal(new Leader([1, 2, 3], 9).partition.effectiveMinIsr, 3);
+    assert.equal(new TestLeader([1, 2, 3], 9).partition.effectiveMinIsr, 3);
   });
 });
 
 describe('the ISR', () => {
   it('grows by a follower that has all that is committed and all that was there at the election', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(2);
-    leader.fetched(2, 2);
+    leader.recordFetch(2, 2);
     leader.apply({ leaderEpoch: 2 });
-    leader.fetched(3, 1);
+    leader.recordFetch(3, 1);
     assert.deepEqual(leader.proposals, []);
-    leader.fetched(3, 2);
+    leader.recordFetch(3, 2);
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 
   it('does not grow by a broker that is fenced or about to stop', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
-    leader.fetched(3, 0);
+    leader.recordFetch(3, 0);
     assert.deepEqual(leader.proposals, []);
   });
 
   it('shrinks by who has not been level for replica.lag.time.max.ms', () => {
-    const leader = new Leader([1, 2, 3]);
+    const leader = new TestLeader([1, 2, 3]);
     leader.append(1);
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 1);
     leader.now = 90;
     leader.partition.maybeShrinkIsr();
     assert.deepEqual(leader.proposals, []);
@@ -157,11 +157,11 @@ describe('the ISR', () => {
   });
 
   it('keeps a follower that is always one fetch behind a busy leader', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     for (let offset = 0; offset < 20; offset++) {
       leader.append(1);
       leader.now += 20;
-      leader.fetched(2, offset);
+      leader.recordFetch(2, offset);
       leader.partition.maybeShrinkIsr();
     }
     assert.deepEqual(leader.proposals, []);
@@ -170,10 +170,10 @@ describe('the ISR', () => {
 
 describe('a follower that leaves out what has not changed', () => {
   it('was level until its latest fetch when the first record after a long silence comes', () => {
-    const leader = new Leader([1, 2]);
-    leader.fetched(2, 0);
+    const leader = new TestLeader([1, 2]);
+    leader.recordFetch(2, 0);
     leader.now = 10_000;
-    leader.lastFetch = 9_950;
+    leader.lastFetchMs = 9_950;
     leader.append(1);
     leader.partition.maybeShrinkIsr();
     assert.deepEqual(leader.proposals, []);
@@ -183,9 +183,9 @@ describe('a follower that leaves out what has not changed', () => {
   });
 
   it('joins the ISR as soon as it may, without another word', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
-    leader.fetched(3, 0);
+    leader.recordFetch(3, 0);
     leader.ineligible.clear();
     leader.partition.reevaluateFollowers();
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
@@ -194,53 +194,53 @@ describe('a follower that leaves out what has not changed', () => {
 
 describe('a follower that starts anew (KIP-903)', () => {
   it('has to show again what it has before it joins the ISR', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
-    leader.fetched(3, 0);
+    leader.recordFetch(3, 0);
     leader.ineligible.clear();
-    leader.epochs.set(3, 1);
+    leader.brokerEpochs.set(3, 1);
     leader.partition.reevaluateFollowers();
     assert.deepEqual(leader.proposals, []);
-    leader.fetched(3, 0, 1);
+    leader.recordFetch(3, 0, 1);
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 
   it('is not taken for its earlier start, whose requests may still arrive', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(2);
-    leader.fetched(2, 1, 1);
-    leader.fetched(2, 2, 0);
+    leader.recordFetch(2, 1, 1);
+    leader.recordFetch(2, 2, 0);
     assert.equal(leader.highWatermark, 1);
-    leader.epochs.set(2, 2);
-    leader.fetched(2, 2, 1);
+    leader.brokerEpochs.set(2, 2);
+    leader.recordFetch(2, 2, 1);
     assert.equal(leader.highWatermark, 1);
   });
 });
 
 describe('the outcome of a produce with acks=all', () => {
   it('is open until the high watermark has passed it', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(1);
     assert.equal(leader.partition.checkReplication(1, 1), undefined);
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 1);
     assertError(leader.partition.checkReplication(1, 1), 'NONE');
   });
 
   it('is an error when too few are in sync by then', () => {
-    const leader = new Leader([1, 2], 2);
+    const leader = new TestLeader([1, 2], 2);
     leader.append(1);
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 1);
     leader.apply({ isr: [1] });
     assertError(leader.partition.checkReplication(1, 1), 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
   });
 
   it('is not told by another leadership', () => {
-    const leader = new Leader([1, 2]);
+    const leader = new TestLeader([1, 2]);
     leader.append(1);
     leader.apply({ leader: 2, leaderEpoch: 2 });
     assertError(leader.partition.checkReplication(1, 1), 'NOT_LEADER_OR_FOLLOWER');
     leader.apply({ leader: 1, leaderEpoch: 3 });
-    leader.fetched(2, 1);
+    leader.recordFetch(2, 1);
     assertError(leader.partition.checkReplication(1, 1), 'NOT_LEADER_OR_FOLLOWER');
   });
 });

@@ -21,11 +21,13 @@ type Response = Encodable<typeof alterPartitionApi.response>;
 const topicId = 'AAAAAAAAAAAAAAAAAAAABA';
 
 /** Node 1 leads a partition of three; the test plays the followers and the controller. */
-class Leader {
+class TestLeader {
   readonly timers = new Timers(0);
   readonly image = new MetadataImage();
-  readonly asked: { readonly request: Request; readonly reply: (response: Response | undefined) => void }[] =
-    [];
+  readonly requests: {
+    readonly request: Request;
+    readonly reply: (response: Response | undefined) => void;
+  }[] = [];
   readonly manager: ReplicaManager;
   #offset = 0;
 
@@ -42,7 +44,7 @@ class Leader {
       brokerEpoch: () => 7,
       clusterId: () => 'c',
       sendToController: (_api, _version, body, reply) => {
-        this.asked.push({ request: body as never, reply: reply as never });
+        this.requests.push({ request: body as never, reply: reply as never });
       },
       roleChanged: () => {},
     });
@@ -99,7 +101,7 @@ class Leader {
   }
 
   /** The metadata log tells of another ISR. */
-  isrChanges(isr: readonly number[]): void {
+  replayIsrChange(isr: readonly number[]): void {
     this.replay({
       type: 'PartitionChange',
       value: {
@@ -122,7 +124,7 @@ class Leader {
     assert.equal(this.partition.append(createBatch([value], 0), 'client').error, 0);
   }
 
-  fetched(replica: number, offset: number): void {
+  recordFetch(replica: number, offset: number): void {
     this.partition.recordFollowerFetch(replica, replica, offset, 0);
   }
 
@@ -131,13 +133,13 @@ class Leader {
   }
 
   /** The ISR of the latest request. */
-  get proposed(): readonly number[] | undefined {
-    return this.asked
+  get proposedIsr(): readonly number[] | undefined {
+    return this.requests
       .at(-1)
       ?.request.topics[0]?.partitions[0]?.newIsrWithEpochs.map(({ brokerId }) => brokerId);
   }
 
-  answer(errorCode: number, partitionError = errorCode): void {
+  respond(errorCode: number, partitionError = errorCode): void {
     const partitions = [
       {
         partitionIndex: 0,
@@ -148,15 +150,15 @@ class Leader {
         partitionEpoch: 0,
       },
     ];
-    this.asked.at(-1)?.reply({ errorCode, topics: [{ topicId, partitions }] });
+    this.requests.at(-1)?.reply({ errorCode, topics: [{ topicId, partitions }] });
   }
 }
 
 describe('an ISR change under way', () => {
   it('names the brokers with their epochs, and speaks of the present partition epoch', () => {
-    const leader = new Leader([1]);
-    leader.fetched(2, 0);
-    const [{ request } = { request: undefined }] = leader.asked;
+    const leader = new TestLeader([1]);
+    leader.recordFetch(2, 0);
+    const [{ request } = { request: undefined }] = leader.requests;
     assert.deepEqual([request?.brokerId, request?.brokerEpoch], [1, 7]);
     const partition = request?.topics[0]?.partitions[0];
     assert.deepEqual(partition?.newIsrWithEpochs, [
@@ -167,38 +169,38 @@ describe('an ISR change under way', () => {
   });
 
   it('counts who is about to join, and asks nothing else meanwhile', () => {
-    const leader = new Leader([1]);
+    const leader = new TestLeader([1]);
     leader.append('a');
-    leader.fetched(2, 1);
-    leader.fetched(3, 1);
-    assert.deepEqual(leader.proposed, [1, 2]);
-    assert.equal(leader.asked.length, 1);
+    leader.recordFetch(2, 1);
+    leader.recordFetch(3, 1);
+    assert.deepEqual(leader.proposedIsr, [1, 2]);
+    assert.equal(leader.requests.length, 1);
     leader.append('b');
     assert.equal(leader.partition.highWatermark, 1);
-    leader.isrChanges([1, 2]);
+    leader.replayIsrChange([1, 2]);
     assert.deepEqual(
-      leader.proposed,
+      leader.proposedIsr,
       [1, 2, 3],
       'replica 3 is added without another fetch, which may omit the partition',
     );
   });
 
-  for (const [what, lose] of [
-    ['a lost response', (leader: Leader) => leader.asked.at(-1)?.reply(undefined)],
-    ['NOT_CONTROLLER', (leader: Leader) => leader.answer(0, errorCodes.NOT_CONTROLLER)],
-    ['STALE_BROKER_EPOCH', (leader: Leader) => leader.answer(errorCodes.STALE_BROKER_EPOCH)],
+  for (const [description, failRequest] of [
+    ['a lost response', (leader: TestLeader) => leader.requests.at(-1)?.reply(undefined)],
+    ['NOT_CONTROLLER', (leader: TestLeader) => leader.respond(0, errorCodes.NOT_CONTROLLER)],
+    ['STALE_BROKER_EPOCH', (leader: TestLeader) => leader.respond(errorCodes.STALE_BROKER_EPOCH)],
   ] as const) {
-    it(`is in doubt after ${what}: it still counts, and is asked for again until something is known`, () => {
-      const leader = new Leader([1]);
-      leader.fetched(2, 0);
-      lose(leader);
+    it(`is in doubt after ${description}: it still counts, and is asked for again until something is known`, () => {
+      const leader = new TestLeader([1]);
+      leader.recordFetch(2, 0);
+      failRequest(leader);
       // The follower falls silent for long; the controller may have made it in-sync all the same.
       leader.advance(5_000);
       leader.append('a');
       assert.equal(leader.partition.highWatermark, 0);
-      assert.ok(leader.asked.length > 1);
-      assert.deepEqual(leader.proposed, [1, 2]);
-      leader.isrChanges([1, 2]);
+      assert.ok(leader.requests.length > 1);
+      assert.deepEqual(leader.proposedIsr, [1, 2]);
+      leader.replayIsrChange([1, 2]);
       leader.append('b');
       assert.equal(leader.partition.highWatermark, 0);
     });
@@ -206,53 +208,53 @@ describe('an ISR change under way', () => {
 
   for (const error of ['FENCED_LEADER_EPOCH', 'INVALID_UPDATE_VERSION', 'UNKNOWN_TOPIC_ID'] as const) {
     it(`waits for the metadata log after ${error}, which says that there is news`, () => {
-      const leader = new Leader([1]);
-      leader.fetched(2, 0);
-      leader.answer(0, errorCodes[error]);
+      const leader = new TestLeader([1]);
+      leader.recordFetch(2, 0);
+      leader.respond(0, errorCodes[error]);
       leader.advance(5_000);
       leader.append('a');
-      assert.deepEqual([leader.asked.length, leader.partition.highWatermark], [1, 0]);
-      leader.isrChanges([1]);
+      assert.deepEqual([leader.requests.length, leader.partition.highWatermark], [1, 0]);
+      leader.replayIsrChange([1]);
       assert.equal(leader.partition.highWatermark, 1);
     });
   }
 
   for (const error of ['INELIGIBLE_REPLICA', 'INVALID_REQUEST'] as const) {
     it(`is over after ${error}`, () => {
-      const leader = new Leader([1]);
-      leader.fetched(2, 0);
+      const leader = new TestLeader([1]);
+      leader.recordFetch(2, 0);
       leader.append('a');
       leader.advance(2_000);
       assert.equal(leader.partition.highWatermark, 0);
-      leader.answer(0, errorCodes[error]);
+      leader.respond(0, errorCodes[error]);
       assert.equal(leader.partition.highWatermark, 1);
       leader.advance(5_000);
-      assert.equal(leader.asked.length, 1);
-      leader.fetched(2, 1);
-      assert.deepEqual([leader.asked.length, leader.proposed], [2, [1, 2]]);
+      assert.equal(leader.requests.length, 1);
+      leader.recordFetch(2, 1);
+      assert.deepEqual([leader.requests.length, leader.proposedIsr], [2, [1, 2]]);
     });
   }
 
   it('does not outlive the leadership', () => {
-    const leader = new Leader([1]);
-    leader.fetched(2, 0);
-    leader.isrChanges([1]);
-    leader.asked[0]?.reply(undefined);
+    const leader = new TestLeader([1]);
+    leader.recordFetch(2, 0);
+    leader.replayIsrChange([1]);
+    leader.requests[0]?.reply(undefined);
     leader.advance(5_000);
-    const epochs = leader.asked.map(({ request }) => request.topics[0]?.partitions[0]?.partitionEpoch);
+    const epochs = leader.requests.map(({ request }) => request.topics[0]?.partitions[0]?.partitionEpoch);
     assert.deepEqual(epochs, [0, 1], 'the first request is not retried, and the second uses the new epoch');
   });
 
   it('drops who has not caught up for replica.lag.time.max.ms, and counts it until that is settled', () => {
-    const leader = new Leader([1, 2, 3]);
+    const leader = new TestLeader([1, 2, 3]);
     leader.append('a');
     for (let time = 0; time < 2_000; time += 100) {
-      leader.fetched(2, 1);
+      leader.recordFetch(2, 1);
       leader.advance(100);
     }
-    assert.deepEqual(leader.proposed, [1, 2]);
+    assert.deepEqual(leader.proposedIsr, [1, 2]);
     assert.equal(leader.partition.highWatermark, 0);
-    leader.isrChanges([1, 2]);
+    leader.replayIsrChange([1, 2]);
     assert.equal(leader.partition.highWatermark, 1);
   });
 });

@@ -17,54 +17,54 @@ const configs = {
 };
 
 /** A log and its directory; unless told otherwise with a segment for every batch. */
-function keptLog(segmentBytes = 1): {
+function createStoredLog(segmentBytes = 1): {
   readonly log: Log;
   readonly files: () => StoredFiles;
-  readonly reopened: () => Log;
+  readonly reopen: () => Log;
 } {
   const storage = new RecordedStorage();
-  const directory = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
+  const directory = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
   const log = new Log({ configs: { ...configs, segmentBytes }, files: directory });
   const files = (): StoredFiles => filesUnder(storage.files(), 't-0/');
-  return { log, files, reopened: () => opened(files(), new RecordedStorage().under('')) };
+  return { log, files, reopen: () => openLog(files(), new RecordedStorage().withPrefix('')) };
 }
 
 /** @param copies what other nodes have */
-function opened(files: StoredFiles, repairs: Storage, copies = new LogCopies()): Log {
+function openLog(files: StoredFiles, repairs: Storage, copies = new LogCopies()): Log {
   const recovered = recoverLog('t-0', files, repairs, { isCompacted: true, copies });
   return new Log({ configs, recovered, startOffset: recovered.logStartOffset });
 }
 
-function ends(log: Log): { readonly start: number; readonly end: number } {
+function offsetRange(log: Log): { readonly start: number; readonly end: number } {
   return { start: log.logStartOffset, end: log.logEndOffset };
 }
 
 describe('Recovery of a compacted log', () => {
   it('begins where the log began, also when nothing is left of its first segment', () => {
-    const { log, reopened } = keptLog();
+    const { log, reopen } = createStoredLog();
     appendKeyed(log, keyedBatch('k:1'), keyedBatch('k:2'), keyedBatch('j:3'), keyedBatch('j:4'));
     clean(log);
     assert.deepEqual(readKeyedRecords(log), ['1 k:2', '2 j:3', '3 j:4']);
     assert.equal(log.segments[0]?.sizeBytes, 0);
-    assert.deepEqual(ends(reopened()), ends(log));
-    assert.deepEqual(readKeyedRecords(reopened()), readKeyedRecords(log));
-    const offsets = (each: Log) =>
-      each.segments.map(({ baseOffset, nextOffset }) => [baseOffset, nextOffset]);
-    assert.deepEqual(offsets(reopened()), offsets(log));
+    assert.deepEqual(offsetRange(reopen()), offsetRange(log));
+    assert.deepEqual(readKeyedRecords(reopen()), readKeyedRecords(log));
+    const offsets = (source: Log) =>
+      source.segments.map(({ baseOffset, nextOffset }) => [baseOffset, nextOffset]);
+    assert.deepEqual(offsets(reopen()), offsets(log));
   });
 
   it('begins where a replica began that was given nothing of the beginning', () => {
-    const leader = keptLog().log;
+    const leader = createStoredLog().log;
     appendKeyed(leader, keyedBatch('k:1'), keyedBatch('k:2'), keyedBatch('j:3'));
     clean(leader);
-    const { log, reopened } = keptLog();
+    const { log, reopen } = createStoredLog();
     log.appendAsFollower(allBatches(leader));
-    assert.deepEqual(ends(log), { start: 0, end: 3 });
-    assert.deepEqual(ends(reopened()), ends(log));
+    assert.deepEqual(offsetRange(log), { start: 0, end: 3 });
+    assert.deepEqual(offsetRange(reopen()), offsetRange(log));
   });
 
   it('takes what is missing from another node, wherever a file was cut off, and when it is gone', () => {
-    const { log, files } = keptLog();
+    const { log, files } = createStoredLog();
     appendKeyed(log, ...['a:1', 'b:2', 'a:3', 'c:4', 'd:5', 'd:6'].map((pairs) => keyedBatch(pairs)));
     clean(log);
     log.updateConfigs({ ...log.configs, segmentBytes: 1000 });
@@ -72,26 +72,28 @@ describe('Recovery of a compacted log', () => {
     log.updateConfigs({ ...log.configs, segmentBytes: 1 });
     appendKeyed(log, keyedBatch('g:10'));
     clean(log, noon, 6);
-    const whole = files();
-    const copies = new LogCopies([whole]);
-    const closed = [...whole].filter(([name]) => name.endsWith('.log')).slice(0, -1);
+    const intactFiles = files();
+    const copies = new LogCopies([intactFiles]);
+    const closed = [...intactFiles].filter(([name]) => name.endsWith('.log')).slice(0, -1);
     assert.ok(closed.length > 2);
     for (const [name, { bytes }] of closed) {
       for (let size = -1; size < bytes.length; size++) {
-        const left = new Map(whole);
-        left.delete(name);
-        if (size >= 0) left.set(name, { bytes: bytes.subarray(0, size), modified: 0 });
-        const repairs = new RecordedStorage(new Map([...left].map(([path, file]) => [`t-0/${path}`, file])));
-        opened(left, repairs.under(''), copies);
+        const damagedFiles = new Map(intactFiles);
+        damagedFiles.delete(name);
+        if (size >= 0) damagedFiles.set(name, { bytes: bytes.subarray(0, size), modified: 0 });
+        const repairs = new RecordedStorage(
+          new Map([...damagedFiles].map(([path, file]) => [`t-0/${path}`, file])),
+        );
+        openLog(damagedFiles, repairs.withPrefix(''), copies);
         for (let count = 0; count <= repairs.length; count++) {
           const others = count === repairs.length ? undefined : copies;
-          const found = opened(
+          const recovered = openLog(
             filesUnder(repairs.files(count), 't-0/'),
-            new RecordedStorage().under(''),
+            new RecordedStorage().withPrefix(''),
             others,
           );
           assert.deepEqual(
-            readKeyedRecords(found),
+            readKeyedRecords(recovered),
             readKeyedRecords(log),
             `${name} cut off at ${size}, after ${count} repairs`,
           );
@@ -101,27 +103,27 @@ describe('Recovery of a compacted log', () => {
   });
 
   it('ends where the log ended when it was cut off where compaction has left nothing', () => {
-    const { log, reopened } = keptLog();
+    const { log, reopen } = createStoredLog();
     appendKeyed(log, ...['k:1', 'j:2', 'k:', 'i:4', 'h:5'].map((pairs) => keyedBatch(pairs)));
     clean(log);
     appendKeyed(log, keyedBatch('g:6'));
     clean(log, noon + 1);
     assert.deepEqual(readKeyedRecords(log), ['1 j:2', '3 i:4', '4 h:5', '5 g:6']);
     log.truncateTo(3);
-    assert.deepEqual(ends(log), { start: 0, end: 3 });
-    assert.deepEqual(ends(reopened()), ends(log));
+    assert.deepEqual(offsetRange(log), { start: 0, end: 3 });
+    assert.deepEqual(offsetRange(reopen()), offsetRange(log));
     appendKeyed(log, keyedBatch('k:7'));
-    assert.deepEqual(readKeyedRecords(reopened()), ['1 j:2', '3 k:7']);
-    assert.deepEqual(ends(reopened()), ends(log));
+    assert.deepEqual(readKeyedRecords(reopen()), ['1 j:2', '3 k:7']);
+    assert.deepEqual(offsetRange(reopen()), offsetRange(log));
   });
 
   it('ends where the log ended when that was cut off a second time, inside the segment before', () => {
-    const { log, reopened } = keptLog(1000);
+    const { log, reopen } = createStoredLog(1000);
     appendKeyed(log, keyedBatch('k:1'), keyedBatch('j:2'));
     log.updateConfigs({ ...log.configs, segmentBytes: 1 });
     appendKeyed(log, keyedBatch('i:3'));
     log.truncateTo(2);
     log.truncateTo(1);
-    assert.deepEqual(ends(reopened()), { start: 0, end: 1 });
+    assert.deepEqual(offsetRange(reopen()), { start: 0, end: 1 });
   });
 });

@@ -7,19 +7,19 @@ import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/sto
 import { batchHeaderSize } from '../../../../src/protocol/recordBatch.ts';
 import { assertError, type TestCluster } from '../testCluster.ts';
 import { RecordedStorage } from './recordedStorage.ts';
-import { clusterOn, deleteTopic, disksOf, produce, valuesOf } from './storedNodes.ts';
+import { deleteTopic, produce, readValues, recoverTestDisks, startOnDisks } from './storedNodes.ts';
 
 type Files = Map<string, StoredFile>;
 
-function flip(files: Files, path: string, position: number): void {
+function flipBit(files: Files, path: string, position: number): void {
   const bytes = Buffer.from(files.get(path)?.bytes ?? []);
   if (bytes.length > 0) bytes.writeUInt8(bytes.readUInt8(position) ^ 1, position);
   files.set(path, { bytes, modified: 0 });
 }
 
 /** Each does something to one file. */
-const harms: Readonly<Record<string, (files: Files, path: string) => void>> = {
-  'has a flipped bit': (files, path) => flip(files, path, (files.get(path)?.bytes.length ?? 0) >> 1),
+const damages: Readonly<Record<string, (files: Files, path: string) => void>> = {
+  'has a flipped bit': (files, path) => flipBit(files, path, (files.get(path)?.bytes.length ?? 0) >> 1),
   'is truncated': (files, path) => {
     const bytes = files.get(path)?.bytes ?? Buffer.alloc(0);
     files.set(path, { bytes: bytes.subarray(0, bytes.length >> 1), modified: 0 });
@@ -31,20 +31,20 @@ const harms: Readonly<Record<string, (files: Files, path: string) => void>> = {
 const written = Array.from({ length: 9 }, (_, index) => `order-${index}`);
 
 /** A batch of the metadata log is damaged on every broker: the last one, unless told otherwise. */
-function withoutLastChange(files: StoredFiles, position?: number): StoredFiles {
-  const left = new Map(files);
+function corruptMetadataBatch(files: StoredFiles, position?: number): StoredFiles {
+  const remaining = new Map(files);
   const logs = [...files].filter(([path, { bytes }]) => /metadata-0.*\.log$/.test(path) && bytes.length > 0);
   const newest = new Map(
     logs.map(([path, { bytes }]) => [path.slice(0, 6), { path, last: bytes.length - 1 }]),
   );
-  for (const { path, last } of newest.values()) flip(left, path, position ?? last);
-  return left;
+  for (const { path, last } of newest.values()) flipBit(remaining, path, position ?? last);
+  return remaining;
 }
 
-/** @param end what a process did last */
-function filesAfter(end: 'a clean stop' | 'a crash'): StoredFiles {
+/** @param shutdown what a process did last */
+function filesAfter(shutdown: 'a clean stop' | 'a crash'): StoredFiles {
   const storage = new RecordedStorage();
-  const test = clusterOn(disksOf(storage, new Map()), 1);
+  const test = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   test.createTopic('orders', [[1, 2, 3]], { 'segment.ms': '1000' });
   test.createTopic('single', [[2]], { 'segment.ms': '1000' });
   for (const value of written) {
@@ -54,40 +54,43 @@ function filesAfter(end: 'a clean stop' | 'a crash'): StoredFiles {
     }
     test.advance(700);
   }
-  if (end === 'a clean stop') test.cluster.close();
+  if (shutdown === 'a clean stop') test.cluster.close();
   return storage.files();
 }
 
-function startedOn(files: StoredFiles, reports: string[] = []): TestCluster {
-  return clusterOn(disksOf(new RecordedStorage(files), files, reports), 2);
+function startOnFiles(files: StoredFiles, reports: string[] = []): TestCluster {
+  return startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 2);
 }
 
-for (const end of ['a clean stop', 'a crash'] as const) {
-  describe(`After ${end}`, () => {
-    const files = filesAfter(end);
-    const kinds = [...files.keys()].filter((path) => path.startsWith('node-1/')).map((path) => path.slice(7));
+for (const shutdown of ['a clean stop', 'a crash'] as const) {
+  describe(`After ${shutdown}`, () => {
+    const files = filesAfter(shutdown);
+    const relativePaths = [...files.keys()]
+      .filter((path) => path.startsWith('node-1/'))
+      .map((path) => path.slice(7));
 
-    for (const [harm, damage] of Object.entries(harms)) {
-      it(`everything is there when a file of one broker ${harm}, or the same of two`, () => {
-        for (const kind of kinds) {
+    for (const [description, damage] of Object.entries(damages)) {
+      it(`everything is there when a file of one broker ${description}, or the same of two`, () => {
+        for (const relativePath of relativePaths) {
           for (const damaged of [['node-1'], ['node-1', 'node-3']]) {
-            const left = new Map(files);
-            for (const node of damaged) if (left.has(`${node}/${kind}`)) damage(left, `${node}/${kind}`);
-            const test = startedOn(left);
-            const found = [valuesOf(test, 'orders'), valuesOf(test, 'single')];
-            assert.deepEqual(found, [written, written], `${kind} of ${damaged}`);
+            const remaining = new Map(files);
+            for (const node of damaged)
+              if (remaining.has(`${node}/${relativePath}`)) damage(remaining, `${node}/${relativePath}`);
+            const test = startOnFiles(remaining);
+            const values = [readValues(test, 'orders'), readValues(test, 'single')];
+            assert.deepEqual(values, [written, written], `${relativePath} of ${damaged}`);
           }
         }
       });
     }
 
     it('a directory whose topic id is damaged is still its topic’s, also where no other broker has it', () => {
-      const left = new Map(files);
+      const remaining = new Map(files);
       for (const path of ['node-1/orders-0', 'node-2/single-0'])
-        harms['has a flipped bit']?.(left, `${path}/partition.metadata`);
-      const storage = new RecordedStorage(left);
-      const test = clusterOn(disksOf(storage, left), 2);
-      assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
+        damages['has a flipped bit']?.(remaining, `${path}/partition.metadata`);
+      const storage = new RecordedStorage(remaining);
+      const test = startOnDisks(recoverTestDisks(storage, remaining), 2);
+      assert.deepEqual([readValues(test, 'orders'), readValues(test, 'single')], [written, written]);
       assert.deepEqual(
         [...storage.files().keys()].filter((path) => path.includes('stray')),
         [],
@@ -98,18 +101,22 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       for (const directory of ['__cluster_metadata-0', 'orders-0', '']) {
         const isLost = (path: string): boolean =>
           /^node-[13]\//.test(path) && path.slice(7).startsWith(directory);
-        const test = startedOn(new Map([...files].filter(([path]) => !isLost(path))));
-        assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written], directory);
+        const test = startOnFiles(new Map([...files].filter(([path]) => !isLost(path))));
+        assert.deepEqual(
+          [readValues(test, 'orders'), readValues(test, 'single')],
+          [written, written],
+          directory,
+        );
       }
     });
 
     it('topics are taken in again when no broker has metadata any more', () => {
       const reports: string[] = [];
-      const test = startedOn(
+      const test = startOnFiles(
         new Map([...files].filter(([path]) => !path.includes('__cluster_metadata'))),
         reports,
       );
-      assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
+      assert.deepEqual([readValues(test, 'orders'), readValues(test, 'single')], [written, written]);
       assert.match(
         reports.join(),
         /topics restored from their directories: orders, single\. Their configs are lost, so their retention is unlimited/,
@@ -118,17 +125,17 @@ for (const end of ['a clean stop', 'a crash'] as const) {
 
     it('topics that are taken in again have what any broker has of them', () => {
       for (const node of ['node-1', 'node-2', 'node-3']) {
-        const left = new Map([...files].filter(([path]) => !path.includes('__cluster_metadata')));
-        const logs = [...left.keys()].filter((path) => new RegExp(`${node}/orders-0/.*log$`).test(path));
-        for (const path of logs.slice(1)) left.delete(path);
-        assert.deepEqual(valuesOf(startedOn(left), 'orders'), written, node);
+        const remaining = new Map([...files].filter(([path]) => !path.includes('__cluster_metadata')));
+        const logs = [...remaining.keys()].filter((path) => new RegExp(`${node}/orders-0/.*log$`).test(path));
+        for (const path of logs.slice(1)) remaining.delete(path);
+        assert.deepEqual(readValues(startOnFiles(remaining), 'orders'), written, node);
       }
     });
 
     it('a topic is taken in again when it was the last change of the metadata, and that is damaged everywhere', () => {
       const reports: string[] = [];
-      const test = startedOn(withoutLastChange(files), reports);
-      assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
+      const test = startOnFiles(corruptMetadataBatch(files), reports);
+      assert.deepEqual([readValues(test, 'orders'), readValues(test, 'single')], [written, written]);
       assert.match(reports.join(), /the metadata was damaged on all brokers: topics restored .*: single\./);
     });
 
@@ -138,14 +145,14 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       for (const [index, lost] of segments.slice(0, -1).entries()) {
         const [from, to] = [lost, segments[index + 1] ?? ''].map((path) => Number(path.slice(-24, -4)));
         const storage = new RecordedStorage(new Map([...files].filter(([path]) => path !== lost)));
-        for (const told of [1, 0]) {
+        for (const expectedReports of [1, 0]) {
           const reports: string[] = [];
-          const disks = disksOf(storage, storage.files(), reports);
+          const disks = recoverTestDisks(storage, storage.files(), reports);
           const lines = reports.filter((line) => line.includes('damaged on all brokers'));
-          assert.equal(lines.length, told, `${lost}: ${reports}`);
-          if (told === 1) assert.match(lines.join(), new RegExp(`starting at offset ${from}\\.`));
-          if (told === 0)
-            assert.deepEqual(valuesOf(clusterOn(disks, 2), 'single'), [
+          assert.equal(lines.length, expectedReports, `${lost}: ${reports}`);
+          if (expectedReports === 1) assert.match(lines.join(), new RegExp(`starting at offset ${from}\\.`));
+          if (expectedReports === 0)
+            assert.deepEqual(readValues(startOnDisks(disks, 2), 'single'), [
               ...written.slice(0, from),
               ...written.slice(to),
             ]);
@@ -154,15 +161,15 @@ for (const end of ['a clean stop', 'a crash'] as const) {
     });
 
     it('only the damaged message is gone when no broker has it', () => {
-      const left = new Map(files);
-      const names = [...left.keys()].filter((path) => /(orders|single)-0\/0{20}\.log$/.test(path));
+      const remaining = new Map(files);
+      const names = [...remaining.keys()].filter((path) => /(orders|single)-0\/0{20}\.log$/.test(path));
       assert.equal(names.length, 4);
-      for (const path of names) flip(left, path, batchHeaderSize);
+      for (const path of names) flipBit(remaining, path, batchHeaderSize);
       const reports: string[] = [];
-      const test = startedOn(left, reports);
-      const found = valuesOf(test, 'orders');
-      assert.equal(found.length, written.length - 1);
-      assert.deepEqual(valuesOf(test, 'single'), found);
+      const test = startOnFiles(remaining, reports);
+      const values = readValues(test, 'orders');
+      assert.equal(values.length, written.length - 1);
+      assert.deepEqual(readValues(test, 'single'), values);
       assert.match(
         reports.join('\n'),
         /2: single-0: 1 message was damaged on all brokers, starting at offset \d+\./,
@@ -173,13 +180,13 @@ for (const end of ['a clean stop', 'a crash'] as const) {
 
 it('It is told that the last change of the metadata is gone, when it is damaged on every broker', () => {
   const storage = new RecordedStorage();
-  const before = clusterOn(disksOf(storage, new Map()), 1);
+  const before = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   before.createTopic('orders', [[1, 2, 3]]);
   before.createTopic('empty', [[1]]);
   deleteTopic(before, 'empty');
   for (const position of [undefined, batchHeaderSize]) {
     const reports: string[] = [];
-    startedOn(withoutLastChange(storage.files(), position), reports);
+    startOnFiles(corruptMetadataBatch(storage.files(), position), reports);
     assert.match(reports.join(), /the metadata was damaged on all brokers: /);
     assert.doesNotMatch(reports.join(), /All other messages are readable/);
   }
@@ -189,25 +196,25 @@ describe('The last message of a log', () => {
   for (const topic of ['orders', 'single']) {
     it(`stays where it was, and lets others follow, whichever part of its place or length has a flipped bit in ${topic}`, () => {
       const storage = new RecordedStorage();
-      const before = clusterOn(disksOf(storage, new Map()), 1);
+      const before = startOnDisks(recoverTestDisks(storage, new Map()), 1);
       before.createTopic('orders', [[1, 2, 3]]);
       before.createTopic('single', [[2]]);
       for (const value of ['a', 'b', 'c']) produce(before, topic, value);
       before.advance(1_000);
       const path = `node-2/${topic}-0/00000000000000000000.log`;
-      const whole = storage.files().get(path)?.bytes ?? Buffer.alloc(0);
+      const intactBytes = storage.files().get(path)?.bytes ?? Buffer.alloc(0);
       // Eight bytes of offset, four of length, four of leader epoch, and the version.
       for (let position = 0; position < 17; position++) {
-        const bytes = Buffer.from(whole);
-        const place = (bytes.length / 3) * 2 + position;
-        bytes.writeUInt8(bytes.readUInt8(place) ^ 1, place);
+        const bytes = Buffer.from(intactBytes);
+        const byteIndex = (bytes.length / 3) * 2 + position;
+        bytes.writeUInt8(bytes.readUInt8(byteIndex) ^ 1, byteIndex);
         let files: StoredFiles = new Map([...storage.files(), [path, { bytes, modified: 0 }]]);
         const expected = ['a', 'b', 'c'];
         for (const value of ['d', 'e']) {
           const next = new RecordedStorage(files);
-          const test = clusterOn(disksOf(next, files), 2);
+          const test = startOnDisks(recoverTestDisks(next, files), 2);
           produce(test, topic, value);
-          assert.deepEqual(valuesOf(test, topic), [...expected, value], `byte ${position}`);
+          assert.deepEqual(readValues(test, topic), [...expected, value], `byte ${position}`);
           expected.push(value);
           test.cluster.close();
           files = next.files();

@@ -4,19 +4,27 @@ import { readStoredClusterId } from '../../../../src/broker/storage/storedCluste
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 import { assertError, type TestCluster } from '../testCluster.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
-import { clusterId, clusterOn, deleteTopic, disksOf, nodes, produce, valuesOf } from './storedNodes.ts';
+import {
+  clusterId,
+  deleteTopic,
+  nodes,
+  produce,
+  readValues,
+  recoverTestDisks,
+  startOnDisks,
+} from './storedNodes.ts';
 
 /** What a process did until it was killed, and when it said so. */
-function busyProcess(storage: RecordedStorage): { readonly value: string; readonly operations: number }[] {
-  const test = clusterOn(disksOf(storage, new Map()), 1);
+function runWorkload(storage: RecordedStorage): { readonly value: string; readonly operations: number }[] {
+  const test = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   const acknowledged: { value: string; operations: number }[] = [];
   test.createTopic('orders', [[1, 2, 3]], { 'segment.bytes': '1048576' });
   test.createTopic('doomed', [[3, 1, 2]]);
   for (let round = 0; round < 12; round++) {
     const value = `order-${round}`;
     const leader = test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
-    const answer = test.produce(leader, 'orders', [value]);
-    assertError(answer?.errorCode, 'NONE');
+    const response = test.produce(leader, 'orders', [value]);
+    assertError(response?.errorCode, 'NONE');
     acknowledged.push({ value, operations: storage.length });
     if (round === 4) {
       test.cluster.killNode(leader);
@@ -36,16 +44,16 @@ function busyProcess(storage: RecordedStorage): { readonly value: string; readon
 describe('Recovery of a cluster', () => {
   it('finds, whenever the process was killed, every record that was acknowledged, in order', () => {
     const storage = new RecordedStorage();
-    const acknowledged = busyProcess(storage);
+    const acknowledged = runWorkload(storage);
     assert.ok([...storage.files().keys()].some((path) => path.endsWith('.checkpoint')));
     const random = seededRandom(7);
     for (let crash = 0; crash < 40; crash++) {
       const count = Math.floor(random() * (storage.length + 1));
-      const files = storage.files(count, Math.floor(random() * storage.sizeOf(count)));
-      const test = clusterOn(disksOf(new RecordedStorage(files), files), 100 + crash);
-      const promised = acknowledged.filter(({ operations }) => operations <= count).map(({ value }) => value);
-      const found = promised.length === 0 ? [] : valuesOf(test, 'orders');
-      assert.deepEqual(found.slice(0, promised.length), promised, `after ${count} operations`);
+      const files = storage.files(count, Math.floor(random() * storage.operationSize(count)));
+      const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files), 100 + crash);
+      const expected = acknowledged.filter(({ operations }) => operations <= count).map(({ value }) => value);
+      const recovered = expected.length === 0 ? [] : readValues(test, 'orders');
+      assert.deepEqual(recovered.slice(0, expected.length), expected, `after ${count} operations`);
     }
   });
 
@@ -54,25 +62,25 @@ describe('Recovery of a cluster', () => {
     const expected: string[] = [];
     for (let start = 0; start < 4; start++) {
       const storage = new RecordedStorage(files);
-      const test = clusterOn(disksOf(storage, files), start);
+      const test = startOnDisks(recoverTestDisks(storage, files), start);
       if (start === 0) test.createTopic('orders', [[1, 2, 3]]);
       expected.push(`start-${start}`);
       const leader = test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
       assertError(test.produce(leader, 'orders', [`start-${start}`])?.errorCode, 'NONE');
-      assert.deepEqual(valuesOf(test, 'orders'), expected);
+      assert.deepEqual(readValues(test, 'orders'), expected);
       files = storage.files();
     }
   });
 
   it('removes the files of a topic that was deleted, also when a node was down then', () => {
     const storage = new RecordedStorage();
-    const test = clusterOn(disksOf(storage, new Map()), 3);
+    const test = startOnDisks(recoverTestDisks(storage, new Map()), 3);
     test.createTopic('doomed', [[1, 2, 3]]);
     test.cluster.killNode(3);
     test.until('there is a controller', () => test.controllerId !== -1);
     deleteTopic(test, 'doomed');
-    const isThere = (): boolean => [...storage.files().keys()].some((path) => path.includes('doomed'));
-    assert.ok(isThere());
+    const hasTopicFiles = (): boolean => [...storage.files().keys()].some((path) => path.includes('doomed'));
+    assert.ok(hasTopicFiles());
     test.cluster.startNode(3);
     test.until('it is back', () => test.cluster.isReady);
     assert.deepEqual(
@@ -84,20 +92,20 @@ describe('Recovery of a cluster', () => {
   it('knows by the metadata whose a directory is that does not say it any more, and else puts it aside', () => {
     let files: StoredFiles = new Map();
     const reports: string[] = [];
-    for (const number of [1, 2]) {
+    for (const run of [1, 2]) {
       const storage = new RecordedStorage(files);
-      const test = clusterOn(disksOf(storage, files, reports), number);
-      if (number === 1) test.createTopic('orders', [[1, 2, 3]]);
+      const test = startOnDisks(recoverTestDisks(storage, files, reports), run);
+      if (run === 1) test.createTopic('orders', [[1, 2, 3]]);
       const leader = test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
-      assertError(test.produce(leader, 'orders', [`order-${number}`])?.errorCode, 'NONE');
+      assertError(test.produce(leader, 'orders', [`order-${run}`])?.errorCode, 'NONE');
       files = new Map([
         ...storage.files(),
         ['node-2/orders-0/partition.metadata', { bytes: Buffer.alloc(0), modified: 0 }],
       ]);
     }
     const storage = new RecordedStorage(files);
-    const test = clusterOn(disksOf(storage, files, reports), 3);
-    assert.deepEqual(valuesOf(test, 'orders'), ['order-1', 'order-2']);
+    const test = startOnDisks(recoverTestDisks(storage, files, reports), 3);
+    assert.deepEqual(readValues(test, 'orders'), ['order-1', 'order-2']);
     test.until(
       'all are in sync',
       () => test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.isr.length === 3,
@@ -108,18 +116,18 @@ describe('Recovery of a cluster', () => {
       [...storage.files()].map(([path, file]) => [path.replace('node-2/orders-0', 'node-2/strange-0'), file]),
     );
     lost.delete('node-2/strange-0/partition.metadata');
-    const again = new RecordedStorage(lost);
-    clusterOn(disksOf(again, lost, reports), 4);
-    const aside = '2: strange-0 has no readable topic ID: moved aside to strange-0.1-stray';
-    assert.ok(reports.includes(aside));
-    assert.ok([...again.files().keys()].some((path) => path.startsWith('node-2/strange-0.1-stray/')));
+    const nextStorage = new RecordedStorage(lost);
+    startOnDisks(recoverTestDisks(nextStorage, lost, reports), 4);
+    const strayReport = '2: strange-0 has no readable topic ID: moved aside to strange-0.1-stray';
+    assert.ok(reports.includes(strayReport));
+    assert.ok([...nextStorage.files().keys()].some((path) => path.startsWith('node-2/strange-0.1-stray/')));
   });
 
   it('keeps a topic apart from an older one of its name that a node still has', () => {
     const before = new RecordedStorage();
-    const test = clusterOn(disksOf(before, new Map()), 3);
-    const leader = (on: TestCluster): number =>
-      on.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
+    const test = startOnDisks(recoverTestDisks(before, new Map()), 3);
+    const leader = (cluster: TestCluster): number =>
+      cluster.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
     test.createTopic('orders', [[1, 2, 3]]);
     assertError(test.produce(leader(test), 'orders', ['old'])?.errorCode, 'NONE');
     test.cluster.killNode(3);
@@ -130,45 +138,45 @@ describe('Recovery of a cluster', () => {
     assertError(test.produce(leader(test), 'orders', ['new-1'], 1)?.errorCode, 'NONE');
     const files = before.files();
     const storage = new RecordedStorage(files);
-    const next = clusterOn(disksOf(storage, files), 4);
-    assert.deepEqual(valuesOf(next, 'orders'), ['new-1']);
+    const next = startOnDisks(recoverTestDisks(storage, files), 4);
+    assert.deepEqual(readValues(next, 'orders'), ['new-1']);
     assertError(next.produce(leader(next), 'orders', ['new-2'])?.errorCode, 'NONE');
     next.until('all replicas have the records', () =>
       nodes.every((node) => next.replica(node, 'orders').log.logEndOffset === 2),
     );
     const third = filesUnder(storage.files(), 'node-3/');
-    const alone = new Map([...third].map(([path, file]) => [`node-3/${path}`, file] as const));
-    const last = clusterOn(disksOf(new RecordedStorage(alone), alone), 5);
-    assert.deepEqual(valuesOf(last, 'orders'), ['new-1', 'new-2']);
+    const node3Files = new Map([...third].map(([path, file]) => [`node-3/${path}`, file] as const));
+    const last = startOnDisks(recoverTestDisks(new RecordedStorage(node3Files), node3Files), 5);
+    assert.deepEqual(readValues(last, 'orders'), ['new-1', 'new-2']);
   });
 
   it('takes nothing for committed in a log that ends before its high watermark: it may be what a leader had it cut off', () => {
     const storage = new RecordedStorage();
-    const test = clusterOn(disksOf(storage, new Map()), 6);
+    const test = startOnDisks(recoverTestDisks(storage, new Map()), 6);
     test.createTopic('orders', [[1, 2, 3]]);
     for (const value of ['a', 'b', 'c']) produce(test, 'orders', value);
     test.until('all know it', () => nodes.every((node) => test.replica(node, 'orders').highWatermark === 3));
     test.cluster.close();
     const files = new Map(storage.files());
-    const committed = (): number | undefined => {
-      const [disk] = disksOf(new RecordedStorage(), files, [], [2]).values();
+    const recoverHighWatermark = (): number | undefined => {
+      const [disk] = recoverTestDisks(new RecordedStorage(), files, [], [2]).values();
       return [...(disk?.partitions ?? [])].find(({ topic }) => topic === 'orders')?.highWatermark;
     };
-    assert.equal(committed(), 3);
+    assert.equal(recoverHighWatermark(), 3);
     const path = 'node-2/orders-0/00000000000000000000.log';
     const { bytes = Buffer.alloc(0) } = files.get(path) ?? {};
     files.set(path, { bytes: bytes.subarray(0, bytes.length - 1), modified: 0 });
-    assert.equal(committed(), 0);
+    assert.equal(recoverHighWatermark(), 0);
   });
 
   it('knows its cluster, and refuses the directory of another node or one without an identity', () => {
     const storage = new RecordedStorage();
-    disksOf(storage, new Map());
+    recoverTestDisks(storage, new Map());
     const files = filesUnder(storage.files(), 'node-2/');
     assert.equal(readStoredClusterId(2, nodes, files), clusterId);
     assert.equal(readStoredClusterId(2, nodes, new Map()), undefined);
     assert.throws(() => readStoredClusterId(1, nodes, files), RecoveryError);
-    const stranger = new Map([...files].filter(([path]) => path !== 'meta.properties'));
-    assert.throws(() => readStoredClusterId(2, nodes, stranger), RecoveryError);
+    const withoutMetaProperties = new Map([...files].filter(([path]) => path !== 'meta.properties'));
+    assert.throws(() => readStoredClusterId(2, nodes, withoutMetaProperties), RecoveryError);
   });
 });

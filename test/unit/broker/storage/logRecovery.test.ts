@@ -47,7 +47,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 /** What of a log must survive. */
-interface Contents {
+interface LogContents {
   readonly batches: readonly string[];
   readonly end: number;
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
@@ -58,76 +58,76 @@ class History {
   readonly storage = new RecordedStorage();
   readonly log: Log;
   /** After each step. */
-  readonly moments: { readonly operations: number; readonly contents: Contents }[] = [];
+  readonly checkpoints: { readonly operations: number; readonly contents: LogContents }[] = [];
   #epoch = 0;
   #sequence = 0;
 
   constructor() {
-    const storage = this.storage.under('');
+    const storage = this.storage.withPrefix('');
     // A node writes down for all its logs which of them begin inside a segment.
     const files = new PartitionDirectory(storage, 't-0', undefined, (offset, [first]) => {
       const isInside = first !== undefined && first.baseOffset < offset;
       storage.replace(startName, Buffer.from(String(isInside ? offset : 0)));
     });
     this.log = new Log({ configs, files });
-    this.#note();
+    this.#recordCheckpoint();
   }
 
   run(steps: readonly Step[]): void {
-    for (const each of steps) {
-      this.#take(each);
-      this.#note();
+    for (const operation of steps) {
+      this.#apply(operation);
+      this.#recordCheckpoint();
     }
   }
 
-  #take(each: Step): void {
+  #apply(operation: Step): void {
     const { log } = this;
     const span = log.logEndOffset - log.logStartOffset;
-    switch (each.kind) {
+    switch (operation.kind) {
       case 'append':
-        for (const size of each.sizes) {
+        for (const size of operation.sizes) {
           const batch =
             size % 2 === 0 ? sequencedBatch({ id: 7 }, this.#sequence++) : createBatch('v'.repeat(size), 'w');
           assert.equal(log.appendAsLeader(batch, this.#epoch, noon, 'client').error, 0);
         }
         break;
       case 'newEpoch':
-        this.#epoch += 1 + (each.where % 2);
+        this.#epoch += 1 + (operation.where % 2);
         log.epochs.assign(this.#epoch, log.logEndOffset);
         break;
       case 'truncate': {
         // A follower may cut anywhere; a batch goes wholly or stays.
-        const kept = allBatches(log).map((batch) => readBaseOffset(batch, 0));
-        log.truncateTo(kept[each.where % (kept.length + 1)] ?? log.logEndOffset);
+        const retained = allBatches(log).map((batch) => readBaseOffset(batch, 0));
+        log.truncateTo(retained[operation.where % (retained.length + 1)] ?? log.logEndOffset);
         this.#epoch += 1;
         this.#sequence = log.producers.activeProducers().reduce((_, { lastSequence }) => lastSequence + 1, 0);
         break;
       }
       case 'advance':
-        log.advanceLogStartOffset(log.logStartOffset + (each.where % (span + 3)));
+        log.advanceLogStartOffset(log.logStartOffset + (operation.where % (span + 3)));
         break;
       case 'restart':
-        log.truncateFullyAndStartAt(each.where);
+        log.truncateFullyAndStartAt(operation.where);
         this.#sequence = 0;
         break;
       case 'retain':
-        log.updateConfigs({ ...configs, retentionBytes: each.bytes });
+        log.updateConfigs({ ...configs, retentionBytes: operation.bytes });
         log.enforceRetention(noon, log.logEndOffset);
         log.updateConfigs(configs);
     }
   }
 
-  #note(): void {
-    this.moments.push({ operations: this.storage.length, contents: contentsOf(this.log) });
+  #recordCheckpoint(): void {
+    this.checkpoints.push({ operations: this.storage.length, contents: readContents(this.log) });
   }
 }
 
-function contentsOf(log: Log): Contents {
+function readContents(log: Log): LogContents {
   return {
     batches: log.segments.flatMap((segment) => {
       const batches: string[] = [];
-      for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place))
-        batches.push(segment.batch(place).toString('hex'));
+      for (let cursor = segment.first(); !segment.isEnd(cursor); cursor = segment.next(cursor))
+        batches.push(segment.batch(cursor).toString('hex'));
       return batches;
     }),
     end: log.logEndOffset,
@@ -137,15 +137,15 @@ function contentsOf(log: Log): Contents {
 
 function recover(files: StoredFiles, repairs: RecordedStorage, copies?: LogCopies): LogRecoveryResult {
   const checkpointedStart = Number(files.get(startName)?.bytes ?? 0);
-  const surroundings = { checkpointedStart, ...(copies && { copies }) };
-  return recoverLog('t-0', filesUnder(files, 't-0/'), repairs.under(''), surroundings);
+  const options = { checkpointedStart, ...(copies && { copies }) };
+  return recoverLog('t-0', filesUnder(files, 't-0/'), repairs.withPrefix(''), options);
 }
 
 function open(recovered: LogRecoveryResult): Log {
   return new Log({ configs, recovered, startOffset: recovered.logStartOffset });
 }
 
-function isRunOf(part: readonly string[], whole: readonly string[]): boolean {
+function isContiguousSlice(part: readonly string[], whole: readonly string[]): boolean {
   const first = part.length === 0 ? 0 : whole.indexOf(part[0] as string);
   return first >= 0 && part.every((batch, index) => whole[first + index] === batch);
 }
@@ -153,12 +153,12 @@ function isRunOf(part: readonly string[], whole: readonly string[]): boolean {
 describe('Recovery of a log', () => {
   it('gives, after a crash at any moment of any history, the log before or after the step, or one between them', () => {
     fc.assert(
-      fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), fc.nat(), (steps, chance) => {
+      fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), fc.nat(), (steps, seed) => {
         const history = new History();
         history.run(steps);
         for (let count = 0; count <= history.storage.length; count++) {
-          const torn = chance % Math.max(1, history.storage.sizeOf(count));
-          checkCrash(history, count, torn);
+          const tornBytes = seed % Math.max(1, history.storage.operationSize(count));
+          checkCrash(history, count, tornBytes);
         }
       }),
       { numRuns: 150 },
@@ -168,7 +168,7 @@ describe('Recovery of a log', () => {
   describe('with damage', () => {
     const history = new History();
     for (let round = 0; round < 3; round++) history.run([{ kind: 'append', sizes: [101, 101, 101] }]);
-    const whole = contentsOf(history.log);
+    const whole = readContents(history.log);
     const names = [...history.storage.files().keys()].filter((name) => name.endsWith('.log')).sort();
     const [first = '', second = ''] = names;
 
@@ -176,21 +176,21 @@ describe('Recovery of a log', () => {
      * What is left of the log when `harm` was done to its files, and copies of other nodes are as they were
      * or have harm of their own.
      */
-    const recovered = (harm: Harm, ...copies: readonly Harm[]) => {
-      const files = harmed(history.storage.files(), harm);
+    const recovered = (damage: Damage, ...copies: readonly Damage[]) => {
+      const files = applyDamage(history.storage.files(), damage);
       const others = copies.map((copyDamage) =>
-        filesUnder(harmed(history.storage.files(), copyDamage), 't-0/'),
+        filesUnder(applyDamage(history.storage.files(), copyDamage), 't-0/'),
       );
       const repairs = new RecordedStorage(files);
       const log = recover(files, repairs, new LogCopies(others));
-      const contents = contentsOf(open(log));
-      const survivesCrashes = (): void => checkRepairs(repairs, contents, new LogCopies(others));
-      return { ...log, contents, survivesCrashes };
+      const contents = readContents(open(log));
+      const checkCrashSafety = (): void => checkRepairs(repairs, contents, new LogCopies(others));
+      return { ...log, contents, survivesCrashes: checkCrashSafety };
     };
 
     it('loses the batch whose bytes were changed, and nothing behind it', () => {
-      const { contents, repairs, survivesCrashes } = recovered(flip(second, 70));
-      survivesCrashes();
+      const { contents, repairs, survivesCrashes: checkCrashSafety } = recovered(flipBit(second, 70));
+      checkCrashSafety();
       const lost = whole.batches.filter((batch) => !contents.batches.includes(batch));
       assert.equal(lost.length, 1);
       assert.deepEqual({ ...contents, batches: [] }, { ...whole, batches: [] });
@@ -201,12 +201,15 @@ describe('Recovery of a log', () => {
     it('loses no other batch, whichever byte it is', () => {
       const size = history.storage.files().get(second)?.bytes.length ?? 0;
       for (let position = 0; position < size; position++) {
-        const harm = flip(second, position, 1 << (position % 8));
-        const { contents } = recovered(harm);
-        const left = contents.batches.filter((batch) => whole.batches.includes(batch));
-        assert.ok(left.length >= whole.batches.length - 1, `byte ${position}: ${left.length} are left`);
+        const damage = flipBit(second, position, 1 << (position % 8));
+        const { contents } = recovered(damage);
+        const remaining = contents.batches.filter((batch) => whole.batches.includes(batch));
+        assert.ok(
+          remaining.length >= whole.batches.length - 1,
+          `byte ${position}: ${remaining.length} are left`,
+        );
         assert.equal(contents.end, whole.end);
-        assert.deepEqual(recovered(harm, keep).contents, whole);
+        assert.deepEqual(recovered(damage, noDamage).contents, whole);
       }
     });
 
@@ -216,7 +219,7 @@ describe('Recovery of a log', () => {
         for (const batch of batchPositions(bytes)) {
           // All that stands before the checksum.
           for (let position = 0; position < 17; position++) {
-            const { contents, repairs } = recovered(flip(name, batch + position, 1 << (position % 8)));
+            const { contents, repairs } = recovered(flipBit(name, batch + position, 1 << (position % 8)));
             assert.deepEqual(contents, whole, `byte ${position} of the batch at ${batch} of ${name}`);
             assert.deepEqual(repairs.lostRanges, []);
           }
@@ -225,16 +228,26 @@ describe('Recovery of a log', () => {
     });
 
     it('takes from the copies what any of them has, whatever is missing here', () => {
-      const harms = [flip(first, 100), cutTo(second, 100), cutTo(second, 0), remove(second), remove(first)];
-      for (const harm of harms) {
-        const { contents, survivesCrashes } = recovered(harm, flip(second, 10), keep);
+      const damages = [
+        flipBit(first, 100),
+        truncateTo(second, 100),
+        truncateTo(second, 0),
+        remove(second),
+        remove(first),
+      ];
+      for (const damage of damages) {
+        const { contents, survivesCrashes: checkCrashSafety } = recovered(
+          damage,
+          flipBit(second, 10),
+          noDamage,
+        );
         assert.deepEqual(contents, whole);
-        survivesCrashes();
+        checkCrashSafety();
       }
       // Each copy is damaged elsewhere.
-      const [one, other] = [flip(first, 100), flip(second, 100)];
-      assert.deepEqual(recovered(one, other).contents, whole);
-      assert.deepEqual(recovered(other, one).contents, whole);
+      const [firstDamage, secondDamage] = [flipBit(first, 100), flipBit(second, 100)];
+      assert.deepEqual(recovered(firstDamage, secondDamage).contents, whole);
+      assert.deepEqual(recovered(secondDamage, firstDamage).contents, whole);
     });
 
     it('believes batches, and no checkpoint that contradicts them', () => {
@@ -253,24 +266,27 @@ describe('Recovery of a log', () => {
     const files = history.storage.files();
     recover(files, new RecordedStorage());
     const size = files.get(name)?.bytes.length ?? 0;
-    for (let torn = size / 2; torn < size; torn++) {
-      const { logEndOffset } = recover(harmed(files, cutTo(name, torn)), new RecordedStorage());
+    for (let tornBytes = size / 2; tornBytes < size; tornBytes++) {
+      const { logEndOffset } = recover(
+        applyDamage(files, truncateTo(name, tornBytes)),
+        new RecordedStorage(),
+      );
       assert.equal(logEndOffset, history.log.logEndOffset / 2);
     }
   });
 
   it('begins where it ends when all of its segments are gone: it has nothing of what others still have before', () => {
-    const storage = new RecordedStorage().under('');
-    const found = recoverLog('t-0', new Map(), storage, { checkpointedStart: 150 });
-    assert.deepEqual([found.logStartOffset, found.logEndOffset], [150, 150]);
+    const storage = new RecordedStorage().withPrefix('');
+    const actual = recoverLog('t-0', new Map(), storage, { checkpointedStart: 150 });
+    assert.deepEqual([actual.logStartOffset, actual.logEndOffset], [150, 150]);
   });
 
   it('goes on where its records end when its start lies behind that: others may have what is missing', () => {
     const history = new History();
     history.run([{ kind: 'append', sizes: [51] }]);
     const files = filesUnder(history.storage.files(), 't-0/');
-    const found = recoverLog('t-0', files, new RecordedStorage().under(''), { checkpointedStart: 150 });
-    assert.deepEqual([found.logStartOffset, found.logEndOffset], [0, 2]);
+    const actual = recoverLog('t-0', files, new RecordedStorage().withPrefix(''), { checkpointedStart: 150 });
+    assert.deepEqual([actual.logStartOffset, actual.logEndOffset], [0, 2]);
   });
 
   it('knows by the segment before that the epoch of a batch is damaged', () => {
@@ -282,8 +298,8 @@ describe('Recovery of a log', () => {
     const names = [...history.storage.files().keys()].filter((name) => name.endsWith('.log')).sort();
     assert.equal(names.length, 3);
     // The last byte of the epoch: 2 becomes 0.
-    const files = harmed(history.storage.files(), flip(names[1] ?? '', 15, 2));
-    assert.deepEqual(contentsOf(open(recover(files, new RecordedStorage()))), contentsOf(history.log));
+    const files = applyDamage(history.storage.files(), flipBit(names[1] ?? '', 15, 2));
+    assert.deepEqual(readContents(open(recover(files, new RecordedStorage()))), readContents(history.log));
   });
 
   it('knows the epoch of a damaged batch that the log begins inside of', () => {
@@ -295,7 +311,7 @@ describe('Recovery of a log', () => {
     history.log.advanceLogStartOffset(1);
     const [name = ''] = [...history.storage.files().keys()].filter((path) => path.endsWith('.log'));
     // The first byte of the epoch: 1 becomes 16777217.
-    const files = harmed(history.storage.files(), flip(name, 12, 1));
+    const files = applyDamage(history.storage.files(), flipBit(name, 12, 1));
     assert.deepEqual(recover(files, new RecordedStorage()).epochs, [{ epoch: 1, startOffset: 1 }]);
   });
 
@@ -307,9 +323,9 @@ describe('Recovery of a log', () => {
     const [first = ''] = [...whole.keys()].filter((path) => path.endsWith('.log')).sort();
     const files = new Map(whole);
     files.delete(first);
-    const found = open(recover(files, new RecordedStorage(), new LogCopies([filesUnder(whole, 't-0/')])));
-    assert.deepEqual(contentsOf(found).batches, contentsOf(history.log).batches);
-    assert.equal(found.logStartOffset, 1);
+    const actual = open(recover(files, new RecordedStorage(), new LogCopies([filesUnder(whole, 't-0/')])));
+    assert.deepEqual(readContents(actual).batches, readContents(history.log).batches);
+    assert.equal(actual.logStartOffset, 1);
   });
 
   it('keeps the first batch of an epoch when the one behind it claims its offset', () => {
@@ -324,8 +340,8 @@ describe('Recovery of a log', () => {
     const fourth = [...batchPositions(bytes)][3] ?? 0;
     assert.equal(readBaseOffset(bytes, fourth), 3);
     // The last byte of the offset: 3 becomes 2.
-    const files = harmed(history.storage.files(), flip(name, fourth + 7, 1));
-    assert.deepEqual(contentsOf(open(recover(files, new RecordedStorage()))), contentsOf(history.log));
+    const files = applyDamage(history.storage.files(), flipBit(name, fourth + 7, 1));
+    assert.deepEqual(readContents(open(recover(files, new RecordedStorage()))), readContents(history.log));
   });
 
   it('begins inside the first batch that a replica was given, where what came before was deleted', () => {
@@ -343,12 +359,12 @@ describe('Recovery of a log', () => {
     history.run([{ kind: 'append', sizes: [51, 51] }]);
     history.log.advanceLogStartOffset(1);
     const files = filesUnder(history.storage.files(), 't-0/');
-    const startOf = (checkpointedStart: number, found: StoredFiles): number =>
-      recoverLog('t-0', found, new RecordedStorage().under(''), { checkpointedStart }).logStartOffset;
-    assert.equal(startOf(1, files), 1);
-    assert.equal(startOf(3, files), 1);
+    const recoverStartOffset = (checkpointedStart: number, actual: StoredFiles): number =>
+      recoverLog('t-0', actual, new RecordedStorage().withPrefix(''), { checkpointedStart }).logStartOffset;
+    assert.equal(recoverStartOffset(1, files), 1);
+    assert.equal(recoverStartOffset(3, files), 1);
     const withoutEpochs = new Map([...files].filter(([name]) => name !== epochCheckpointName));
-    assert.equal(startOf(1, withoutEpochs), 1);
+    assert.equal(recoverStartOffset(1, withoutEpochs), 1);
   });
 
   it('writes down that an epoch is gone whose records were torn off: records of an older one come in their place', () => {
@@ -362,30 +378,30 @@ describe('Recovery of a log', () => {
     const files = new Map(history.storage.files());
     const { bytes = Buffer.alloc(0), modified = 0 } = files.get(name) ?? {};
     files.set(name, { bytes: bytes.subarray(0, bytes.length - 1), modified });
-    const epochsOf = (from: StoredFiles) =>
+    const readEpochs = (from: StoredFiles) =>
       decodeEpochCheckpoint(from.get(`t-0/${epochCheckpointName}`)?.bytes);
-    assert.equal(epochsOf(files)?.length, 2);
+    assert.equal(readEpochs(files)?.length, 2);
     const repairs = new RecordedStorage(files);
     const recovered = recover(files, repairs);
     assert.equal(recovered.epochs.length, 1);
-    assert.deepEqual(epochsOf(repairs.files()), recovered.epochs);
+    assert.deepEqual(readEpochs(repairs.files()), recovered.epochs);
   });
 });
 
 /** Something happens to the files of a node while nobody runs. */
-type Harm = (files: Map<string, StoredFile>) => void;
+type Damage = (files: Map<string, StoredFile>) => void;
 
-const keep: Harm = () => {};
+const noDamage: Damage = () => {};
 const remove =
-  (path: string): Harm =>
+  (path: string): Damage =>
   (files) =>
     files.delete(path);
 const write =
-  (path: string, text: string): Harm =>
+  (path: string, text: string): Damage =>
   (files) =>
     files.set(path, { bytes: Buffer.from(text), modified: 0 });
 
-function flip(path: string, position: number, bit = 1): Harm {
+function flipBit(path: string, position: number, bit = 1): Damage {
   return (files) => {
     const bytes = Buffer.from(files.get(path)?.bytes ?? []);
     bytes.writeUInt8(bytes.readUInt8(position) ^ bit, position);
@@ -393,20 +409,20 @@ function flip(path: string, position: number, bit = 1): Harm {
   };
 }
 
-function cutTo(path: string, size: number): Harm {
+function truncateTo(path: string, size: number): Damage {
   return (files) =>
     files.set(path, { bytes: files.get(path)?.bytes.subarray(0, size) ?? Buffer.alloc(0), modified: 0 });
 }
 
-function harmed(files: StoredFiles, harm: Harm): StoredFiles {
+function applyDamage(files: StoredFiles, damage: Damage): StoredFiles {
   const changed = new Map(files);
-  harm(changed);
+  damage(changed);
   return changed;
 }
 
 /** After `count` operations and `torn` bytes of the next. */
-function checkCrash(history: History, count: number, torn: number): void {
-  const files = history.storage.files(count, torn);
+function checkCrash(history: History, count: number, tornBytes: number): void {
+  const files = history.storage.files(count, tornBytes);
   const repairs = new RecordedStorage(files);
   const recovered = recover(files, repairs);
   assert.deepEqual(
@@ -414,27 +430,31 @@ function checkCrash(history: History, count: number, torn: number): void {
     [[], 0],
     'a crash alone damages nothing',
   );
-  const found = contentsOf(open(recovered));
-  const next = history.moments.findIndex(({ operations }) => operations > count);
-  const before = (history.moments.at(next === -1 ? -1 : next - 1) as History['moments'][number]).contents;
-  const after = next === -1 ? before : (history.moments[next] as History['moments'][number]).contents;
-  const atRest = torn === 0 && history.moments.some(({ operations }) => operations === count);
-  if (atRest) {
-    assert.deepEqual(found, before);
+  const actual = readContents(open(recovered));
+  const next = history.checkpoints.findIndex(({ operations }) => operations > count);
+  const before = (history.checkpoints.at(next === -1 ? -1 : next - 1) as History['checkpoints'][number])
+    .contents;
+  const after = next === -1 ? before : (history.checkpoints[next] as History['checkpoints'][number]).contents;
+  const isBetweenSteps =
+    tornBytes === 0 && history.checkpoints.some(({ operations }) => operations === count);
+  if (isBetweenSteps) {
+    assert.deepEqual(actual, before);
   } else {
-    assert.ok(isRunOf(found.batches, before.batches) || isRunOf(found.batches, after.batches));
-    const kept = before.batches.filter((batch) => after.batches.includes(batch));
-    for (const batch of kept)
-      assert.ok(found.batches.includes(batch), 'a batch that was never removed is missing');
+    assert.ok(
+      isContiguousSlice(actual.batches, before.batches) || isContiguousSlice(actual.batches, after.batches),
+    );
+    const retained = before.batches.filter((batch) => after.batches.includes(batch));
+    for (const batch of retained)
+      assert.ok(actual.batches.includes(batch), 'a batch that was never removed is missing');
   }
-  checkRepairs(repairs, found);
+  checkRepairs(repairs, actual);
 }
 
 /** Whoever crashes again while the files are repaired finds the same. */
-function checkRepairs(repairs: RecordedStorage, found: Contents, copies?: LogCopies): void {
+function checkRepairs(repairs: RecordedStorage, actual: LogContents, copies?: LogCopies): void {
   for (let count = 0; count <= repairs.length; count++) {
     const again = recover(repairs.files(count), new RecordedStorage(), copies);
-    assert.deepEqual(contentsOf(open(again)), found);
+    assert.deepEqual(readContents(open(again)), actual);
     if (count === repairs.length) assert.equal(again.tornBytes, 0);
   }
 }

@@ -28,8 +28,8 @@ describe('The files of a node', () => {
       '',
     ]);
     assert.deepEqual(readMetaProperties(writeMetaProperties(properties)), properties);
-    const kafkas = Buffer.from(`#\n#Wed Nov 25 22:00:00 UTC 2026\n${lines.reverse().join('\n')}`);
-    assert.deepEqual(readMetaProperties(kafkas), properties);
+    const writtenByKafka = Buffer.from(`#\n#Wed Nov 25 22:00:00 UTC 2026\n${lines.reverse().join('\n')}`);
+    assert.deepEqual(readMetaProperties(writtenByKafka), properties);
     assert.equal(readMetaProperties(Buffer.from('version=0\nbroker.id=1\n')), undefined);
   });
 

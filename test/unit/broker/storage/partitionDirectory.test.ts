@@ -11,7 +11,7 @@ import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 describe('PartitionDirectory', () => {
   it('has the indexes of a segment when the next one begins', () => {
     const storage = new RecordedStorage();
-    const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
+    const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
     append(log, createBatch('a'), createBatch('b'));
     assert.deepEqual([...filesUnder(storage.files(), 't-0/').keys()].sort(), [
@@ -25,26 +25,26 @@ describe('PartitionDirectory', () => {
 
   it('holds each record that compaction keeps, at whatever moment of a replacement it is found', () => {
     const storage = new RecordedStorage();
-    const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
+    const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
     append(log, ...['a', 'b', 'c', 'd'].map((value) => createBatch(value)));
     const before = storage.length;
-    const [, kept, , active] = allBatches(log);
-    assert.ok(kept !== undefined && active !== undefined);
+    const [, retained, , active] = allBatches(log);
+    assert.ok(retained !== undefined && active !== undefined);
     const cleaned = new Segment(0, 0, new LogMemory());
-    cleaned.append(kept, 0);
+    cleaned.append(retained, 0);
     files.replaced(log.segments.slice(0, 3), cleaned);
     for (let count = before; count <= storage.length; count++) {
-      const found = recoverLog(
+      const recovered = recoverLog(
         't-0',
         filesUnder(storage.files(count), 't-0/'),
-        new RecordedStorage().under(''),
+        new RecordedStorage().withPrefix(''),
         { isCompacted: true },
       );
-      const batches = found.segments.flatMap((segment) => segment.batch(segment.first()));
-      assert.ok(batches.some((batch) => batch.equals(kept)));
+      const batches = recovered.segments.flatMap((segment) => segment.batch(segment.first()));
+      assert.ok(batches.some((batch) => batch.equals(retained)));
       assert.ok(batches.some((batch) => batch.equals(active)));
-      assert.equal(found.logEndOffset, 4);
+      assert.equal(recovered.logEndOffset, 4);
     }
     const names = [...filesUnder(storage.files(), 't-0/').keys()].filter((name) => name.endsWith('.log'));
     assert.deepEqual(names.sort(), ['00000000000000000000.log', '00000000000000000003.log']);
@@ -52,18 +52,20 @@ describe('PartitionDirectory', () => {
 
   it('never tells of a record that compaction has removed as of a lost one', () => {
     const storage = new RecordedStorage();
-    const files = new PartitionDirectory(storage.under(''), 't-0', undefined, () => {});
+    const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 150 }, files });
     append(log, createBatch('a'), createBatch('b'), createBatch('c'));
     assert.equal(log.segments.length, 2);
-    const [kept = Buffer.alloc(0)] = allBatches(log);
+    const [retained = Buffer.alloc(0)] = allBatches(log);
     const before = storage.length;
     const cleaned = new Segment(0, 0, new LogMemory());
-    cleaned.append(kept, 0);
+    cleaned.append(retained, 0);
     files.replaced(log.segments.slice(0, 1), cleaned);
     for (let count = before; count <= storage.length; count++) {
-      const left = filesUnder(storage.files(count), 't-0/');
-      const { repairs } = recoverLog('t-0', left, new RecordedStorage().under(''), { isCompacted: true });
+      const remaining = filesUnder(storage.files(count), 't-0/');
+      const { repairs } = recoverLog('t-0', remaining, new RecordedStorage().withPrefix(''), {
+        isCompacted: true,
+      });
       assert.deepEqual(repairs, { repairedCount: 0, lostRanges: [] });
     }
   });

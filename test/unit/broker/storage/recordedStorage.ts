@@ -4,15 +4,15 @@
  */
 import type { Storage, StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 
-type Operation = (files: Map<string, Buffer>, keep: number) => void;
+type Operation = (files: Map<string, Buffer>, maxBytes: number) => void;
 
 export class RecordedStorage {
   readonly #operations: { readonly perform: Operation; readonly size: number }[] = [];
-  readonly #before: StoredFiles;
+  readonly #initialFiles: StoredFiles;
 
   /** @param before what the files were when the process started */
   constructor(before: StoredFiles = new Map()) {
-    this.#before = before;
+    this.#initialFiles = before;
   }
 
   /** How many operations there were. */
@@ -21,18 +21,18 @@ export class RecordedStorage {
   }
 
   /** Bytes of an operation that may be torn, 0 for the others. */
-  sizeOf(number: number): number {
-    return this.#operations[number]?.size ?? 0;
+  operationSize(index: number): number {
+    return this.#operations[index]?.size ?? 0;
   }
 
   /** What one node writes to, its paths behind a prefix: all nodes share one order. */
-  under(prefix: string): Storage {
+  withPrefix(prefix: string): Storage {
     return {
       append: (path, bytes) => {
         const copy = Buffer.from(bytes);
-        this.#add(copy.length, (files, keep) => {
+        this.#add(copy.length, (files, maxBytes) => {
           const before = files.get(prefix + path) ?? Buffer.alloc(0);
-          files.set(prefix + path, Buffer.concat([before, copy.subarray(0, keep)]));
+          files.set(prefix + path, Buffer.concat([before, copy.subarray(0, maxBytes)]));
         });
       },
       truncate: (path, size) =>
@@ -65,7 +65,7 @@ export class RecordedStorage {
    * @param tornBytes what of one further operation, an append, got through
    */
   files(count = this.length, tornBytes = 0): StoredFiles {
-    const files = new Map([...this.#before].map(([path, { bytes }]) => [path, bytes]));
+    const files = new Map([...this.#initialFiles].map(([path, { bytes }]) => [path, bytes]));
     for (const { perform } of this.#operations.slice(0, count)) perform(files, Number.POSITIVE_INFINITY);
     if (tornBytes > 0) this.#operations[count]?.perform(files, tornBytes);
     return new Map([...files].map(([path, bytes]) => [path, storedFile(bytes)]));

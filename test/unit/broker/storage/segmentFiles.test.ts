@@ -9,37 +9,44 @@ import { encodeBatch } from '../../../../src/protocol/records.ts';
 import { append, createLog, noon } from '../log/batches.ts';
 
 /** A batch of one record at a time of its own. */
-function at(timestamp: number, size: number): Buffer {
+function batchAt(timestamp: number, size: number): Buffer {
   return encodeBatch({ records: [{ key: null, value: Buffer.alloc(size), timestamp }] });
 }
 
-const noFile = { bytes: Buffer.alloc(0), modified: 0 };
+const emptyFile = { bytes: Buffer.alloc(0), modified: 0 };
 
 describe('Files of a segment', () => {
   it('are named by the base offset', () => {
     assert.equal(segmentName(12_345), '00000000000000012345');
     const names = ['00000000000000012345.log', 'leader-epoch-checkpoint', '00000000000000000007.log'];
-    const files = [...names, '00000000000000000009.index'].map((name) => [name, noFile] as const);
+    const files = [...names, '00000000000000000009.index'].map((name) => [name, emptyFile] as const);
     assert.deepEqual(listBaseOffsets(new Map(files)), [7, 12_345]);
   });
 
   it('are indexed every 4 KB by the last offset of a batch, and by the newest time so far', () => {
     const log = createLog();
-    append(log, at(noon, 3000), at(noon + 9, 3000), at(noon + 5, 3000), at(noon + 2, 3000), at(noon + 7, 10));
+    append(
+      log,
+      batchAt(noon, 3000),
+      batchAt(noon + 9, 3000),
+      batchAt(noon + 5, 3000),
+      batchAt(noon + 2, 3000),
+      batchAt(noon + 7, 10),
+    );
     const [segment] = log.segments;
     assert.ok(segment !== undefined);
     const { index, timeIndex } = buildSegmentIndexes(segment);
-    const places: { offset: number; position: number }[] = [];
+    const batchPositions: { offset: number; position: number }[] = [];
     let position = 0;
-    for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {
-      places.push({ offset: readLastOffset(segment.bytes(place), place.position), position });
-      position += readBatchSize(segment.bytes(place), place.position);
+    for (let cursor = segment.first(); !segment.isEnd(cursor); cursor = segment.next(cursor)) {
+      batchPositions.push({ offset: readLastOffset(segment.bytes(cursor), cursor.position), position });
+      position += readBatchSize(segment.bytes(cursor), cursor.position);
     }
     const entries = Array.from({ length: index.length / 8 }, (_, entry) => ({
       offset: index.readInt32BE(entry * 8),
       position: index.readInt32BE(entry * 8 + 4),
     }));
-    assert.deepEqual(entries, [places[2], places[4]]);
+    assert.deepEqual(entries, [batchPositions[2], batchPositions[4]]);
     const times = Array.from({ length: timeIndex.length / 12 }, (_, entry) => ({
       timestamp: Number(timeIndex.readBigInt64BE(entry * 12)),
       offset: timeIndex.readInt32BE(entry * 12 + 8),

@@ -7,30 +7,30 @@ import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/sto
 import { deleteRecordsApi } from '../../../../src/protocol/messages/deleteRecords.ts';
 import type { TestCluster } from '../testCluster.ts';
 import { RecordedStorage } from './recordedStorage.ts';
-import { clusterOn, disksOf, leaderOf, nodes, offsetsOf, produce } from './storedNodes.ts';
+import { nodes, produce, readOffsets, recoverTestDisks, startOnDisks, waitForLeader } from './storedNodes.ts';
 
 /**
  * Three messages of the same size in each topic, and then something else: time in which it is written down
  * that they are committed.
  */
-function filesWith(act: (test: TestCluster) => void = (test) => test.advance(6_000)): StoredFiles {
+function createFiles(finalAction: (test: TestCluster) => void = (test) => test.advance(6_000)): StoredFiles {
   const storage = new RecordedStorage();
-  const test = clusterOn(disksOf(storage, new Map()), 1);
+  const test = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   test.createTopic('orders', [nodes]);
   test.createTopic('single', [[2]]);
   for (const topic of ['orders', 'single']) for (const value of ['a', 'b', 'c']) produce(test, topic, value);
-  act(test);
+  finalAction(test);
   return storage.files();
 }
 
 /** The logs of user topics are changed on every broker. */
-function withLogs(files: StoredFiles, change: (bytes: Buffer) => Buffer): StoredFiles {
+function modifyLogs(files: StoredFiles, change: (bytes: Buffer) => Buffer): StoredFiles {
   const changed = ([path, file]: [string, StoredFile]): [string, StoredFile] =>
     /(orders|single)-0\/\d+\.log$/.test(path) ? [path, { ...file, bytes: change(file.bytes) }] : [path, file];
   return new Map([...files].map(changed));
 }
 
-function withoutLast(bytes: Buffer): Buffer {
+function dropLastMessage(bytes: Buffer): Buffer {
   return bytes.subarray(0, (bytes.length / 3) * 2);
 }
 
@@ -41,26 +41,26 @@ describe('The end of a log that is gone from every broker', () => {
       copy.writeUInt8(copy.readUInt8(copy.length - 1) ^ 1, copy.length - 1);
       return copy;
     },
-    'was truncated by a power failure': withoutLast,
+    'was truncated by a power failure': dropLastMessage,
     'was truncated inside a message': (bytes) => bytes.subarray(0, bytes.length - 1),
   };
-  for (const [loss, harm] of Object.entries(losses)) {
+  for (const [loss, damage] of Object.entries(losses)) {
     it(`is told, keeps its offsets, and leaves what stands before when it ${loss}`, () => {
       const reports: string[] = [];
-      let files = withLogs(filesWith(), harm);
+      let files = modifyLogs(createFiles(), damage);
       const expected = [0, 1];
       for (const next of [3, 4]) {
         const storage = new RecordedStorage(files);
-        const test = clusterOn(disksOf(storage, files, reports), next);
+        const test = startOnDisks(recoverTestDisks(storage, files, reports), next);
         for (const topic of ['orders', 'single']) {
           produce(test, topic, 'next');
-          assert.deepEqual(offsetsOf(test, topic), [...expected, next]);
+          assert.deepEqual(readOffsets(test, topic), [...expected, next]);
         }
         expected.push(next);
         files = storage.files();
       }
-      const told = reports.filter((line) => line.includes('lost on all brokers'));
-      assert.deepEqual(told, [
+      const lossReports = reports.filter((line) => line.includes('lost on all brokers'));
+      assert.deepEqual(lossReports, [
         '1: orders-0: the last 1 message was lost on all brokers',
         '2: single-0: the last 1 message was lost on all brokers',
       ]);
@@ -68,45 +68,45 @@ describe('The end of a log that is gone from every broker', () => {
   }
 
   it('keeps its offsets when nothing is left of the log', () => {
-    const files = new Map([...filesWith()].filter(([path]) => !/(orders|single)-0\//.test(path)));
+    const files = new Map([...createFiles()].filter(([path]) => !/(orders|single)-0\//.test(path)));
     const reports: string[] = [];
-    const test = clusterOn(disksOf(new RecordedStorage(files), files, reports), 2);
+    const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 2);
     for (const topic of ['orders', 'single']) {
       produce(test, topic, 'next');
-      assert.deepEqual(offsetsOf(test, topic), [3]);
+      assert.deepEqual(readOffsets(test, topic), [3]);
     }
     assert.match(reports.join(), /orders-0: the last 3 messages were lost .*single-0: the last 3 messages/);
   });
 
   it('keeps its offsets when messages were deleted right before a power cut, and nothing is told', () => {
-    const files = filesWith((test) => {
+    const files = createFiles((test) => {
       for (const topic of ['orders', 'single']) {
         for (const value of ['d', 'e']) produce(test, topic, value);
         const partitions = [{ partitionIndex: 0, offset: 4 }];
         const body = { topics: [{ name: topic, partitions }], timeoutMs: 5_000 };
-        const [answer] = test.request(leaderOf(test, topic), deleteRecordsApi, body).topics;
-        assert.equal(answer?.partitions[0]?.lowWatermark, 4);
+        const [response] = test.request(waitForLeader(test, topic), deleteRecordsApi, body).topics;
+        assert.equal(response?.partitions[0]?.lowWatermark, 4);
       }
     });
-    const left = withLogs(files, (bytes) => bytes.subarray(0, (bytes.length / 5) * 3));
+    const remaining = modifyLogs(files, (bytes) => bytes.subarray(0, (bytes.length / 5) * 3));
     const reports: string[] = [];
-    const test = clusterOn(disksOf(new RecordedStorage(left), left, reports), 2);
+    const test = startOnDisks(recoverTestDisks(new RecordedStorage(remaining), remaining, reports), 2);
     for (const topic of ['orders', 'single']) {
       produce(test, topic, 'next');
-      assert.deepEqual(offsetsOf(test, topic), [0, 1, 2, 4]);
+      assert.deepEqual(readOffsets(test, topic), [0, 1, 2, 4]);
     }
     assert.deepEqual(reports, []);
   });
 
   it('is told of a damaged message also when nothing was written down since', () => {
-    const files = withLogs(
-      filesWith(() => {}),
-      losses['is damaged'] ?? withoutLast,
+    const files = modifyLogs(
+      createFiles(() => {}),
+      losses['is damaged'] ?? dropLastMessage,
     );
     const reports: string[] = [];
-    const test = clusterOn(disksOf(new RecordedStorage(files), files, reports), 2);
+    const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 2);
     produce(test, 'single', 'next');
-    assert.deepEqual(offsetsOf(test, 'single'), [0, 1, 3]);
+    assert.deepEqual(readOffsets(test, 'single'), [0, 1, 3]);
     assert.match(
       reports.join(),
       /orders-0: the last 1 message was lost .*single-0: the last 1 message was lost/,
@@ -114,42 +114,42 @@ describe('The end of a log that is gone from every broker', () => {
   });
 
   it('is not taken for that of a deleted topic that had the same name', () => {
-    checkUntouched(withCheckpoint(filesWith(), 9, 'before the topics were created'));
+    assertNoOffsetsSkipped(withCheckpoint(createFiles(), 9, 'before the topics were created'));
   });
 
   it('is not where only a damaged checkpoint can have it', () => {
-    checkUntouched(withCheckpoint(filesWith(), 9_000_000_000, 'later'));
+    assertNoOffsetsSkipped(withCheckpoint(createFiles(), 9_000_000_000, 'later'));
   });
 
   it('is not where only one of several brokers has it', () => {
-    const files = new Map(filesWith());
+    const files = new Map(createFiles());
     const path = 'node-1/replication-offset-checkpoint';
     const text = files.get(path)?.bytes.toString() ?? '';
     const bytes = Buffer.from(text.replace('orders 0 3', 'orders 0 7'));
     assert.notEqual(bytes.toString(), text);
-    checkUntouched(files.set(path, { bytes, modified: 0 }));
+    assertNoOffsetsSkipped(files.set(path, { bytes, modified: 0 }));
   });
 });
 
 /** Says of both topics, on every broker, how far they are committed. */
 function withCheckpoint(
-  found: StoredFiles,
+  original: StoredFiles,
   offset: number,
   written: 'before the topics were created' | 'later',
 ): StoredFiles {
   const bytes = Buffer.from(`0\n2\norders 0 ${offset}\nsingle 0 ${offset}\n`);
-  const files = new Map([...found].map(([path, file]) => [path, { ...file, modified: 2 }]));
+  const files = new Map([...original].map(([path, file]) => [path, { ...file, modified: 2 }]));
   for (const node of nodes)
     files.set(`node-${node}/replication-offset-checkpoint`, { bytes, modified: written === 'later' ? 3 : 1 });
   return files;
 }
 
-function checkUntouched(files: StoredFiles): void {
+function assertNoOffsetsSkipped(files: StoredFiles): void {
   const reports: string[] = [];
-  const test = clusterOn(disksOf(new RecordedStorage(files), files, reports), 2);
+  const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 2);
   for (const topic of ['orders', 'single']) {
     produce(test, topic, 'next');
-    assert.deepEqual(offsetsOf(test, topic), [0, 1, 2, 3]);
+    assert.deepEqual(readOffsets(test, topic), [0, 1, 2, 3]);
   }
   assert.deepEqual(reports, []);
 }

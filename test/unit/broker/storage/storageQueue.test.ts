@@ -6,11 +6,11 @@ import {
 } from '../../../../src/broker/storage/storageQueue.ts';
 
 /** Steps in few words: lanes apart by `|`. */
-function told(steps: readonly StorageStep[]): string[] {
-  return steps.map((step) => step.map((lane) => lane.map(inWords).join(', ')).join(' | '));
+function formatSteps(steps: readonly StorageStep[]): string[] {
+  return steps.map((step) => step.map((lane) => lane.map(formatOperation).join(', ')).join(' | '));
 }
 
-function inWords(operation: FileOperation): string {
+function formatOperation(operation: FileOperation): string {
   const { kind, path } = operation;
   return kind === 'append' ? `${path}+${Buffer.concat(operation.parts)}` : `${kind} ${path}`;
 }
@@ -18,16 +18,16 @@ function inWords(operation: FileOperation): string {
 describe('StorageQueue', () => {
   it("gathers what happens in the directories of users' topics, those of all nodes together", () => {
     const queue = new StorageQueue();
-    const [one, two] = [queue.forDirectory('node-1'), queue.forDirectory('node-2')];
+    const [node1, node2] = [queue.forDirectory('node-1'), queue.forDirectory('node-2')];
     for (const letter of ['a', 'b']) {
-      one.append('t-0/0.log', Buffer.from(letter));
-      two.append('t-0/0.log', Buffer.from(letter));
+      node1.append('t-0/0.log', Buffer.from(letter));
+      node2.append('t-0/0.log', Buffer.from(letter));
     }
-    one.replace('t-0/0.index', Buffer.from('i'));
-    one.append('t-0/2.log', Buffer.from('c'));
+    node1.replace('t-0/0.index', Buffer.from('i'));
+    node1.append('t-0/2.log', Buffer.from('c'));
     assert.equal(queue.position, 6);
     assert.equal(queue.pendingBytes, 6);
-    assert.deepEqual(told(queue.take()), [
+    assert.deepEqual(formatSteps(queue.take()), [
       'node-1/t-0/0.log+ab, replace node-1/t-0/0.index, node-1/t-0/2.log+c | node-2/t-0/0.log+ab',
     ]);
     assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.position], [true, 0, 6]);
@@ -49,7 +49,7 @@ describe('StorageQueue', () => {
     storage.rename('t-0', 't-0-delete');
     storage.remove('t-0-delete');
     append('t-0/0.log', 'e');
-    assert.deepEqual(told(queue.take()), [
+    assert.deepEqual(formatSteps(queue.take()), [
       'n/t-0/0.log+a',
       'n/__cluster_metadata-0/0.log+mn',
       'n/__consumer_offsets-0/0.log+o',
@@ -68,7 +68,7 @@ describe('StorageQueue', () => {
     storage.append('t-0/0.log', Buffer.from('a'));
     const taken = queue.take();
     storage.append('t-0/0.log', Buffer.from('b'));
-    assert.deepEqual(told(taken), ['n/t-0/0.log+a']);
-    assert.deepEqual(told(queue.take()), ['n/t-0/0.log+b']);
+    assert.deepEqual(formatSteps(taken), ['n/t-0/0.log+a']);
+    assert.deepEqual(formatSteps(queue.take()), ['n/t-0/0.log+b']);
   });
 });

@@ -13,21 +13,21 @@ export const nodes = [1, 2, 3];
 export const clusterId = 'Mk3OEYBSD34fcwNTJENDM2Qk';
 
 /** The disks of a whole process, which writes in one order; or of those of its nodes that start. */
-export function disksOf(
+export function recoverTestDisks(
   storage: RecordedStorage,
   files: StoredFiles,
   reports: string[] = [],
-  starting: readonly number[] = nodes,
+  startingNodes: readonly number[] = nodes,
 ): ReadonlyMap<number, Disk> {
   return recoverDisks(
-    starting.map((nodeId) => ({
+    startingNodes.map((nodeId) => ({
       nodeId,
       clusterId,
       directoryId: `directory-${nodeId}`,
       voters: nodes,
       path: `/data/node-${nodeId}`,
       files: filesUnder(files, `node-${nodeId}/`),
-      storage: storage.under(`node-${nodeId}/`),
+      storage: storage.withPrefix(`node-${nodeId}/`),
       options: {},
       report: (message) => reports.push(`${nodeId}: ${message}`),
     })),
@@ -35,40 +35,40 @@ export function disksOf(
 }
 
 /** A cluster on such disks, all its nodes started. */
-export function clusterOn(disks: ReadonlyMap<number, Disk>, seed: number): TestCluster {
+export function startOnDisks(disks: ReadonlyMap<number, Disk>, seed: number): TestCluster {
   const configs = { 'metadata.log.max.record.bytes.between.snapshots': '1000' };
   return TestCluster.started({ seed, configs, openDisk: (nodeId) => disks.get(nodeId) as Disk });
 }
 
-export function leaderOf(test: TestCluster, topic: string): number {
+export function waitForLeader(test: TestCluster, topic: string): number {
   const leader = (): number => test.running[0]?.image.topicsByName.get(topic)?.partitions[0]?.leader ?? -1;
   test.until('there is a leader', () => leader() > 0 && test.replica(leader(), topic).role === 'leader');
   return leader();
 }
 
 /** The leader's records once it knows them to be committed, as `offset:value`. */
-function recordsOf(test: TestCluster, topic: string): readonly string[] {
-  const leader = leaderOf(test, topic);
+function readCommittedRecords(test: TestCluster, topic: string): readonly string[] {
+  const leader = waitForLeader(test, topic);
   const { log } = test.replica(leader, topic);
   test.until('all is committed', () => test.replica(leader, topic).highWatermark === log.logEndOffset);
   return formatRecords(allBatches(log).filter((batch) => !isControl(batch, 0)));
 }
 
-export function valuesOf(test: TestCluster, topic: string): string[] {
-  return recordsOf(test, topic).map((text) => text.slice(text.indexOf(':') + 1));
+export function readValues(test: TestCluster, topic: string): string[] {
+  return readCommittedRecords(test, topic).map((text) => text.slice(text.indexOf(':') + 1));
 }
 
-export function offsetsOf(test: TestCluster, topic: string): number[] {
-  return recordsOf(test, topic).map((text) => Number.parseInt(text, 10));
+export function readOffsets(test: TestCluster, topic: string): number[] {
+  return readCommittedRecords(test, topic).map((text) => Number.parseInt(text, 10));
 }
 
 /** A message that the leader acknowledges once all in sync have it. */
 export function produce(test: TestCluster, topic: string, value: string): void {
-  assertError(test.produce(leaderOf(test, topic), topic, [value])?.errorCode, 'NONE');
+  assertError(test.produce(waitForLeader(test, topic), topic, [value])?.errorCode, 'NONE');
 }
 
 export function deleteTopic(test: TestCluster, name: string): void {
   const body = { topics: [{ name, topicId: zeroUuid }], topicNames: [], timeoutMs: 5_000 };
-  const answer = test.request(test.running[0]?.nodeId ?? 1, deleteTopicsApi, body);
-  assertError(answer.responses[0]?.errorCode, 'NONE');
+  const response = test.request(test.running[0]?.nodeId ?? 1, deleteTopicsApi, body);
+  assertError(response.responses[0]?.errorCode, 'NONE');
 }
