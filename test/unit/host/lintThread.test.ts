@@ -18,7 +18,7 @@ parentPort.on('message', ({ id, folder, paths, excluded }) => {
   parentPort.postMessage({ kind: 'scanned', id, result: { skipped: excluded } });
 });`;
 
-describe('the thread of the linter', () => {
+describe('LintThread', () => {
   const clock = useFakeClock();
   /** Time passes only while the worker hangs, so a slow start cannot trigger the watchdog. */
   const progress = ({ path }: ScanProgress): void => {

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { ClusterOptions } from '../../../src/package/index.d.cts';
 import { parseClusterOptions } from '../../../src/package/serverOptions.ts';
 
-describe('the options of startCluster', () => {
-  it('default to three brokers on free ports, without storage or security', () => {
+describe('parseClusterOptions', () => {
+  it('defaults to three brokers on free ports, without storage or security', () => {
     assert.deepEqual(parseClusterOptions({}), {
       ports: [0, 0, 0],
       autoCreateTopics: true,
@@ -15,11 +15,11 @@ describe('the options of startCluster', () => {
     });
   });
 
-  it('limit the default replication factor to the number of brokers', () => {
+  it('limits the default replication factor to the number of brokers', () => {
     assert.equal(parseClusterOptions({ brokers: 2 }).defaultReplicationFactor, 2);
   });
 
-  it('give a topic the default partitions, and convert its configs to strings', () => {
+  it('applies the default partition count to a topic, and converts its configs to strings', () => {
     const { topics } = parseClusterOptions({
       defaultPartitions: 5,
       topics: { orders: { configs: { 'retention.ms': 1 } } },
@@ -27,7 +27,7 @@ describe('the options of startCluster', () => {
     assert.deepEqual(topics, [{ name: 'orders', partitions: 5, configs: { 'retention.ms': '1' } }]);
   });
 
-  it('accept super users with and without the principal type', () => {
+  it('accepts super users with and without the principal type', () => {
     const { security } = parseClusterOptions({ authorizer: { superUsers: ['admin', 'User:root'] } });
     assert.deepEqual(security?.authorizer, {
       superUsers: ['User:admin', 'User:root'],
@@ -35,7 +35,7 @@ describe('the options of startCluster', () => {
     });
   });
 
-  it('need no users if OAUTHBEARER is the only mechanism', () => {
+  it('requires no users if OAUTHBEARER is the only mechanism', () => {
     assert.deepEqual(
       parseClusterOptions({ sasl: { mechanisms: ['OAUTHBEARER'] } }).security?.sasl?.tokens,
       {},
@@ -52,7 +52,7 @@ describe('the options of startCluster', () => {
     [{ sasl: { mechanisms: ['OAUTHBEARER', 'PLAIN'] } }, /sasl.users is empty/],
   ];
   for (const [options, message] of invalid) {
-    it(`reject ${JSON.stringify(options)}`, () => {
+    it(`rejects ${JSON.stringify(options)}`, () => {
       assert.throws(() => parseClusterOptions(options), { name: 'RangeError', message });
     });
   }

@@ -1,4 +1,7 @@
-/** The registry's REST API without a port or a broker: each request's records are replayed at once. */
+/**
+ * Tests the registry's REST API without a port or a broker. The records of each request are replayed
+ * immediately.
+ */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import fc from 'fast-check';
@@ -18,7 +21,7 @@ function reset(): void {
   log = [];
 }
 
-/** @param line such as `GET /subjects` */
+/** @param line The method and path, such as `GET /subjects`. */
 function send(line: string, body: unknown = {}): JsonFields {
   const [method = '', path = '', query] = line.split(/[ ?]/);
   const request = { method, path, query: new Map(new URLSearchParams(query)), body: JSON.stringify(body) };
@@ -55,7 +58,7 @@ const optionalNote = { ...note, default: '' };
 describe('registering schemas', () => {
   beforeEach(reset);
 
-  it('gives one schema one id, whatever its white space and its subject', () => {
+  it('assigns the same ID to a schema regardless of whitespace and subject', () => {
     const first = register('a', order());
     assert.deepEqual(first, { subject: 'a', version: 1, id: 1, guid: first.guid, ...order() });
     const spaced = { schema: order().schema.replaceAll(',', ', '), references: null };
@@ -70,7 +73,7 @@ describe('registering schemas', () => {
     assert.equal(send('GET /subjects/a/versions/latest/schema'), order().schema);
   });
 
-  it('makes a new version for another default or another doc', () => {
+  it('creates a new version when a default or a doc changes', () => {
     const fields = [note, optionalNote, { ...optionalNote, doc: 'For the driver' }];
     assert.deepEqual(
       fields.map((field) => register('a', order(field)).version),
@@ -78,7 +81,7 @@ describe('registering schemas', () => {
     );
   });
 
-  it('takes Protobuf as text and as descriptor, and returns either', () => {
+  it('accepts and returns Protobuf as text or as a descriptor', () => {
     register('a', proto('message Order { int64 id = 1; }'));
     const descriptor = {
       schemaType: 'PROTOBUF',
@@ -91,7 +94,7 @@ describe('registering schemas', () => {
     assert.match(String(send('GET /schemas/ids/1').schema), /int64 id = 1;/);
   });
 
-  it('returns a map in the form in which it was registered, and looks up either', () => {
+  it('distinguishes the text and descriptor forms of a schema with a map, and looks up either', () => {
     const text = proto('message Order { map<string, int32> items = 1; }');
     const { guid } = register('a', text);
     const descriptor = { ...text, schema: send('GET /schemas/ids/1?format=serialized').schema };
@@ -103,7 +106,7 @@ describe('registering schemas', () => {
     );
   });
 
-  it('resolves references in depth, and keeps what is referenced', () => {
+  it('resolves nested references, and does not delete referenced schemas', () => {
     const references = (subject: string, version = 1) => [{ name: `${subject}.proto`, subject, version }];
     register('a', proto('message A {}'));
     register('b', { ...proto('import "a.proto"; message B { A a = 1; }'), references: references('a') });
@@ -164,7 +167,7 @@ describe('compatibility levels', () => {
     FORWARD_TRANSITIVE: ['removed', 'removedInSteps'],
     FULL_TRANSITIVE: Object.keys(histories),
   })) {
-    it(`${compatibility} refuses a required field that is: ${rejected.join(', ') || 'never'}`, () => {
+    it(`${compatibility} rejects these changes to a required field: ${rejected.join(', ') || 'none'}`, () => {
       send('PUT /config', { compatibility });
       const incompatible = Object.entries(histories).flatMap(([subject, history]) => {
         for (const body of history.slice(0, -1)) register(subject, body);
@@ -185,7 +188,7 @@ describe('compatibility levels', () => {
     ['JSON Schema', json({ type: 'string' }), json({ type: 'string', not: { const: '' } }), /"not"/],
     ['different schema type', order(), proto('message A {}'), /Protobuf/i],
   ] as const) {
-    it(`says why it refuses ${description}, until the level of the subject is NONE`, () => {
+    it(`explains an incompatible change (${description}), and accepts it once the subject's level is NONE`, () => {
       const check = 'POST /compatibility/subjects/a/versions/latest?verbose=True';
       assert.deepEqual(send(check, first), { is_compatible: true, messages: [] });
       register('a', first);
@@ -219,14 +222,14 @@ describe('deleting schemas', () => {
     });
   }
 
-  it('gives a soft-deleted schema its id again, as a new version', () => {
+  it('reuses the ID of a soft-deleted schema for a new version', () => {
     register('a', order());
     send('DELETE /subjects/a');
     assert.partialDeepStrictEqual(register('a', order()), { id: 1, version: 2 });
     assert.deepEqual(send('GET /subjects/a/versions'), [2]);
   });
 
-  it('leaves the same state after compaction', () => {
+  it('restores the same state from the compacted log', () => {
     const deletions = ['', '/versions/1', '/versions/latest'].flatMap((end) => [
       `DELETE /subjects/a${end}`,
       `DELETE /subjects/a${end}?permanent=true`,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Clock } from '../../../src/server/clock.ts';
 
 describe('Clock', () => {
-  it('is the system clock while that goes forward, also by leaps', () => {
+  it('follows the system clock forward, including jumps', () => {
     const system = new FakeSystem();
     const clock = new Clock(system);
     system.advance(10);
@@ -11,7 +11,7 @@ describe('Clock', () => {
     assert.equal(clock.now(), 61_010);
   });
 
-  it('goes on when the system clock is set back', () => {
+  it('keeps advancing when the system clock is set back', () => {
     const system = new FakeSystem();
     const clock = new Clock(system);
     system.shiftWallClock(-900);

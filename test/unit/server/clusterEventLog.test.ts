@@ -1,4 +1,7 @@
-/** What the cluster says about itself: once, with the reason, and with many partitions in one line. */
+/**
+ * Tests the cluster's event log. It reports each change once with its reason, and groups partitions in one
+ * line.
+ */
 import assert from 'node:assert/strict';
 import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
@@ -30,26 +33,26 @@ function startObservedCluster(configs: Readonly<Record<string, string>> = {}) {
   return { test, events, look: poll, controller, second, third };
 }
 
-describe('ClusterLog', () => {
-  it('says nothing when nothing happens', () => {
+describe('ClusterEventLog', () => {
+  it('logs nothing when nothing changes', () => {
     const { test, look: poll, controller } = startObservedCluster();
     assert.deepEqual(poll(), [`broker ${controller} is the controller`]);
     test.advance(10_000);
     assert.deepEqual(poll(), []);
   });
 
-  it('says who lost leadership, who took over, and why', () => {
+  it('logs the previous leader, the new leader and the reason', () => {
     const { test, look: poll, second, third } = startObservedCluster();
     poll();
     test.network.injectFault(second, { kind: 'isolated' });
-    test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
+    test.until('the broker is fenced', () => test.replica(third, 't').role === 'leader');
     assert.deepEqual(poll(), [
       `broker ${second} is fenced: it sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: new leader: broker ${third}; previous leader: broker ${second}, which sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: out of sync: broker ${second}`,
     ]);
     test.network.clearFault(second);
-    test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
+    test.until('all replicas are in sync', () => test.replica(third, 't', 5).isr.length === 3);
     const recoveryLines = poll();
     assert.equal(
       recoveryLines[0],
@@ -58,45 +61,45 @@ describe('ClusterLog', () => {
     assert.match(recoveryLines.at(-1) ?? '', new RegExp(`: in sync again: broker ${second}$`));
   });
 
-  it('tells a stop from a crash', () => {
+  it('distinguishes a stop from a crash', () => {
     const { test, look: poll, second, third } = startObservedCluster();
     poll();
     test.cluster.stopNode(second);
-    test.until('it has stopped', () => test.cluster.nodeState(second) === 'stopped');
-    test.until('another leads', () => test.replica(third, 't', 5).role === 'leader');
+    test.until('the broker has stopped', () => test.cluster.nodeState(second) === 'stopped');
+    test.until('another broker leads', () => test.replica(third, 't', 5).role === 'leader');
     assert.match(poll().join('\n'), new RegExp(`previous leader: broker ${second}, which is shutting down`));
   });
 
-  it('names the controller before', () => {
+  it('logs the previous controller', () => {
     const { test, look: poll, controller } = startObservedCluster();
     poll();
     test.cluster.killNode(controller);
-    test.until('another controller', () => test.controllerId !== -1);
+    test.until('another controller is elected', () => test.controllerId !== -1);
     assert.deepEqual(poll(), [
       `broker ${test.controllerId} is the controller; previously broker ${controller}`,
     ]);
   });
 
-  it('says of a leader that came back before it was missed that it restarted', () => {
+  it('logs a restart if the leader came back before it was fenced', () => {
     const { test, look: poll, second, third } = startObservedCluster();
     poll();
     test.cluster.killNode(second);
     test.cluster.startNode(second);
     const lines: string[] = [];
-    test.until('it registers', () => {
+    test.until('the broker registers', () => {
       lines.push(...poll());
       return test.cluster.isReady && test.replica(third, 't', 5).role === 'leader';
     });
     assert.match(lines.join('\n'), new RegExp(`previous leader: broker ${second}, which restarted`));
   });
 
-  it('tells the same as events, topics too, and when all is well again', () => {
+  it('emits events for broker, partition and topic changes, and when the cluster is healthy again', () => {
     const { test, events, look: poll, second, third } = startObservedCluster();
     poll();
     events.length = 0;
     test.createTopic('u', [[second, third]]);
     test.network.injectFault(second, { kind: 'isolated' });
-    test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
+    test.until('the broker is fenced', () => test.replica(third, 't').role === 'leader');
     poll();
     const kinds = new Set(events.map(({ type }) => type));
     assert.deepEqual([...kinds].toSorted(), ['fenced', 'isr', 'leader', 'topic']);
@@ -106,13 +109,13 @@ describe('ClusterLog', () => {
     );
     assert.equal(leaderEvent.why, 'heartbeatTimeout');
     test.network.clearFault(second);
-    test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
+    test.until('all replicas are in sync', () => test.replica(third, 't', 5).isr.length === 3);
     test.advance(2_000);
     poll();
     assert.equal(events.filter(({ type }) => type === 'healthy').length, 1);
   });
 
-  it('says of a leader that gets its partitions back that it is the preferred one', () => {
+  it('logs when the preferred leader takes its partitions back', () => {
     const {
       test,
       look: poll,
@@ -121,25 +124,25 @@ describe('ClusterLog', () => {
     } = startObservedCluster({ 'leader.imbalance.check.interval.seconds': '5' });
     poll();
     test.cluster.stopNode(second);
-    test.until('another leads', () => test.replica(third, 't', 5).role === 'leader');
-    test.until('it has stopped', () => test.cluster.nodeState(second) === 'stopped');
+    test.until('another broker leads', () => test.replica(third, 't', 5).role === 'leader');
+    test.until('the broker has stopped', () => test.cluster.nodeState(second) === 'stopped');
     test.cluster.startNode(second);
-    test.until('it is back', () => test.replica(third, 't', 5).isr.length === 3);
+    test.until('the broker is back', () => test.replica(third, 't', 5).isr.length === 3);
     poll();
-    test.until('it leads again', () => test.replica(second, 't', 5).role === 'leader');
+    test.until('the broker leads again', () => test.replica(second, 't', 5).role === 'leader');
     assert.deepEqual(poll(), [
       `t-0, t-1, t-2, t-3 and 2 more: broker ${second}, the preferred leader, took over from broker ${third}`,
     ]);
   });
 
-  it('tells which client had a topic created, and whether it had been deleted before', () => {
+  it('reports which client auto-created a topic, and whether the topic was deleted before', () => {
     const { test, events, look: poll } = startObservedCluster({ 'auto.create.topics.enable': 'true' });
     poll();
     events.length = 0;
     const requestMetadata = (name: string): void => {
       const topics = [{ name, topicId: zeroUuid }];
       test.request(1, metadataApi, { topics, allowAutoTopicCreation: true });
-      test.until(`${name} is there`, () => test.running.every(({ image }) => image.topicsByName.has(name)));
+      test.until(`${name} exists`, () => test.running.every(({ image }) => image.topicsByName.has(name)));
       poll();
     };
     const remove = (name: string): void => {
@@ -147,7 +150,10 @@ describe('ClusterLog', () => {
         topics: [{ name, topicId: zeroUuid }],
         timeoutMs: 1_000,
       });
-      test.until('it is gone', () => !test.running.some(({ image }) => image.topicsByName.has(name)));
+      test.until(
+        'the topic is deleted',
+        () => !test.running.some(({ image }) => image.topicsByName.has(name)),
+      );
       poll();
     };
     requestMetadata('u');
@@ -170,7 +176,7 @@ describe('ClusterLog', () => {
     ]);
   });
 
-  it('does not take a client for the maker of a topic that it was refused', () => {
+  it('does not attribute a topic to a client whose auto-creation failed', () => {
     const {
       test,
       events,
@@ -189,7 +195,7 @@ describe('ClusterLog', () => {
     assert.deepEqual(events, [{ type: 'topic', at: test.now, change: 'created', topic: 'u' }]);
   });
 
-  it('tells of a topic that went and came back under its name between two looks', () => {
+  it('reports a topic that was deleted and recreated between two polls', () => {
     const { test, events, look: poll } = startObservedCluster();
     poll();
     events.length = 0;

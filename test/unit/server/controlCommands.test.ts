@@ -3,7 +3,7 @@ import { runControlCommand } from '../../../src/server/controlCommands.ts';
 
 type Server = Parameters<typeof runControlCommand>[0];
 
-describe('steering', () => {
+describe('runControlCommand', () => {
   let calls: string[];
   let server: Server;
 
@@ -87,19 +87,19 @@ describe('steering', () => {
     ['heal', 'heal all', 'healed all\n'],
     ['advance 7d', 'advance 7d', 'advanced 7d\n'],
   ] as const) {
-    it(`does "${line.trim()}"`, async () => {
+    it(`runs "${line.trim()}"`, async () => {
       assert.equal(await runControlCommand(server, line), output);
       assert.deepEqual(calls, [expectedCall]);
     });
   }
 
-  it('says of a broker that is down already what it is, and leaves it alone', async () => {
+  it('reports the state of a broker that is already down, and does not change it', async () => {
     assert.equal(await runControlCommand(server, 'kill 3'), '3 is already killed\n');
     assert.equal(await runControlCommand(server, 'stop 3'), '3 is already killed\n');
     assert.deepEqual(calls, []);
   });
 
-  it('tells the state of brokers and memory, a line each', async () => {
+  it('prints one status line per broker and one for memory', async () => {
     assert.equal(
       await runControlCommand(server, 'status'),
       [
@@ -111,7 +111,7 @@ describe('steering', () => {
     );
   });
 
-  it('says of a line that is not understood what was expected', async () => {
+  it('rejects an invalid command, and explains what was expected', async () => {
     for (const [line, expected] of [
       ['kill', /^kill: missing broker ID\. Use one of: 1, 2, 3$/],
       ['isolate 9', /^isolate: unknown broker 9\. Use one of: 1, 2, 3$/],
@@ -139,7 +139,7 @@ describe('steering', () => {
     assert.deepEqual(calls, []);
   });
 
-  it('does nothing for an empty line, and lists every command for help', async () => {
+  it('ignores an empty line, and lists every command in the help', async () => {
     assert.equal(await runControlCommand(server, '  '), '');
     const help = await runControlCommand(server, 'help');
     for (const verb of [

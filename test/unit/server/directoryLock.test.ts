@@ -11,7 +11,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 describe('DirectoryLock', () => {
   const directory = temporaryDirectory();
 
-  it('is refused while another process lives that has it, by name', async () => {
+  it('fails while another running process holds the lock, and names that process', async () => {
     const other = spawn('sleep', ['60']);
     try {
       await writeFile(join(directory(), '.lock'), String(other.pid));
@@ -26,7 +26,7 @@ describe('DirectoryLock', () => {
     }
   });
 
-  it('is taken over from a process that has died, and left by one that lets go', async () => {
+  it('takes over the lock of a dead process, and removes it on release', async () => {
     const other = spawn('true');
     await once(other, 'exit');
     await writeFile(join(directory(), '.lock'), String(other.pid));
@@ -36,16 +36,16 @@ describe('DirectoryLock', () => {
     assert.deepEqual(await readdir(directory()), []);
   });
 
-  it('waits a moment for the one before to end', async () => {
+  it('waits briefly for the previous holder to exit', async () => {
     const other = spawn('sleep', ['0.3']);
     await writeFile(join(directory(), '.lock'), String(other.pid));
     await (await DirectoryLock.acquire(directory(), 10_000)).release();
   });
 
-  it('is taken over from a process whose number another program has now', async () => {
+  it('takes over a lock whose PID has been reused by another program', async () => {
     const other = spawn('sleep', ['60']);
     try {
-      // Locks say more than the number where the system does.
+      // A lock identifies its process by more than the PID only on Linux.
       if (process.platform !== 'linux') return;
       await writeFile(join(directory(), '.lock'), `${other.pid} ${hostname()} another-boot/1`);
       await (await DirectoryLock.acquire(directory(), 0)).release();
@@ -54,7 +54,7 @@ describe('DirectoryLock', () => {
     }
   });
 
-  it('is refused when it is another machine’s: nobody here knows whether that process lives', async () => {
+  it('fails if the lock is from another machine, because its process may still be running', async () => {
     await writeFile(join(directory(), '.lock'), `${process.pid} build-7 a-boot/1`);
     const expectedError =
       /The data directory is in use by process \d+ on build-7\. If that process is not a Kafka cluster, delete /;
@@ -62,7 +62,7 @@ describe('DirectoryLock', () => {
       await assert.rejects(DirectoryLock.acquire(directory(), 0), expectedError);
   });
 
-  it('is refused at once where what a dead process left cannot be moved away', async () => {
+  it('fails immediately if a stale lock cannot be moved away', async () => {
     const other = spawn('true');
     await once(other, 'exit');
     await writeFile(join(directory(), '.lock'), String(other.pid));
@@ -70,7 +70,7 @@ describe('DirectoryLock', () => {
     await assert.rejects(DirectoryLock.acquire(directory()), { code: 'EISDIR' });
   });
 
-  it('makes the directory', async () => {
+  it('creates the directory', async () => {
     const lock = await DirectoryLock.acquire(join(directory(), 'a', 'b'), 0);
     await lock.release();
     assert.deepEqual(await readdir(directory()), ['a']);

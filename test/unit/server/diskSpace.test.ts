@@ -4,8 +4,8 @@ import { requireDiskSpace } from '../../../src/server/diskSpace.ts';
 
 const mebibyte = 1024 * 1024;
 
-describe('A start on a full disk', () => {
-  it('is refused with what is free and what is needed', async () => {
+describe('requireDiskSpace', () => {
+  it('reports the free and the required space if the disk is full', async () => {
     const getFreeBytes = async (): Promise<number> => 3 * mebibyte;
     await assert.rejects(requireDiskSpace('/data', 4 * mebibyte, getFreeBytes), {
       name: 'StorageError',
@@ -14,7 +14,7 @@ describe('A start on a full disk', () => {
     });
   });
 
-  it('goes on where there is room', async () => {
+  it('succeeds if there is enough space', async () => {
     await requireDiskSpace(tmpdir(), 0);
     await requireDiskSpace('/data', 0, async () => 16 * mebibyte);
   });

@@ -28,7 +28,7 @@ for (const flush of ['os', 'always'] as const) {
     const readText = async (path: string): Promise<string> =>
       (await readFile(join(directory(), path))).toString();
 
-    it('does everything in order, and tells how far it is', async () => {
+    it('performs operations in order, and reports its progress', async () => {
       const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log', Buffer.from('abc'));
       storage.append('t-0/0.log', Buffer.from('def'));
@@ -50,7 +50,7 @@ for (const flush of ['os', 'always'] as const) {
       assert.equal(written.at(-1), queue.position);
     });
 
-    it('forces all to disk where it is asked to, under the names of now', async () => {
+    it('syncs all files under their current names on request', async () => {
       const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log.cleaned', Buffer.from('abc'));
       storage.rename('t-0/0.log.cleaned', 't-0/0.log');
@@ -71,7 +71,7 @@ for (const flush of ['os', 'always'] as const) {
         );
     });
 
-    it('goes on with what comes while it writes, more files than it keeps open', async () => {
+    it('handles operations that arrive during a write, for more files than it keeps open', async () => {
       const storage = queue.forDirectory('node-1');
       for (let round = 0; round < 3; round++) {
         for (let file = 0; file < 300; file++) storage.append(`t-${file}/0.log`, Buffer.from(`${round}`));
@@ -82,7 +82,7 @@ for (const flush of ['os', 'always'] as const) {
       for (const file of [0, 150, 299]) assert.equal(await readText(`node-1/t-${file}/0.log`), '012');
     });
 
-    it('adds to what an earlier process has written', async () => {
+    it('appends to a file from a previous process', async () => {
       await mkdir(join(directory(), 'node-1'));
       await writeFile(join(directory(), 'node-1/0.log'), 'before ');
       queue.forDirectory('node-1').append('0.log', Buffer.from('after'));
@@ -90,7 +90,7 @@ for (const flush of ['os', 'always'] as const) {
       assert.equal(await readText('node-1/0.log'), 'before after');
     });
 
-    it('stops at the first thing that does not work, and says so', async () => {
+    it('stops at the first failure and reports it', async () => {
       await writeFile(join(directory(), 'node-1'), 'a file where a directory should be');
       const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log', Buffer.from('abc'));
@@ -105,7 +105,10 @@ for (const flush of ['os', 'always'] as const) {
   });
 }
 
-/** @returns what `act` forces to disk, by the names that it has or is to have, before it opens `last` */
+/**
+ * Returns the paths that `action` syncs before it opens `last`. A temporary file is listed under its final
+ * name.
+ */
 async function captureSyncsBefore(last: string, action: () => Promise<void>): Promise<ReadonlySet<string>> {
   const { open } = fs;
   const syncedPaths = new Set<string>();

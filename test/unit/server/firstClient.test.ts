@@ -1,4 +1,4 @@
-/** A service that waits for the port of a cluster connects while it starts. */
+/** Tests a client that connects as soon as the port opens, while the cluster is still starting. */
 import assert from 'node:assert/strict';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ const listenChannel = 'tracing:net.server.listen:asyncEnd';
 const request = Buffer.from('0000000e0003000000000001000000000000', 'hex');
 
 describe('the first client of a cluster', () => {
-  it('finds the topics that the cluster starts with', async () => {
+  it('sees the initial topics', async () => {
     const responses: Promise<unknown[]>[] = [];
     const requestMetadata = (event: unknown): void => {
       const { port } = (event as { server: Server }).server.address() as AddressInfo;

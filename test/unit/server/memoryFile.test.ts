@@ -1,4 +1,6 @@
-/** What is in the file of a cluster in memory, and what is left out when there is no room for all. */
+/**
+ * Tests the file that saves an in-memory cluster, and what is omitted when the size or time limit is reached.
+ */
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +17,7 @@ const payments = { id: 'KhO9arq8kuLj1Hsp48vknQ', name: 'payments' };
 const unlimited: WriteBudget = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
 const segmentBytes = 1_000;
 
-describe('the file of a cluster in memory', () => {
+describe('writeMemoryFile', () => {
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'saved');
   let disks: readonly Disk[];
@@ -24,7 +26,7 @@ describe('the file of a cluster in memory', () => {
     disks = [new Disk({}), new Disk({})];
   });
 
-  /** One message of a segment's size, on both nodes. */
+  /** Appends a message that fills a segment, on both nodes. */
   function append(topic: typeof orders, minute: number): void {
     const record = { key: null, value: Buffer.alloc(segmentBytes - 100), timestamp: noon + minute * 60_000 };
     const [leader, follower] = disks.map((disk) =>
@@ -45,14 +47,14 @@ describe('the file of a cluster in memory', () => {
     );
   }
 
-  /** Offsets of the segments with records that a node finds again. */
+  /** Returns the topic and base offset of each non-empty segment that is restored for a node. */
   function readSegments(node: number): readonly string[] {
     const files = [...(readMemoryFile(file())?.nodes.get(node) ?? [])];
     const logs = files.filter(([path, { bytes }]) => path.endsWith('.log') && bytes.length > 0);
     return logs.map(([path]) => path.replace(/-0\/0+(?=\d)/, ' ')).sort();
   }
 
-  it('has what replicas share once', () => {
+  it('stores data that replicas share only once', () => {
     append(orders, 0);
     write(unlimited);
     assert.deepEqual([readSegments(1), readSegments(2)], [['orders 0.log'], ['orders 0.log']]);
@@ -64,11 +66,11 @@ describe('the file of a cluster in memory', () => {
     assert.equal(first, second);
   });
 
-  it('has the newest messages when there is no room for all, of each log an end without a gap', () => {
+  it('keeps the newest messages within the size limit, as a contiguous tail of each log', () => {
     append(orders, 0);
     append(payments, 1);
     append(orders, 2);
-    // Its clock was wrong: what came after it is newer all the same.
+    // This timestamp is wrong. The message after it still counts as newer.
     append(payments, 9);
     append(payments, 3);
     write({ ...unlimited, bytes: 4 * segmentBytes });
@@ -83,7 +85,7 @@ describe('the file of a cluster in memory', () => {
     );
   });
 
-  it('is whole when time is over in the middle of a segment', () => {
+  it('writes a valid file if the deadline passes in the middle of a segment', () => {
     append(payments, 1);
     const batches = [0, 1].map((baseOffset) => {
       const records = [{ key: null, value: Buffer.alloc(10_000), timestamp: noon }];
@@ -91,7 +93,7 @@ describe('the file of a cluster in memory', () => {
     });
     disks[0]?.openLog(orders, 0, defaultLogConfig).log.appendAsFollower(batches);
     const { now } = performance;
-    // Each piece takes a second: one of payments, and half of orders.
+    // Each buffer takes one second, so there is time for payments and half of orders.
     let seconds = 0;
     performance.now = () => seconds++;
     try {
@@ -103,7 +105,7 @@ describe('the file of a cluster in memory', () => {
     assert.deepEqual(readMemoryFile(file())?.missing, new Map([['orders', 2]]));
   });
 
-  it('is not there when it could not be written', () => {
+  it('leaves no file if writing fails', () => {
     append(orders, 0);
     const broken = {
       ...unlimited,

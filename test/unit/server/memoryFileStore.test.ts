@@ -1,4 +1,4 @@
-/** A cluster in memory that goes on in the next process: all of it, what there was room for, or nothing. */
+/** Tests how the next process restores an in-memory cluster: completely, partially or not at all. */
 import assert from 'node:assert/strict';
 import { existsSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,14 +11,14 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const nodeIds = [1, 2, 3];
 
-describe('MemoryPlace', () => {
+describe('MemoryFileStore', () => {
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'memory', 'saved');
   let lines: string[] = [];
   let store: MemoryFileStore | undefined;
   let server: KafkaServer;
 
-  /** As the worker does it. */
+  /** Starts a cluster in the same way as the worker. */
   async function start(options: Partial<ServerOptions> = {}): Promise<RawClient> {
     lines = [];
     store = await MemoryFileStore.open(file(), nodeIds, (line) => lines.push(line));
@@ -40,7 +40,7 @@ describe('MemoryPlace', () => {
     assert.deepEqual(lines.slice(lineCount), []);
   }
 
-  it('gives the next cluster topics, configs, messages and offsets, on brokers that share them', async () => {
+  it('restores topics, configs, messages and committed offsets', async () => {
     const before = await start();
     await before.createTopic('orders', { 'retention.ms': '12345678' });
     await before.createTopic('empty', {}, 5);
@@ -62,7 +62,7 @@ describe('MemoryPlace', () => {
     await stop();
   });
 
-  it('tells what there was no time for, and goes on behind it', async () => {
+  it('reports messages that were not saved in time, and continues after their offsets', async () => {
     const before = await start();
     await before.createTopic('orders', {});
     await before.produce('orders', ['a', 'b', 'c']);
@@ -78,7 +78,7 @@ describe('MemoryPlace', () => {
     await stop();
   });
 
-  it('takes a file that ends too soon for none, and says so', async () => {
+  it('ignores an incomplete file and reports it', async () => {
     const before = await start();
     await before.createTopic('orders', {});
     await stop();
@@ -89,7 +89,7 @@ describe('MemoryPlace', () => {
     await stop();
   });
 
-  it('is no reason not to start', async () => {
+  it('starts the cluster even if the file cannot be created', async () => {
     writeFileSync(join(directory(), 'memory'), 'a file where the directory should be');
     const client = await start();
     assert.match(lines.join(), /^the cluster data will be lost when this window closes: /);

@@ -1,5 +1,5 @@
 /**
- * What a user is told of the memory: a line when something begins or ends, figures when they have changed.
+ * Tests memory reporting: a log line when a condition starts or ends, and an update when the usage changes.
  */
 import assert from 'node:assert/strict';
 import type { MemoryUsage } from '../../../src/broker/memoryLimit.ts';
@@ -13,8 +13,8 @@ const normalUsage: MemoryUsage = {
   refusing: false,
 };
 
-describe('memory watch', () => {
-  it('tells figures first, and again when they differ by a mebibyte, at most once a second', () => {
+describe('MemoryMonitor', () => {
+  it('reports the usage initially and when it changes by a mebibyte, at most once per second', () => {
     const monitor = new MemoryMonitor();
     assert.deepEqual(monitor.check(normalUsage, 0), { lines: [] });
     const increasedUsage = { ...normalUsage, heldBytes: 12 * mebibyte };
@@ -23,7 +23,7 @@ describe('memory watch', () => {
     assert.deepEqual(monitor.check(increasedUsage, 1_000), { lines: [] });
   });
 
-  it('has a line for the first record that goes, and none for the next', () => {
+  it('logs only the first deletion of records', () => {
     const monitor = new MemoryMonitor();
     monitor.check(normalUsage, 0);
     const dropping = { ...normalUsage, heldBytes: 60 * mebibyte, droppedBytes: 1 };
@@ -33,7 +33,7 @@ describe('memory watch', () => {
     assert.deepEqual(monitor.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
   });
 
-  it('has a line when producers are refused, and one when they are served again', () => {
+  it('logs when producers are rejected, and when they are accepted again', () => {
     const monitor = new MemoryMonitor();
     monitor.check(normalUsage, 0);
     const full = { ...normalUsage, heldBytes: 64 * mebibyte, refusing: true };

@@ -1,6 +1,5 @@
 /**
- * The convention as the cluster enforces it: the same verdict and the same sentence as in Create Topic,
- * changed while it runs.
+ * Tests how the cluster enforces the naming convention. Its results and messages match those of Create Topic.
  */
 
 import assert from 'node:assert/strict';
@@ -23,8 +22,8 @@ function createGuard(
   return { guard, lines };
 }
 
-describe('the naming guard', () => {
-  it('refuses what Create Topic refuses, in the same words', () => {
+describe('NamingGuard', () => {
+  it('rejects the same names as Create Topic, with the same messages', () => {
     const { guard } = createGuard();
     const rules = {
       existing: [],
@@ -43,7 +42,7 @@ describe('the naming guard', () => {
     );
   });
 
-  it('lets pass what the convention says nothing about', () => {
+  it('accepts names that the convention does not cover', () => {
     const { guard, lines } = createGuard({ ignore: ['legacy-*'] });
     const ignored = [
       '__transaction_state',
@@ -57,12 +56,12 @@ describe('the naming guard', () => {
     assert.deepEqual(lines, []);
   });
 
-  it('knows the own service: a name that begins with it is not one of Debezium', () => {
+  it("does not treat a name that starts with the project's service as a Debezium topic", () => {
     assert.equal(createGuard().guard.validate('shop.public.customers'), undefined);
     assert.notEqual(createGuard({}, 'shop').guard.validate('shop.public.customers'), undefined);
   });
 
-  it('lets names pass that were there when the convention was adopted, and no others', () => {
+  it('exempts only the names in the baseline', () => {
     const { guard } = createGuard();
     guard.enforce({ convention: defaultConvention, baseline: new Set(['orders']) });
     assert.equal(guard.validate('orders'), undefined);
@@ -73,12 +72,12 @@ describe('the naming guard', () => {
     assert.equal(createGuard().guard.validate('not legal'), undefined);
   });
 
-  it('refuses nothing where a departure is no more than a remark', () => {
+  it('rejects nothing if the severity is information, hint or off', () => {
     for (const severity of ['information', 'hint', 'off'] as const)
       assert.equal(createGuard({ severity }).guard.validate('orders'), undefined);
   });
 
-  it('changes while it runs', () => {
+  it('applies convention changes at runtime', () => {
     const { guard } = createGuard();
     assert.notEqual(guard.validate('shop-order'), undefined);
     guard.enforce({ convention: { ...defaultConvention, template: '{service}-{domain}' } });
@@ -87,7 +86,7 @@ describe('the naming guard', () => {
     assert.equal(guard.validate('orders'), undefined);
   });
 
-  it('tells of a refusal once, however often a client asks again', () => {
+  it('logs consecutive rejections of the same name only once', () => {
     const { guard, lines } = createGuard();
     for (const name of ['orders', 'orders', 'payments', 'orders']) guard.validate(name);
     assert.deepEqual(

@@ -15,11 +15,11 @@ describe('Persistence', () => {
   const open = (nodeIds = nodes, lines: string[] = []): Promise<Persistence> =>
     Persistence.open({ directory: directory(), flush: 'os' }, nodeIds, (line) => lines.push(line));
 
-  /** The first broker's log of the topic's first partition. */
+  /** Opens the log of partition 0 of `orders` on the given broker. */
   const openLog = (persistence: Persistence, node = 1) =>
     persistence.disk(node).openLog(orders, 0, defaultLogConfig).log;
 
-  it('holds back what is told until what was done before is written, in order', async () => {
+  it('runs callbacks in order, after the preceding operations are written', async () => {
     const persistence = await open();
     await new Promise<void>((resolve) => {
       persistence.startWriting();
@@ -37,7 +37,7 @@ describe('Persistence', () => {
     assert.equal(calls.length, 3);
   });
 
-  it('finds everything again, and the cluster under its id', async () => {
+  it('restores the cluster ID, logs, quorum state and high watermarks', async () => {
     const before = await open();
     for (const node of nodes) openLog(before, node).appendAsLeader(createBatch('a', 'b'), 3, noon, 'client');
     before.disk(2).saveQuorumState({ epoch: 5, votedId: 2, leaderId: -1 });
@@ -53,7 +53,7 @@ describe('Persistence', () => {
     await after.close();
   });
 
-  it('keeps what replicas have in common once', async () => {
+  it('loads data that replicas have in common only once', async () => {
     const before = await open();
     for (const node of nodes) {
       openLog(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
@@ -68,7 +68,7 @@ describe('Persistence', () => {
     await after.close();
   });
 
-  it('cuts a torn tail and says so', async () => {
+  it('truncates a torn tail and logs it', async () => {
     const before = await open();
     openLog(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
@@ -81,7 +81,7 @@ describe('Persistence', () => {
     await after.close();
   });
 
-  it('removes what a crash left half written', async () => {
+  it('removes temporary files left by a crash', async () => {
     const before = await open();
     openLog(before).appendAsLeader(createBatch('a'), 3, noon, 'client');
     await before.close();
@@ -96,7 +96,7 @@ describe('Persistence', () => {
     );
   });
 
-  it('says which directory cannot be made', async function () {
+  it('names the directory that cannot be created', async function () {
     if (process.platform !== 'linux') this.skip();
     await assert.rejects(
       Persistence.open({ directory: '/proc/x/y', flush: 'os' }, nodes, () => {}),
@@ -108,7 +108,7 @@ describe('Persistence', () => {
     );
   });
 
-  it('refuses another number of brokers, and a directory of something else, and lets go of both', async () => {
+  it('rejects a different broker count or a foreign directory, and releases the lock', async () => {
     const before = await open();
     for (const node of nodes) before.disk(node).saveQuorumState({ epoch: 1, votedId: 1, leaderId: 1 });
     await before.close();
@@ -123,7 +123,7 @@ describe('Persistence', () => {
     assert.ok(!(await readdir(directory())).includes('.lock'));
   });
 
-  it('says which directory cannot be used, and why', async () => {
+  it('names the directory that cannot be used, and the reason', async () => {
     await mkdir(join(directory(), 'node-1'));
     await writeFile(
       join(directory(), 'node-1/meta.properties'),
@@ -136,7 +136,7 @@ describe('Persistence', () => {
     });
   });
 
-  it('reports what stops the writing', async () => {
+  it('reports a write failure', async () => {
     const persistence = await open();
     const failures: StorageError[] = [];
     persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });

@@ -1,4 +1,4 @@
-/** The schema registry on its port, with brokers that fail, restart and require logins. */
+/** Tests the schema registry over HTTP, with brokers that fail, restart and require authentication. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
@@ -75,7 +75,7 @@ describe('the embedded schema registry', () => {
     return (await connect().metadata()).topics.find(({ name }) => name === '_schemas')?.partitions[0];
   }
 
-  it('creates its topic at the first write, and gives concurrent writes ids of their own', async () => {
+  it('creates its topic on the first write, and assigns distinct IDs to concurrently registered schemas', async () => {
     await start();
     assert.deepEqual(await send('GET', '/subjects'), []);
     assert.equal(await getSchemasPartition(), undefined);
@@ -105,7 +105,7 @@ describe('the embedded schema registry', () => {
     });
   }
 
-  it('reads without brokers, and writes again when they are back', async () => {
+  it('serves reads while the brokers are down, and accepts writes when they are back', async () => {
     await start({ ports: [0] });
     await register('a');
     server.killNode(1);
@@ -116,7 +116,7 @@ describe('the embedded schema registry', () => {
     assert.equal((await register('b')).id, 2);
   });
 
-  it('keeps schemas in the files of the cluster', async () => {
+  it('persists schemas in the data directory of the cluster', async () => {
     const storage = { directory: directory(), flush: 'os' } as const;
     await start({ storage });
     const registered = await register('a');
@@ -126,7 +126,7 @@ describe('the embedded schema registry', () => {
     assert.equal((await register('b')).id, 2);
   });
 
-  it('keeps schemas in memory for the next window', async () => {
+  it('restores the schemas of an in-memory cluster in the next window', async () => {
     const open = () => MemoryFileStore.open(join(directory(), 'memory', 'saved'), [1, 2, 3], assert.fail);
     const before = await open();
     await start({}, before);
@@ -138,13 +138,13 @@ describe('the embedded schema registry', () => {
     await after?.close();
   });
 
-  it('works where clients need a login and an ACL', async () => {
+  it('works when clients need authentication and ACLs', async () => {
     const sasl = { mechanisms: ['PLAIN'], users: [{ name: 'a', password: 'b' }], maxReauthMs: 0 } as const;
     await start({ security: { sasl, authorizer: { superUsers: [], allowsWithoutAcl: false } } });
     assert.equal((await register('a')).id, 1);
   });
 
-  it('follows what clients do to its topic', async () => {
+  it('handles clients that write to or delete its topic', async () => {
     await start();
     await register('a');
     const client = connect();
@@ -156,12 +156,12 @@ describe('the embedded schema registry', () => {
     assert.equal((await register('c')).id, 1);
   });
 
-  it('does not write where retention deletes', async () => {
+  it('rejects writes if its topic is not compacted', async () => {
     await start({ topics: [{ name: '_schemas', partitions: 1 }] });
     assert.match(String((await register('a')).message), /Set its cleanup.policy to compact/);
   });
 
-  it('refuses web pages and what is too large', async () => {
+  it('rejects requests from web pages, and oversized requests', async () => {
     await start();
     for (const headers of [{ origin: 'http://page.test' }, { host: 'page.test:8081' }])
       assert.equal((await send('GET', '/subjects', undefined, headers)).error_code, 403);
@@ -170,7 +170,7 @@ describe('the embedded schema registry', () => {
     assert.deepEqual(await send('GET', '/subjects', undefined, { host: 'localhost:8081' }), []);
   });
 
-  it('is found through the brokers, which start without it when its port is taken', async () => {
+  it('is discoverable through the brokers, which start without it if its port is in use', async () => {
     await start();
     const first = server;
     assert.deepEqual(await findRegistry(addresses(), {}), first.schemaRegistry);

@@ -31,9 +31,9 @@ function nodeState(server: KafkaServer, nodeId: number): string | undefined {
 }
 
 describe('KafkaServer', () => {
-  it('answers everybody who waits for a node to stop, also when it is killed meanwhile', async () => {
+  it('resolves all pending stop calls when the node is killed during its shutdown', async () => {
     const server = await start();
-    // Cut off, it cannot hand over what it leads: its stop would take long.
+    // An isolated node cannot hand over its leadership, so its shutdown would take a long time.
     server.isolateNode(2);
     const stops = [server.stopNode(2), server.stopNode(2)];
     assert.equal(nodeState(server, 2), 'running');
@@ -43,7 +43,7 @@ describe('KafkaServer', () => {
     await server.close();
   });
 
-  it('starts a node that is about to stop once it has stopped', async () => {
+  it('starts a stopping node only after it has stopped', async () => {
     const server = await start();
     const order: string[] = [];
     const stop = server.stopNode(2).then(() => order.push('stopped'));
@@ -55,10 +55,10 @@ describe('KafkaServer', () => {
   });
 });
 
-describe('A cluster whose first topics are refused', () => {
+describe('a cluster with an invalid initial topic', () => {
   const directory = temporaryDirectory();
 
-  it('does not run, and lets go of its directory', async () => {
+  it('fails to start, and releases the directory lock', async () => {
     const topics = [{ name: 'not a name', partitions: 1 }];
     const storage = { directory: directory(), flush: 'os' as const };
     await assert.rejects(start({ topics, storage }), /not a name/);

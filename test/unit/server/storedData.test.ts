@@ -1,6 +1,6 @@
 /**
- * Data directories on real files: those of earlier releases open whole, and what was promised is there after
- * a crash.
+ * Tests real data directories. Data from earlier releases loads completely, and acknowledged data survives a
+ * crash.
  */
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
@@ -16,7 +16,7 @@ const expectedOrders = orders.rounds.flat().map((value, offset) => `${offset}:${
 /** The last message of each key. */
 const latest = new Map(accounts.rounds.flat().map((value) => [value.split('=')[0], value]));
 
-describe('Stored data', () => {
+describe('stored data', () => {
   const directory = temporaryDirectory();
   const running: StoredCluster[] = [];
   afterEach(() => Promise.all(running.splice(0).map((cluster) => cluster.close())));
@@ -28,9 +28,9 @@ describe('Stored data', () => {
   };
 
   for (const shutdown of ['stopped', 'killed']) {
-    it(`of format 1 opens whole after it was ${shutdown}`, async () => {
+    it(`loads all data of a format 1 cluster that was ${shutdown}`, async () => {
       unpack(`format-1-${shutdown}`, directory());
-      // What it writes then, it opens as well.
+      // The second round loads the files that the first round wrote.
       for (let round = 0; round < 2; round++) {
         const cluster = await start();
         await assertAllData(cluster);
@@ -56,14 +56,14 @@ describe('Stored data', () => {
     },
   };
   for (const [description, damage] of Object.entries(damages)) {
-    it(`opens whole when ${description}`, async () => {
+    it(`loads all data when ${description}`, async () => {
       unpack('format-1-stopped', directory());
       await damage();
       await assertAllData(await start());
     });
   }
 
-  it('has its topics and groups when no broker has metadata any more, and says so', async () => {
+  it('restores topics and groups if no broker has metadata, and reports it', async () => {
     unpack('format-1-killed', directory());
     for (const node of ['node-1', 'node-2', 'node-3'])
       await rm(join(directory(), node, metadata), { recursive: true });
@@ -77,7 +77,7 @@ describe('Stored data', () => {
     );
   });
 
-  it('keeps folders that nobody knows, and takes them in again when it is asked to', async () => {
+  it('moves unknown directories aside, and restores them on request', async () => {
     unpack('format-1-stopped', directory());
     for (const node of ['node-1', 'node-2']) {
       const stray = join(directory(), node, 'forgotten-0');
@@ -94,7 +94,7 @@ describe('Stored data', () => {
     await assertAllData(restarted, ['forgotten']);
   });
 
-  it('begins without features that are newer, and keeps them once they are raised', async () => {
+  it('starts with newer features disabled, and persists a feature upgrade', async () => {
     unpack('format-1-stopped', directory());
     const cluster = await start();
     assert.equal(await cluster.wire.feature('streams.version'), 0);
@@ -103,9 +103,9 @@ describe('Stored data', () => {
     assert.equal(await (await start()).wire.feature('streams.version'), 1);
   });
 
-  it('has the first topics as soon as the cluster says that it is ready', async () => {
+  it('has persisted the initial topics when the cluster reports that it is ready', async () => {
     const cluster = await start(join(directory(), 'a'), { topics: [{ name: 'first', partitions: 2 }] });
-    // As a crash at this moment would leave it.
+    // The copy has the files that a crash at this moment would leave.
     cpSync(join(directory(), 'a'), join(directory(), 'b'), { recursive: true });
     await cluster.close();
     const restarted = await start(join(directory(), 'b'));
@@ -113,7 +113,7 @@ describe('Stored data', () => {
   });
 });
 
-/** What its start has lost or mended. */
+/** Returns the log lines about data that was lost or repaired at startup. */
 function recoveryReports({ lines }: StoredCluster): readonly string[] {
   return lines.filter((line) => /^broker \d+: /.test(line));
 }

@@ -1,9 +1,9 @@
-/** A directory of its own for each test, gone when the test ends. */
+/** Provides a temporary directory for each test, and deletes it afterwards. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Call it inside a `describe`. @returns the path of the current test's directory */
+/** Must be called inside a `describe`. Returns a getter for the directory of the current test. */
 export function temporaryDirectory(): () => string {
   let path = '';
   beforeEach(async () => {

@@ -1,4 +1,4 @@
-/** Tokens as the command line signs them, against the rules and keys of a cluster. */
+/** Tests tokens signed by the command line against the rules and keys of a cluster. */
 import assert from 'node:assert/strict';
 import { createSecretKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { checkToken, type TokenRules } from '../../../src/broker/sasl/tokenRules.ts';
@@ -15,14 +15,14 @@ function createToken(others: Readonly<Record<string, unknown>>, key?: KeyObject,
   return signToken({ ...times, others: { sub: 'anna', ...others } }, key, keyId);
 }
 
-describe('tokens without a signature', () => {
+describe('unsigned tokens', () => {
   const validate = (token: string, rules: TokenRules = {}, at = now) => checkToken(token, rules, at);
   const rejectionReason = (...args: Parameters<typeof validate>) => {
     const result = validate(...args);
     return 'reason' in result ? result.reason : 'accepted';
   };
 
-  it('name the user until they expire', () => {
+  it('returns the principal until the token expires', () => {
     assert.deepEqual(validate(createToken({})), { principal: 'anna', expiresAt: now + hourMs });
     assert.match(rejectionReason(createToken({}), {}, now + hourMs), /expired at 2026-05-04T11:00:00.000Z$/);
     assert.match(rejectionReason(createToken({}), {}, now - 1), /issued in the future/);
@@ -34,7 +34,7 @@ describe('tokens without a signature', () => {
     assert.match(rejectionReason(createToken({}), byMail), /no claim "email"/);
   });
 
-  it('must be for whom the cluster is, from whom it trusts', () => {
+  it('requires the configured issuer and audience', () => {
     const rules = { issuer: 'https://idp', audience: ['kafka', 'dev'] };
     assert.equal(rejectionReason(createToken({ iss: 'https://idp', aud: ['x', 'dev'] }), rules), 'accepted');
     assert.match(
@@ -47,7 +47,7 @@ describe('tokens without a signature', () => {
     );
   });
 
-  it('need every scope, and are told which', () => {
+  it('requires every scope, and reports the missing ones', () => {
     const rules = { scope: ['read', 'write'] };
     for (const scope of ['write read x', ['read', 'write']])
       assert.equal(rejectionReason(createToken({ scope }), rules), 'accepted');
@@ -58,7 +58,7 @@ describe('tokens without a signature', () => {
     });
   });
 
-  it('are refused when they are none', () => {
+  it('rejects malformed tokens', () => {
     const [header = '', claims = ''] = createToken({}).split('.');
     for (const text of [
       '',
@@ -98,7 +98,7 @@ describe('signed tokens', () => {
     return 'reason' in result ? result.reason : 'accepted';
   };
 
-  it('are trusted when a known key has signed them', () => {
+  it('accepts a token signed with a trusted key', () => {
     for (const [kid, { privateKey }] of Object.entries(pairs)) {
       assert.equal(rejectionReason(createToken({}, privateKey)), 'accepted', kid);
       assert.equal(rejectionReason(createToken({}, privateKey, kid)), 'accepted', kid);
@@ -106,7 +106,7 @@ describe('signed tokens', () => {
     assert.equal(rejectionReason(createToken({}, secret)), 'accepted');
   });
 
-  it('are refused when another one has, or nobody', () => {
+  it('rejects a token that is unsigned, tampered with or signed with an unknown key', () => {
     const other = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
     assert.match(rejectionReason(createToken({}, other)), /signature is invalid/);
     assert.match(rejectionReason(createToken({}, pairs.ES256.privateKey, 'x')), /no trusted key/);
@@ -117,7 +117,7 @@ describe('signed tokens', () => {
     assert.match(rejectionReason(`${header}.${claims}.${signature}`), /signature is invalid/);
   });
 
-  it('are never checked with a public key as if it were a secret', () => {
+  it('never uses a public key as an HMAC secret', () => {
     const pem = pairs.RS256.publicKey.export({ type: 'spki', format: 'pem' });
     const onlyPublic = createSignatureCheck(parseTokenKeys(String(pem)));
     const forged = createToken({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
@@ -126,12 +126,12 @@ describe('signed tokens', () => {
     assert.ok('principal' in checkToken(createToken({}, pairs.RS256.privateKey), {}, now, onlyPublic));
   });
 
-  it('may be half a minute late', () => {
+  it('allows 30 seconds of clock skew', () => {
     assert.equal(rejectionReason(createToken({}, secret), {}, now + hourMs + 29_000), 'accepted');
     assert.match(rejectionReason(createToken({}, secret), {}, now + hourMs + 30_000), /expired/);
   });
 
-  it('need keys that are some', () => {
+  it('rejects an empty or invalid key set', () => {
     assert.throws(() => parseTokenKeys('{"keys":[]}'), /no public key/);
     assert.throws(() => parseTokenKeys('nonsense'));
     assert.throws(() => parseTokenKeys('{"keys":[{"kty":"RSA"}]}'));

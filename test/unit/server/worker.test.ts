@@ -1,4 +1,4 @@
-/** The thread that holds a cluster, as the editor starts and stops it. */
+/** Tests the cluster's worker thread, started and stopped in the same way as by the editor. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
@@ -8,7 +8,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const worker = join(import.meta.dirname, '..', '..', '..', 'src', 'server', 'worker.ts');
 
-describe('the thread of a cluster in memory', () => {
+describe('the worker of an in-memory cluster', () => {
   const directory = temporaryDirectory();
   const cluster = new EmbeddedCluster(
     () => createClusterWorker(worker),
@@ -32,7 +32,7 @@ describe('the thread of a cluster in memory', () => {
 
   const createClient = (): RawClient => new RawClient(Number(cluster.bootstrapServers[0]?.split(':')[1]));
 
-  it('leaves it for the next one when that is asked for, and only then', async () => {
+  it('saves the cluster for the next worker only on request', async () => {
     assert.equal(await start(), false);
     await createClient().createTopic('orders', {});
     await cluster.stop(true);

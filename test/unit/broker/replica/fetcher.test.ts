@@ -1,10 +1,10 @@
-/** A follower's fetches: what it asks, what it does with the answer, and with answers that come too late. */
+/** Tests the fetch requests of a follower, and how it handles responses, including stale ones. */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { leaderBatches, requestedPartition, respond, singleLeaderBatch, TestFollower } from './follower.ts';
 
 describe('ReplicaFetcher', () => {
-  it('asks from the end of its log, with its last epoch and the leader epoch that it believes in', () => {
+  it('fetches from its log end offset, with its last fetched epoch and the current leader epoch', () => {
     const follower = new TestFollower({ 3: ['a', 'b'], 4: ['c'] });
     const { request } = follower.latestFetch;
     assert.deepEqual(request.replicaState, { replicaId: 2, replicaEpoch: 7 });
@@ -14,7 +14,7 @@ describe('ReplicaFetcher', () => {
     assert.deepEqual([fetchOffset, lastFetchedEpoch, currentLeaderEpoch, logStartOffset], [3, 4, 5, 0]);
   });
 
-  it('appends what comes, takes the high watermark, and asks on: that acknowledges', () => {
+  it('appends the records, updates the high watermark, and acknowledges them with the next fetch', () => {
     const follower = new TestFollower();
     respond(follower.latestFetch, { records: leaderBatches(['a', 'b'], 5, 0), highWatermark: 1 });
     assert.deepEqual(follower.values, ['a', 'b']);
@@ -22,13 +22,13 @@ describe('ReplicaFetcher', () => {
     assert.deepEqual([follower.fetches.length, requestedPartition(follower.latestFetch).fetchOffset], [2, 2]);
   });
 
-  it('never knows more to be committed than it has', () => {
+  it('never advances the high watermark beyond its log end offset', () => {
     const follower = new TestFollower();
     respond(follower.latestFetch, { records: leaderBatches(['a'], 5, 0), highWatermark: 9 });
     assert.equal(follower.partition.highWatermark, 1);
   });
 
-  it('asks again at once after an answer, and after a pause when something failed', () => {
+  it('fetches again immediately after a response, and after a backoff on failure', () => {
     const follower = new TestFollower();
     respond(follower.latestFetch, {});
     assert.equal(follower.fetches.length, 2);
@@ -41,7 +41,7 @@ describe('ReplicaFetcher', () => {
     assert.equal(follower.fetches.length, 4);
   });
 
-  it('takes batches behind a gap, which compaction has left in the log of the leader', () => {
+  it('accepts batches after a gap that compaction left in the log of the leader', () => {
     const follower = new TestFollower({ 5: ['a'] });
     respond(follower.latestFetch, { records: leaderBatches(['d'], 5, 3), highWatermark: 4 });
     assert.deepEqual(follower.values, ['a', 'd']);
@@ -51,7 +51,7 @@ describe('ReplicaFetcher', () => {
     );
   });
 
-  it('asks no more when it follows nothing', () => {
+  it('stops fetching when it has no partitions', () => {
     const follower = new TestFollower();
     assert.equal(follower.fetcher.remove(follower.partition), true);
     assert.equal(follower.fetcher.remove(follower.partition), false);
@@ -62,8 +62,8 @@ describe('ReplicaFetcher', () => {
   });
 });
 
-describe('a follower whose log has parted from the leader', () => {
-  it('cuts off what the leader does not have, by epochs and not by the high watermark', () => {
+describe('a follower whose log has diverged from the leader', () => {
+  it('truncates by leader epoch instead of by high watermark', () => {
     const follower = new TestFollower({ 3: ['a', 'b', 'c', 'd'] });
     respond(follower.latestFetch, { divergingEpoch: { epoch: 3, endOffset: 2 } });
     assert.deepEqual(follower.values, ['a', 'b']);
@@ -76,20 +76,20 @@ describe('a follower whose log has parted from the leader', () => {
     );
   });
 
-  it('steps back epoch by epoch until both logs have one in common (KIP-279)', () => {
+  it('steps back through the epochs until both logs have one in common (KIP-279)', () => {
     const follower = new TestFollower({ 1: ['a'], 3: ['b', 'c'], 4: ['d'] });
     respond(follower.latestFetch, { divergingEpoch: { epoch: 2, endOffset: 9 } });
     assert.deepEqual(follower.values, ['a']);
     assert.equal(requestedPartition(follower.latestFetch).lastFetchedEpoch, 1);
   });
 
-  it('keeps what it has when the leader has more of that epoch', () => {
+  it('keeps all records of an epoch that is longer on the leader', () => {
     const follower = new TestFollower({ 3: ['a', 'b'], 4: ['c'] });
     respond(follower.latestFetch, { divergingEpoch: { epoch: 3, endOffset: 8 } });
     assert.deepEqual(follower.values, ['a', 'b']);
   });
 
-  it('forgets an epoch that it led and wrote nothing in, so that it can go on', () => {
+  it('removes an empty epoch in which it was the leader, so that it can make progress', () => {
     const follower = new TestFollower({ 3: ['a', 'b'] });
     follower.log.epochs.assign(4, 2);
     follower.fetcher.restart();
@@ -99,7 +99,7 @@ describe('a follower whose log has parted from the leader', () => {
     assert.equal(requestedPartition(follower.latestFetch).lastFetchedEpoch, 3);
   });
 
-  it('pauses when there is nothing to cut off: the same question would be asked for ever', () => {
+  it('backs off if there is nothing to truncate, to avoid repeating the same request in a tight loop', () => {
     const follower = new TestFollower({ 3: ['a', 'b'] });
     respond(follower.latestFetch, { divergingEpoch: { epoch: 3, endOffset: 2 } });
     assert.deepEqual([follower.values, follower.fetches.length], [['a', 'b'], 1]);
@@ -107,7 +107,7 @@ describe('a follower whose log has parted from the leader', () => {
     assert.equal(follower.fetches.length, 2);
   });
 
-  it('begins anew where the leader begins, when that is beyond its end', () => {
+  it('restarts at the log start offset of the leader if that is beyond its log end offset', () => {
     const follower = new TestFollower({ 3: ['a', 'b'] });
     const errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
     respond(follower.latestFetch, { errorCode, logStartOffset: 7, highWatermark: 9 });
@@ -117,7 +117,7 @@ describe('a follower whose log has parted from the leader', () => {
     assert.deepEqual(follower.values, ['h']);
   });
 
-  it('begins anew where the leader begins, when that cuts a batch in two at its own end', () => {
+  it('restarts at the log start offset of the leader if a fetched batch spans its log end offset', () => {
     const follower = new TestFollower({ 3: ['a', 'b'] });
     const overlappingBatch = singleLeaderBatch(['x', 'y', 'z'], 5, 1);
     respond(follower.latestFetch, { records: overlappingBatch, logStartOffset: 2, highWatermark: 4 });
@@ -128,8 +128,8 @@ describe('a follower whose log has parted from the leader', () => {
   });
 });
 
-describe('a follower whose log is empty and ends beyond the leader', () => {
-  it('begins anew where the leader begins', () => {
+describe('a follower whose log is empty and ends after the log of the leader', () => {
+  it('restarts at the log start offset of the leader', () => {
     const follower = new TestFollower();
     follower.partition.restartAt(7);
     follower.fetcher.restart();
@@ -143,8 +143,8 @@ describe('a follower whose log is empty and ends beyond the leader', () => {
   });
 });
 
-describe('an answer that comes too late', () => {
-  it('brings nothing that another answer has brought before', () => {
+describe('a stale fetch response', () => {
+  it('does not append records that another response has already delivered', () => {
     const follower = new TestFollower();
     const staleFetch = follower.latestFetch;
     follower.fetcher.restart();
@@ -154,7 +154,7 @@ describe('an answer that comes too late', () => {
     assert.equal(follower.fetches.length, 3, 'the older loop has ended');
   });
 
-  it('does not cut off again what was written since: it has been acknowledged', () => {
+  it('does not truncate records that were appended and acknowledged in the meantime', () => {
     const follower = new TestFollower({ 3: ['a', 'b', 'c'] });
     const staleFetch = follower.latestFetch;
     follower.fetcher.restart();
@@ -171,7 +171,7 @@ describe('an answer that comes too late', () => {
     assert.deepEqual(follower.values, ['a', 'b', 'x', 'y']);
   });
 
-  it('is not believed when the leader epoch has passed in which it was asked', () => {
+  it('is ignored if the leader epoch has changed since the request', () => {
     const follower = new TestFollower({ 3: ['a'] });
     const staleFetch = follower.latestFetch;
     follower.follow(6);

@@ -1,6 +1,6 @@
 /**
- * A follower's session with its leader (KIP-227): what its fetches name, and how it finds out that the leader
- * knows less.
+ * Tests the follower side of a fetch session (KIP-227): which partitions it lists, and when it starts a new
+ * session.
  */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
@@ -15,7 +15,7 @@ import {
 
 const sessionId = 9;
 
-/** Follows partitions 0 to 2, and the leader has answered the first fetch. */
+/** Creates a follower of partitions 0 to 2 whose first fetch has received a response. */
 function startSession(): TestFollower {
   const follower = new TestFollower();
   for (const index of [1, 2]) follower.follow(5, follower.createPartition(index));
@@ -24,8 +24,8 @@ function startSession(): TestFollower {
   return follower;
 }
 
-describe('the session of a follower', () => {
-  it('names every partition once, and then those of which the last answer spoke', () => {
+describe('ReplicaFetcher: fetch sessions', () => {
+  it('lists every partition once, and then only those in the last response', () => {
     const follower = startSession();
     const { request } = follower.latestFetch;
     assert.deepEqual(
@@ -47,7 +47,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('takes up a new partition at once, and lets go of one that it no longer follows', () => {
+  it('adds a new partition immediately, and forgets one that it no longer follows', () => {
     const follower = startSession();
     follower.follow(5, follower.createPartition(3));
     assert.deepEqual(
@@ -60,7 +60,7 @@ describe('the session of a follower', () => {
     assert.deepEqual(forgottenTopicsData, [{ topic: '', topicId: topic.id, partitions: [0] }]);
   });
 
-  it('does not let go of a partition that went and came back between two fetches', () => {
+  it('does not forget a partition that was removed and added again between two fetches', () => {
     const follower = startSession();
     follower.fetcher.remove(follower.partition);
     follower.follow(6);
@@ -70,7 +70,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('says when its log begins later than before', () => {
+  it('reports an increased log start offset', () => {
     const follower = startSession();
     respondWithPartitions(
       follower.latestFetch,
@@ -87,7 +87,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('begins anew when an answer is lost: what it told is not known here', () => {
+  it('starts a new session when a response is lost, because its contents are unknown', () => {
     const follower = startSession();
     follower.latestFetch.reply(undefined);
     follower.timers.advanceTo(200);
@@ -98,7 +98,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('begins anew when an older answer is lost than the one it waits for', () => {
+  it('starts a new session when the response to an earlier fetch is lost', () => {
     const follower = startSession();
     const older = follower.latestFetch;
     follower.fetcher.restart();
@@ -110,7 +110,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('begins anew at once when the leader does not know it', () => {
+  it('starts a new session immediately after FETCH_SESSION_ID_NOT_FOUND', () => {
     const follower = startSession();
     follower.latestFetch.reply({ errorCode: errorCodes.FETCH_SESSION_ID_NOT_FOUND, responses: [] });
     assert.deepEqual(
@@ -119,7 +119,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('begins anew with another registration of its broker: the leader counts the old one no more', () => {
+  it('starts a new session when its broker epoch changes, because the leader ignores the old epoch', () => {
     const follower = startSession();
     follower.brokerEpoch = 8;
     respondWithPartitions(follower.latestFetch, [], sessionId);
@@ -130,7 +130,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('passes over an answer that a later fetch has overtaken: that one has said anew what there is', () => {
+  it('ignores a response that a later fetch has superseded', () => {
     const follower = startSession();
     const older = follower.latestFetch;
     follower.follow(6);
@@ -142,7 +142,7 @@ describe('the session of a follower', () => {
     );
   });
 
-  it('leaves out a partition that had an error for a moment, while the others go on', () => {
+  it('temporarily omits a partition after an error, and keeps fetching the others', () => {
     const follower = startSession();
     respondWithPartitions(follower.latestFetch, [{ errorCode: errorCodes.UNKNOWN_LEADER_EPOCH }], sessionId);
     const { forgottenTopicsData } = follower.latestFetch.request;

@@ -1,4 +1,4 @@
-/** A follower in a test's hands: one partition of node 2, which follows node 1; the test plays the leader. */
+/** A test fixture for a follower. Node 2 follows a partition on node 1, and the test acts as the leader. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import type { PartitionRegistration, TopicImage } from '../../../../src/broker/controller/metadataImage.ts';
@@ -22,14 +22,14 @@ export interface CapturedFetch {
 
 export const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [] };
 
-/** Batches of one record each, with the epochs and offsets that the leader of them gave. */
+/** Creates one batch per value, with the epoch and offsets that a leader would assign. */
 export function leaderBatches(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
   for (const value of values) log.appendAsLeader(createBatch([value], 0), epoch, 0, 'client');
   return log.read(baseOffset, 2 ** 20, log.logEndOffset, true).records.map((bytes) => Buffer.from(bytes));
 }
 
-/** As `leaderBatches`, all in one batch. */
+/** Like `leaderBatches`, but puts all values in one batch. */
 export function singleLeaderBatch(values: readonly string[], epoch: number, baseOffset: number): Buffer[] {
   const log = new Log({ configs: defaultLogConfig, startOffset: baseOffset });
   log.appendAsLeader(createBatch(values, 0), epoch, 0, 'client');
@@ -43,10 +43,10 @@ export class TestFollower {
   readonly partition: Partition;
   readonly fetcher: ReplicaFetcher;
   changeCount = 0;
-  /** Of the start of node 2 that runs now. */
+  /** The current broker epoch of node 2. */
   brokerEpoch = 7;
 
-  /** @param history what the log holds: values by the epoch that wrote them */
+  /** @param history The initial values in the log, by leader epoch. */
   constructor(history: Readonly<Record<number, readonly string[]>> = {}, leaderEpoch = 5) {
     for (const [epoch, values] of Object.entries(history)) {
       this.log.appendAsFollower(leaderBatches(values, Number(epoch), this.log.logEndOffset));
@@ -70,7 +70,7 @@ export class TestFollower {
     this.follow(leaderEpoch);
   }
 
-  /** A replica of node 2, not followed yet. */
+  /** Creates a replica on node 2 that is not yet added to the fetcher. */
   createPartition(index: number, log = new Log({ configs: defaultLogConfig })): Partition {
     return new Partition(
       {
@@ -96,14 +96,14 @@ export class TestFollower {
     );
   }
 
-  /** The metadata log says that node 1 leads in this epoch. */
+  /** Applies a metadata change that makes node 1 the leader in the given epoch, and starts fetching. */
   follow(leaderEpoch: number, partition = this.partition): void {
     partition.applyRegistration(createRegistration(leaderEpoch));
     this.fetcher.add(partition);
     this.fetcher.restart();
   }
 
-  /** The fetch under way that was sent last. */
+  /** The most recent fetch request. */
   get latestFetch(): CapturedFetch {
     const fetch = this.fetches.at(-1);
     assert.ok(fetch !== undefined);
@@ -116,19 +116,19 @@ export class TestFollower {
   }
 }
 
-/** What a fetch asks of the one partition. */
+/** Returns the first partition in a fetch request. */
 export function requestedPartition({ request }: CapturedFetch) {
   const partition = request.topics[0]?.partitions[0];
   assert.ok(partition !== undefined);
   return partition;
 }
 
-/** Which partitions a fetch names. */
+/** Returns the indexes of the partitions in a fetch request. */
 export function requestedPartitionIds({ request }: CapturedFetch): readonly number[] {
   return request.topics.flatMap(({ partitions }) => partitions.map(({ partition }) => partition));
 }
 
-/** @param sessionId 0: the leader keeps no session, so that each fetch names everything */
+/** Responds with one partition. A `sessionId` of 0 means no session, so every fetch lists all partitions. */
 export function respond(fetch: CapturedFetch, partition: Partial<PartitionResponse>, sessionId = 0): void {
   respondWithPartitions(fetch, [partition], sessionId);
 }

@@ -1,4 +1,4 @@
-/** The cleaner of a node: which log comes next, in steps, and when it rests. */
+/** Tests the scheduling of the log cleaner: the order of logs, incremental steps and the backoff. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
@@ -58,8 +58,8 @@ function createLog(...pairs: readonly string[]): Log {
   return log;
 }
 
-describe('the log cleaner', () => {
-  it('waits for log.cleaner.backoff.ms and then cleans one log after the other, the dirtiest first', () => {
+describe('LogCleaner', () => {
+  it('waits for log.cleaner.backoff.ms, then cleans the logs one at a time, dirtiest first', () => {
     const halfCleanLog = createLog('a:1', 'a:2', 'a:3', 'a:4');
     halfCleanLog.advanceFirstDirtyOffset(2);
     const node = new CleaningNode(halfCleanLog, createLog('a:1', 'a:2', 'b:1'));
@@ -75,7 +75,7 @@ describe('the log cleaner', () => {
     );
   });
 
-  it('looks again after every pause, and only at what is below the high watermark', () => {
+  it('checks again after each backoff, and cleans only below the high watermark', () => {
     const log = createLog('a:1', 'a:2', 'b:1');
     const node = new CleaningNode(log);
     node.advance(backoffMs + 50);
@@ -88,7 +88,7 @@ describe('the log cleaner', () => {
     assert.deepEqual(readKeyedRecords(log), ['2 b:1', '4 a:4', '5 b:2']);
   });
 
-  it('does a large log in steps, and leaves one that is taken away from the node', () => {
+  it('cleans a large log in steps, and stops if the partition is removed from the node', () => {
     const largeValue = 'v'.repeat(200_000);
     const createLargeLog = (): Log =>
       createLog(...Array.from({ length: 20 }, (_, index) => `a:${index}${largeValue}`));

@@ -1,5 +1,6 @@
 /**
- * A leader's knowledge of its followers: high watermark, ISR, min.insync.replicas and the fate of a produce.
+ * Tests how a leader tracks its followers: the high watermark, the ISR, min.insync.replicas and produce
+ * results.
  */
 import assert from 'node:assert/strict';
 import type { PartitionRegistration, TopicImage } from '../../../../src/broker/controller/metadataImage.ts';
@@ -10,14 +11,14 @@ import { assertError, createBatch } from '../testCluster.ts';
 
 const topic: TopicImage = { name: 'orders', id: 'AAAAAAAAAAAAAAAAAAAABA', partitions: [] };
 
-/** Node 1 of three, with the controller and the followers in the test's hands. */
+/** The leader (node 1) of three replicas. The test acts as the controller and the followers. */
 class TestLeader {
   now = 0;
   readonly proposals: (readonly number[])[] = [];
   readonly ineligible = new Set<number>();
-  /** By broker, 0 when left out. */
+  /** The broker epochs by broker ID. The default is 0. */
   readonly brokerEpochs = new Map<number, number>();
-  /** When followers last fetched anything. */
+  /** The time of the followers' last fetch of any partition. */
   lastFetchMs = 0;
   readonly partition: Partition;
   #epoch = 0;
@@ -73,7 +74,7 @@ class TestLeader {
 }
 
 describe('the high watermark', () => {
-  it('is what every in-sync replica has', () => {
+  it('is the lowest log end offset in the ISR', () => {
     const leader = new TestLeader([1, 2, 3]);
     leader.append(3);
     leader.recordFetch(2, 3);
@@ -84,13 +85,13 @@ describe('the high watermark', () => {
     assert.equal(leader.highWatermark, 3);
   });
 
-  it('follows a leader that is alone in sync', () => {
+  it('follows the log end offset if the leader is the only in-sync replica', () => {
     const leader = new TestLeader([1]);
     leader.append(2);
     assert.equal(leader.highWatermark, 2);
   });
 
-  it('never goes back', () => {
+  it('never decreases', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(2);
     leader.recordFetch(2, 2);
@@ -98,7 +99,7 @@ describe('the high watermark', () => {
     assert.equal(leader.highWatermark, 2);
   });
 
-  it('counts who has caught up and is about to join, so that nobody joins without it', () => {
+  it('waits for a caught-up replica that is about to join the ISR, so that it joins with all committed records', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(1);
     leader.recordFetch(3, 1);
@@ -107,7 +108,7 @@ describe('the high watermark', () => {
     assert.equal(leader.highWatermark, 1);
   });
 
-  it('stays while fewer are in sync than min.insync.replicas asks for (KIP-966)', () => {
+  it('does not advance while the ISR is smaller than min.insync.replicas (KIP-966)', () => {
     const leader = new TestLeader([1], 2);
     leader.append(1);
     assert.equal(leader.highWatermark, 0);
@@ -116,13 +117,13 @@ describe('the high watermark', () => {
     assert.equal(leader.highWatermark, 1);
   });
 
-  it('cannot be asked for more replicas than there are', () => {
+  it('caps min.insync.replicas at the number of replicas', () => {
     assert.equal(new TestLeader([1, 2, 3], 9).partition.effectiveMinIsr, 3);
   });
 });
 
 describe('the ISR', () => {
-  it('grows by a follower that has all that is committed and all that was there at the election', () => {
+  it('adds a follower that has reached the high watermark and the start of the leader epoch', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(2);
     leader.recordFetch(2, 2);
@@ -133,14 +134,14 @@ describe('the ISR', () => {
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 
-  it('does not grow by a broker that is fenced or about to stop', () => {
+  it('does not add a broker that is fenced or shutting down', () => {
     const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
     leader.recordFetch(3, 0);
     assert.deepEqual(leader.proposals, []);
   });
 
-  it('shrinks by who has not been level for replica.lag.time.max.ms', () => {
+  it('removes a follower that has not caught up for replica.lag.time.max.ms', () => {
     const leader = new TestLeader([1, 2, 3]);
     leader.append(1);
     leader.recordFetch(2, 1);
@@ -168,8 +169,8 @@ describe('the ISR', () => {
   });
 });
 
-describe('a follower that leaves out what has not changed', () => {
-  it('was level until its latest fetch when the first record after a long silence comes', () => {
+describe('a follower that omits unchanged partitions from its fetches', () => {
+  it('counts as caught up until its latest fetch when a record arrives after a long idle period', () => {
     const leader = new TestLeader([1, 2]);
     leader.recordFetch(2, 0);
     leader.now = 10_000;
@@ -182,7 +183,7 @@ describe('a follower that leaves out what has not changed', () => {
     assert.deepEqual(leader.proposals, [[1]]);
   });
 
-  it('joins the ISR as soon as it may, without another word', () => {
+  it('joins the ISR as soon as it is eligible, without another fetch', () => {
     const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
     leader.recordFetch(3, 0);
@@ -192,8 +193,8 @@ describe('a follower that leaves out what has not changed', () => {
   });
 });
 
-describe('a follower that starts anew (KIP-903)', () => {
-  it('has to show again what it has before it joins the ISR', () => {
+describe('a restarted follower (KIP-903)', () => {
+  it('must fetch with its new broker epoch before it joins the ISR', () => {
     const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
     leader.recordFetch(3, 0);
@@ -205,7 +206,7 @@ describe('a follower that starts anew (KIP-903)', () => {
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 
-  it('is not taken for its earlier start, whose requests may still arrive', () => {
+  it('is not advanced by delayed requests with its previous broker epoch', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(2);
     leader.recordFetch(2, 1, 1);
@@ -217,8 +218,8 @@ describe('a follower that starts anew (KIP-903)', () => {
   });
 });
 
-describe('the outcome of a produce with acks=all', () => {
-  it('is open until the high watermark has passed it', () => {
+describe('the result of a produce with acks=all', () => {
+  it('is pending until the high watermark has passed the records', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(1);
     assert.equal(leader.partition.checkReplication(1, 1), undefined);
@@ -226,7 +227,7 @@ describe('the outcome of a produce with acks=all', () => {
     assertError(leader.partition.checkReplication(1, 1), 'NONE');
   });
 
-  it('is an error when too few are in sync by then', () => {
+  it('is an error if the ISR has become too small', () => {
     const leader = new TestLeader([1, 2], 2);
     leader.append(1);
     leader.recordFetch(2, 1);
@@ -234,7 +235,7 @@ describe('the outcome of a produce with acks=all', () => {
     assertError(leader.partition.checkReplication(1, 1), 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
   });
 
-  it('is not told by another leadership', () => {
+  it('is an error if the leader epoch has changed', () => {
     const leader = new TestLeader([1, 2]);
     leader.append(1);
     leader.apply({ leader: 2, leaderEpoch: 2 });

@@ -1,4 +1,7 @@
-/** A leader's ISR changes: what it counts while the controller has not said what became of them (KIP-497). */
+/**
+ * Tests ISR changes on the leader, and which replicas count while the result of AlterPartition is unknown
+ * (KIP-497).
+ */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { MetadataImage } from '../../../../src/broker/controller/metadataImage.ts';
@@ -20,7 +23,7 @@ type Response = Encodable<typeof alterPartitionApi.response>;
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAABA';
 
-/** Node 1 leads a partition of three; the test plays the followers and the controller. */
+/** Node 1 leads a partition with three replicas. The test acts as the followers and the controller. */
 class TestLeader {
   readonly timers = new Timers(0);
   readonly image = new MetadataImage();
@@ -100,7 +103,7 @@ class TestLeader {
     this.manager.restartFetchers();
   }
 
-  /** The metadata log tells of another ISR. */
+  /** Replays a metadata record that changes the ISR. */
   replayIsrChange(isr: readonly number[]): void {
     this.replay({
       type: 'PartitionChange',
@@ -154,8 +157,8 @@ class TestLeader {
   }
 }
 
-describe('an ISR change under way', () => {
-  it('names the brokers with their epochs, and speaks of the present partition epoch', () => {
+describe('a pending ISR change', () => {
+  it('sends the broker epochs and the current partition epoch', () => {
     const leader = new TestLeader([1]);
     leader.recordFetch(2, 0);
     const [{ request } = { request: undefined }] = leader.requests;
@@ -168,7 +171,7 @@ describe('an ISR change under way', () => {
     assert.deepEqual([partition?.leaderEpoch, partition?.partitionEpoch], [0, 0]);
   });
 
-  it('counts who is about to join, and asks nothing else meanwhile', () => {
+  it('counts the joining replica for the high watermark, and blocks other ISR changes', () => {
     const leader = new TestLeader([1]);
     leader.append('a');
     leader.recordFetch(2, 1);
@@ -190,11 +193,11 @@ describe('an ISR change under way', () => {
     ['NOT_CONTROLLER', (leader: TestLeader) => leader.respond(0, errorCodes.NOT_CONTROLLER)],
     ['STALE_BROKER_EPOCH', (leader: TestLeader) => leader.respond(errorCodes.STALE_BROKER_EPOCH)],
   ] as const) {
-    it(`is in doubt after ${description}: it still counts, and is asked for again until something is known`, () => {
+    it(`stays in effect after ${description}, and is retried until its result is known`, () => {
       const leader = new TestLeader([1]);
       leader.recordFetch(2, 0);
       failRequest(leader);
-      // The follower falls silent for long; the controller may have made it in-sync all the same.
+      // The follower stops fetching for a long time, but the controller may have added it to the ISR.
       leader.advance(5_000);
       leader.append('a');
       assert.equal(leader.partition.highWatermark, 0);
@@ -207,7 +210,7 @@ describe('an ISR change under way', () => {
   }
 
   for (const error of ['FENCED_LEADER_EPOCH', 'INVALID_UPDATE_VERSION', 'UNKNOWN_TOPIC_ID'] as const) {
-    it(`waits for the metadata log after ${error}, which says that there is news`, () => {
+    it(`waits for the metadata log after ${error}, which indicates newer metadata`, () => {
       const leader = new TestLeader([1]);
       leader.recordFetch(2, 0);
       leader.respond(0, errorCodes[error]);
@@ -220,7 +223,7 @@ describe('an ISR change under way', () => {
   }
 
   for (const error of ['INELIGIBLE_REPLICA', 'INVALID_REQUEST'] as const) {
-    it(`is over after ${error}`, () => {
+    it(`is discarded after ${error}`, () => {
       const leader = new TestLeader([1]);
       leader.recordFetch(2, 0);
       leader.append('a');
@@ -235,7 +238,7 @@ describe('an ISR change under way', () => {
     });
   }
 
-  it('does not outlive the leadership', () => {
+  it('is not retried after the partition state has changed', () => {
     const leader = new TestLeader([1]);
     leader.recordFetch(2, 0);
     leader.replayIsrChange([1]);
@@ -245,7 +248,7 @@ describe('an ISR change under way', () => {
     assert.deepEqual(epochs, [0, 1], 'the first request is not retried, and the second uses the new epoch');
   });
 
-  it('drops who has not caught up for replica.lag.time.max.ms, and counts it until that is settled', () => {
+  it('removes a replica that lags for replica.lag.time.max.ms, but counts it until the change is committed', () => {
     const leader = new TestLeader([1, 2, 3]);
     leader.append('a');
     for (let time = 0; time < 2_000; time += 100) {

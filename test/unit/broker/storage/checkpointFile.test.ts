@@ -6,8 +6,8 @@ import {
   encodeOffsetCheckpoint,
 } from '../../../../src/broker/storage/checkpointFile.ts';
 
-describe('Checkpoint files', () => {
-  it("have Kafka's form", () => {
+describe('checkpoint files', () => {
+  it("uses Kafka's format", () => {
     const offsets = encodeOffsetCheckpoint([
       { topic: 'orders', partition: 0, offset: 12 },
       { topic: 'a.b-c_d', partition: 11, offset: 0 },
@@ -17,7 +17,7 @@ describe('Checkpoint files', () => {
     assert.equal(encodeOffsetCheckpoint([]).toString(), '0\n0\n');
   });
 
-  it('are read as they were written', () => {
+  it('round-trips offsets and epochs', () => {
     const offsets = [{ topic: 'orders', partition: 7, offset: 9_007_199_254_740_991 }];
     assert.deepEqual(decodeOffsetCheckpoint(encodeOffsetCheckpoint(offsets)), offsets);
     const epochs = [
@@ -28,7 +28,7 @@ describe('Checkpoint files', () => {
     assert.deepEqual(decodeEpochCheckpoint(encodeEpochCheckpoint([])), []);
   });
 
-  it('read as none when they are missing or damaged', () => {
+  it('returns undefined for a missing or corrupt file', () => {
     assert.equal(decodeOffsetCheckpoint(undefined), undefined);
     for (const text of [
       '',

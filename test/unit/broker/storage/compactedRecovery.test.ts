@@ -16,7 +16,7 @@ const configs = {
   deleteRetentionMs: 0,
 };
 
-/** A log and its directory; unless told otherwise with a segment for every batch. */
+/** Creates a log with a partition directory. By default, each batch gets its own segment. */
 function createStoredLog(segmentBytes = 1): {
   readonly log: Log;
   readonly files: () => StoredFiles;
@@ -29,7 +29,7 @@ function createStoredLog(segmentBytes = 1): {
   return { log, files, reopen: () => openLog(files(), new RecordedStorage().withPrefix('')) };
 }
 
-/** @param copies what other nodes have */
+/** @param copies The copies of the log on other nodes. */
 function openLog(files: StoredFiles, repairs: Storage, copies = new LogCopies()): Log {
   const recovered = recoverLog('t-0', files, repairs, { isCompacted: true, copies });
   return new Log({ configs, recovered, startOffset: recovered.logStartOffset });
@@ -39,8 +39,8 @@ function offsetRange(log: Log): { readonly start: number; readonly end: number }
   return { start: log.logStartOffset, end: log.logEndOffset };
 }
 
-describe('Recovery of a compacted log', () => {
-  it('begins where the log began, also when nothing is left of its first segment', () => {
+describe('recovery of a compacted log', () => {
+  it('preserves the log start offset, even if the first segment is empty', () => {
     const { log, reopen } = createStoredLog();
     appendKeyed(log, keyedBatch('k:1'), keyedBatch('k:2'), keyedBatch('j:3'), keyedBatch('j:4'));
     clean(log);
@@ -53,7 +53,7 @@ describe('Recovery of a compacted log', () => {
     assert.deepEqual(offsets(reopen()), offsets(log));
   });
 
-  it('begins where a replica began that was given nothing of the beginning', () => {
+  it('preserves the log start offset of a replica that never received the compacted first records', () => {
     const leader = createStoredLog().log;
     appendKeyed(leader, keyedBatch('k:1'), keyedBatch('k:2'), keyedBatch('j:3'));
     clean(leader);
@@ -63,7 +63,7 @@ describe('Recovery of a compacted log', () => {
     assert.deepEqual(offsetRange(reopen()), offsetRange(log));
   });
 
-  it('takes what is missing from another node, wherever a file was cut off, and when it is gone', () => {
+  it('restores a truncated or missing segment from another node', () => {
     const { log, files } = createStoredLog();
     appendKeyed(log, ...['a:1', 'b:2', 'a:3', 'c:4', 'd:5', 'd:6'].map((pairs) => keyedBatch(pairs)));
     clean(log);
@@ -102,7 +102,7 @@ describe('Recovery of a compacted log', () => {
     }
   });
 
-  it('ends where the log ended when it was cut off where compaction has left nothing', () => {
+  it('preserves the log end offset after truncation into a compaction gap', () => {
     const { log, reopen } = createStoredLog();
     appendKeyed(log, ...['k:1', 'j:2', 'k:', 'i:4', 'h:5'].map((pairs) => keyedBatch(pairs)));
     clean(log);
@@ -117,7 +117,7 @@ describe('Recovery of a compacted log', () => {
     assert.deepEqual(offsetRange(reopen()), offsetRange(log));
   });
 
-  it('ends where the log ended when that was cut off a second time, inside the segment before', () => {
+  it('preserves the log end offset after a second truncation into the previous segment', () => {
     const { log, reopen } = createStoredLog(1000);
     appendKeyed(log, keyedBatch('k:1'), keyedBatch('j:2'));
     log.updateConfigs({ ...log.configs, segmentBytes: 1 });

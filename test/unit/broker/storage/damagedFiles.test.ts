@@ -1,6 +1,6 @@
 /**
- * Every kind of file of one node or two is damaged, cut off, emptied or gone, after a clean stop and after a
- * crash.
+ * Tests recovery when any file on one or two nodes is corrupt, truncated, empty or missing, after a clean
+ * stop and after a crash.
  */
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
@@ -17,7 +17,7 @@ function flipBit(files: Files, path: string, position: number): void {
   files.set(path, { bytes, modified: 0 });
 }
 
-/** Each does something to one file. */
+/** The ways to damage a single file. */
 const damages: Readonly<Record<string, (files: Files, path: string) => void>> = {
   'has a flipped bit': (files, path) => flipBit(files, path, (files.get(path)?.bytes.length ?? 0) >> 1),
   'is truncated': (files, path) => {
@@ -30,7 +30,7 @@ const damages: Readonly<Record<string, (files: Files, path: string) => void>> = 
 
 const written = Array.from({ length: 9 }, (_, index) => `order-${index}`);
 
-/** A batch of the metadata log is damaged on every broker: the last one, unless told otherwise. */
+/** Corrupts a batch of the metadata log on every broker. By default, this is the last batch. */
 function corruptMetadataBatch(files: StoredFiles, position?: number): StoredFiles {
   const remaining = new Map(files);
   const logs = [...files].filter(([path, { bytes }]) => /metadata-0.*\.log$/.test(path) && bytes.length > 0);
@@ -41,7 +41,7 @@ function corruptMetadataBatch(files: StoredFiles, position?: number): StoredFile
   return remaining;
 }
 
-/** @param shutdown what a process did last */
+/** @param shutdown How the process ended. */
 function filesAfter(shutdown: 'a clean stop' | 'a crash'): StoredFiles {
   const storage = new RecordedStorage();
   const test = startOnDisks(recoverTestDisks(storage, new Map()), 1);
@@ -63,14 +63,14 @@ function startOnFiles(files: StoredFiles, reports: string[] = []): TestCluster {
 }
 
 for (const shutdown of ['a clean stop', 'a crash'] as const) {
-  describe(`After ${shutdown}`, () => {
+  describe(`recovery after ${shutdown}`, () => {
     const files = filesAfter(shutdown);
     const relativePaths = [...files.keys()]
       .filter((path) => path.startsWith('node-1/'))
       .map((path) => path.slice(7));
 
     for (const [description, damage] of Object.entries(damages)) {
-      it(`everything is there when a file of one broker ${description}, or the same of two`, () => {
+      it(`recovers all messages if a file on one or two brokers ${description}`, () => {
         for (const relativePath of relativePaths) {
           for (const damaged of [['node-1'], ['node-1', 'node-3']]) {
             const remaining = new Map(files);
@@ -84,7 +84,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       });
     }
 
-    it('a directory whose topic id is damaged is still its topic’s, also where no other broker has it', () => {
+    it('assigns a directory with a corrupt topic ID to its topic, even if no other broker has a replica', () => {
       const remaining = new Map(files);
       for (const path of ['node-1/orders-0', 'node-2/single-0'])
         damages['has a flipped bit']?.(remaining, `${path}/partition.metadata`);
@@ -97,7 +97,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       );
     });
 
-    it('everything is there when two brokers have lost a whole directory', () => {
+    it('recovers all messages if two brokers have lost a whole directory', () => {
       for (const directory of ['__cluster_metadata-0', 'orders-0', '']) {
         const isLost = (path: string): boolean =>
           /^node-[13]\//.test(path) && path.slice(7).startsWith(directory);
@@ -110,7 +110,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       }
     });
 
-    it('topics are taken in again when no broker has metadata any more', () => {
+    it('restores topics from their directories if no broker has metadata', () => {
       const reports: string[] = [];
       const test = startOnFiles(
         new Map([...files].filter(([path]) => !path.includes('__cluster_metadata'))),
@@ -123,7 +123,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       );
     });
 
-    it('topics that are taken in again have what any broker has of them', () => {
+    it('restores such topics from the most complete replica', () => {
       for (const node of ['node-1', 'node-2', 'node-3']) {
         const remaining = new Map([...files].filter(([path]) => !path.includes('__cluster_metadata')));
         const logs = [...remaining.keys()].filter((path) => new RegExp(`${node}/orders-0/.*log$`).test(path));
@@ -132,14 +132,14 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       }
     });
 
-    it('a topic is taken in again when it was the last change of the metadata, and that is damaged everywhere', () => {
+    it('restores a topic whose creation was the last metadata change and is corrupt on all brokers', () => {
       const reports: string[] = [];
       const test = startOnFiles(corruptMetadataBatch(files), reports);
       assert.deepEqual([readValues(test, 'orders'), readValues(test, 'single')], [written, written]);
       assert.match(reports.join(), /the metadata was damaged on all brokers: topics restored .*: single\./);
     });
 
-    it('it is told once what a segment held that no broker has, and all others can be read', () => {
+    it('reports a segment that is lost on all brokers once, and keeps the other segments readable', () => {
       const segments = [...files.keys()].filter((path) => /node-2\/single-0\/.*\.log$/.test(path)).sort();
       assert.ok(segments.length > 3);
       for (const [index, lost] of segments.slice(0, -1).entries()) {
@@ -160,7 +160,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
       }
     });
 
-    it('only the damaged message is gone when no broker has it', () => {
+    it('loses only the corrupt message if no broker has an intact copy', () => {
       const remaining = new Map(files);
       const names = [...remaining.keys()].filter((path) => /(orders|single)-0\/0{20}\.log$/.test(path));
       assert.equal(names.length, 4);
@@ -178,7 +178,7 @@ for (const shutdown of ['a clean stop', 'a crash'] as const) {
   });
 }
 
-it('It is told that the last change of the metadata is gone, when it is damaged on every broker', () => {
+it('reports the loss of the last metadata change if it is corrupt on every broker', () => {
   const storage = new RecordedStorage();
   const before = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   before.createTopic('orders', [[1, 2, 3]]);
@@ -192,9 +192,9 @@ it('It is told that the last change of the metadata is gone, when it is damaged 
   }
 });
 
-describe('The last message of a log', () => {
+describe('recovery of the last message of a log', () => {
   for (const topic of ['orders', 'single']) {
-    it(`stays where it was, and lets others follow, whichever part of its place or length has a flipped bit in ${topic}`, () => {
+    it(`keeps its offset and allows further appends after a bit flip in any header field before the CRC in ${topic}`, () => {
       const storage = new RecordedStorage();
       const before = startOnDisks(recoverTestDisks(storage, new Map()), 1);
       before.createTopic('orders', [[1, 2, 3]]);
@@ -203,7 +203,7 @@ describe('The last message of a log', () => {
       before.advance(1_000);
       const path = `node-2/${topic}-0/00000000000000000000.log`;
       const intactBytes = storage.files().get(path)?.bytes ?? Buffer.alloc(0);
-      // Eight bytes of offset, four of length, four of leader epoch, and the version.
+      // The offset (8 bytes), the length (4 bytes), the leader epoch (4 bytes) and the magic byte.
       for (let position = 0; position < 17; position++) {
         const bytes = Buffer.from(intactBytes);
         const byteIndex = (bytes.length / 3) * 2 + position;

@@ -14,7 +14,10 @@ import {
   startOnDisks,
 } from './storedNodes.ts';
 
-/** What a process did until it was killed, and when it said so. */
+/**
+ * Runs a workload. Returns each acknowledged value with the number of storage operations at the time of its
+ * acknowledgement.
+ */
 function runWorkload(storage: RecordedStorage): { readonly value: string; readonly operations: number }[] {
   const test = startOnDisks(recoverTestDisks(storage, new Map()), 1);
   const acknowledged: { value: string; operations: number }[] = [];
@@ -29,11 +32,11 @@ function runWorkload(storage: RecordedStorage): { readonly value: string; readon
     if (round === 4) {
       test.cluster.killNode(leader);
       test.until(
-        'another leads',
+        'another broker leads',
         () => test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader !== leader,
       );
       test.cluster.startNode(leader);
-      test.until('it is back', () => test.cluster.isReady);
+      test.until('the broker is back', () => test.cluster.isReady);
     }
     if (round === 8) deleteTopic(test, 'doomed');
   }
@@ -41,8 +44,8 @@ function runWorkload(storage: RecordedStorage): { readonly value: string; readon
   return acknowledged;
 }
 
-describe('Recovery of a cluster', () => {
-  it('finds, whenever the process was killed, every record that was acknowledged, in order', () => {
+describe('recovery of a cluster', () => {
+  it('recovers every acknowledged record in order after a crash at any point', () => {
     const storage = new RecordedStorage();
     const acknowledged = runWorkload(storage);
     assert.ok([...storage.files().keys()].some((path) => path.endsWith('.checkpoint')));
@@ -57,7 +60,7 @@ describe('Recovery of a cluster', () => {
     }
   });
 
-  it('goes on where the last process ended, and can be killed again', () => {
+  it('continues from the previous process across repeated crashes', () => {
     let files: StoredFiles = new Map();
     const expected: string[] = [];
     for (let start = 0; start < 4; start++) {
@@ -72,7 +75,7 @@ describe('Recovery of a cluster', () => {
     }
   });
 
-  it('removes the files of a topic that was deleted, also when a node was down then', () => {
+  it('removes the files of a deleted topic from a node that was down during the deletion', () => {
     const storage = new RecordedStorage();
     const test = startOnDisks(recoverTestDisks(storage, new Map()), 3);
     test.createTopic('doomed', [[1, 2, 3]]);
@@ -82,14 +85,14 @@ describe('Recovery of a cluster', () => {
     const hasTopicFiles = (): boolean => [...storage.files().keys()].some((path) => path.includes('doomed'));
     assert.ok(hasTopicFiles());
     test.cluster.startNode(3);
-    test.until('it is back', () => test.cluster.isReady);
+    test.until('the broker is back', () => test.cluster.isReady);
     assert.deepEqual(
       [...storage.files().keys()].filter((path) => path.includes('doomed')),
       [],
     );
   });
 
-  it('knows by the metadata whose a directory is that does not say it any more, and else puts it aside', () => {
+  it('identifies a directory without a topic ID from the metadata, or else moves it aside', () => {
     let files: StoredFiles = new Map();
     const reports: string[] = [];
     for (const run of [1, 2]) {
@@ -107,7 +110,7 @@ describe('Recovery of a cluster', () => {
     const test = startOnDisks(recoverTestDisks(storage, files, reports), 3);
     assert.deepEqual(readValues(test, 'orders'), ['order-1', 'order-2']);
     test.until(
-      'all are in sync',
+      'all replicas are in sync',
       () => test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.isr.length === 3,
     );
     assert.equal(test.replica(2, 'orders').log.logEndOffset, 2);
@@ -123,7 +126,7 @@ describe('Recovery of a cluster', () => {
     assert.ok([...nextStorage.files().keys()].some((path) => path.startsWith('node-2/strange-0.1-stray/')));
   });
 
-  it('keeps a topic apart from an older one of its name that a node still has', () => {
+  it('does not confuse a topic with a deleted topic of the same name that is still on a node', () => {
     const before = new RecordedStorage();
     const test = startOnDisks(recoverTestDisks(before, new Map()), 3);
     const leader = (cluster: TestCluster): number =>
@@ -134,7 +137,7 @@ describe('Recovery of a cluster', () => {
     test.until('there is a controller', () => test.controllerId !== -1);
     deleteTopic(test, 'orders');
     test.createTopic('orders', [[1, 2, 3]]);
-    test.until('one that is there leads', () => [1, 2].includes(leader(test)));
+    test.until('a running broker leads', () => [1, 2].includes(leader(test)));
     assertError(test.produce(leader(test), 'orders', ['new-1'], 1)?.errorCode, 'NONE');
     const files = before.files();
     const storage = new RecordedStorage(files);
@@ -150,12 +153,14 @@ describe('Recovery of a cluster', () => {
     assert.deepEqual(readValues(last, 'orders'), ['new-1', 'new-2']);
   });
 
-  it('takes nothing for committed in a log that ends before its high watermark: it may be what a leader had it cut off', () => {
+  it('resets the high watermark if the log ends before it, because a leader may have had the log truncated', () => {
     const storage = new RecordedStorage();
     const test = startOnDisks(recoverTestDisks(storage, new Map()), 6);
     test.createTopic('orders', [[1, 2, 3]]);
     for (const value of ['a', 'b', 'c']) produce(test, 'orders', value);
-    test.until('all know it', () => nodes.every((node) => test.replica(node, 'orders').highWatermark === 3));
+    test.until('all replicas have the high watermark', () =>
+      nodes.every((node) => test.replica(node, 'orders').highWatermark === 3),
+    );
     test.cluster.close();
     const files = new Map(storage.files());
     const recoverHighWatermark = (): number | undefined => {
@@ -169,7 +174,7 @@ describe('Recovery of a cluster', () => {
     assert.equal(recoverHighWatermark(), 0);
   });
 
-  it('knows its cluster, and refuses the directory of another node or one without an identity', () => {
+  it('reads the cluster ID, and rejects a directory of another node or without meta.properties', () => {
     const storage = new RecordedStorage();
     recoverTestDisks(storage, new Map());
     const files = filesUnder(storage.files(), 'node-2/');

@@ -18,7 +18,7 @@ const configs = { ...defaultLogConfig, segmentBytes: 400 };
 
 const startName = 't-0/start';
 
-/** One step of a random history. */
+/** One operation in a random sequence. */
 type Step =
   | { readonly kind: 'append'; readonly sizes: readonly number[] }
   | { readonly kind: 'newEpoch' | 'truncate' | 'advance' | 'restart'; readonly where: number }
@@ -46,25 +46,25 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('retain' as const), bytes: fc.nat(1000) }) },
 );
 
-/** What of a log must survive. */
+/** The state of a log that recovery must preserve. */
 interface LogContents {
   readonly batches: readonly string[];
   readonly end: number;
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
 }
 
-/** A log and its directory, and for each step how many operations there were when it ended. */
+/** A log with a partition directory that records its state after each step. */
 class History {
   readonly storage = new RecordedStorage();
   readonly log: Log;
-  /** After each step. */
+  /** The number of storage operations and the log contents after each step. */
   readonly checkpoints: { readonly operations: number; readonly contents: LogContents }[] = [];
   #epoch = 0;
   #sequence = 0;
 
   constructor() {
     const storage = this.storage.withPrefix('');
-    // A node writes down for all its logs which of them begin inside a segment.
+    // Simulates the node's checkpoint of log start offsets that fall inside a segment.
     const files = new PartitionDirectory(storage, 't-0', undefined, (offset, [first]) => {
       const isInside = first !== undefined && first.baseOffset < offset;
       storage.replace(startName, Buffer.from(String(isInside ? offset : 0)));
@@ -96,7 +96,7 @@ class History {
         log.epochs.assign(this.#epoch, log.logEndOffset);
         break;
       case 'truncate': {
-        // A follower may cut anywhere; a batch goes wholly or stays.
+        // A follower can truncate at any batch boundary.
         const retained = allBatches(log).map((batch) => readBaseOffset(batch, 0));
         log.truncateTo(retained[operation.where % (retained.length + 1)] ?? log.logEndOffset);
         this.#epoch += 1;
@@ -150,8 +150,8 @@ function isContiguousSlice(part: readonly string[], whole: readonly string[]): b
   return first >= 0 && part.every((batch, index) => whole[first + index] === batch);
 }
 
-describe('Recovery of a log', () => {
-  it('gives, after a crash at any moment of any history, the log before or after the step, or one between them', () => {
+describe('recoverLog', () => {
+  it('recovers the state before, during or after the interrupted step, for a crash at any point', () => {
     fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), fc.nat(), (steps, seed) => {
         const history = new History();
@@ -165,7 +165,7 @@ describe('Recovery of a log', () => {
     );
   });
 
-  describe('with damage', () => {
+  describe('with damaged files', () => {
     const history = new History();
     for (let round = 0; round < 3; round++) history.run([{ kind: 'append', sizes: [101, 101, 101] }]);
     const whole = readContents(history.log);
@@ -173,8 +173,8 @@ describe('Recovery of a log', () => {
     const [first = '', second = ''] = names;
 
     /**
-     * What is left of the log when `harm` was done to its files, and copies of other nodes are as they were
-     * or have harm of their own.
+     * Recovers the log after applying `damage` to its files. Each item of `copies` is the damage to one copy
+     * on another node.
      */
     const recovered = (damage: Damage, ...copies: readonly Damage[]) => {
       const files = applyDamage(history.storage.files(), damage);
@@ -188,7 +188,7 @@ describe('Recovery of a log', () => {
       return { ...log, contents, survivesCrashes: checkCrashSafety };
     };
 
-    it('loses the batch whose bytes were changed, and nothing behind it', () => {
+    it('loses only the corrupt batch, and keeps the batches after it', () => {
       const { contents, repairs, survivesCrashes: checkCrashSafety } = recovered(flipBit(second, 70));
       checkCrashSafety();
       const lost = whole.batches.filter((batch) => !contents.batches.includes(batch));
@@ -198,7 +198,7 @@ describe('Recovery of a log', () => {
       assert.deepEqual(repairs, { repairedCount: 0, lostRanges: [[from, from + 2]] });
     });
 
-    it('loses no other batch, whichever byte it is', () => {
+    it('loses at most one batch, whichever byte is corrupt', () => {
       const size = history.storage.files().get(second)?.bytes.length ?? 0;
       for (let position = 0; position < size; position++) {
         const damage = flipBit(second, position, 1 << (position % 8));
@@ -213,11 +213,11 @@ describe('Recovery of a log', () => {
       }
     });
 
-    it('loses nothing by a flipped bit in what says where a batch belongs and how long it is', () => {
+    it('loses nothing after a bit flip in the header fields before the CRC', () => {
       for (const name of names.slice(0, -1)) {
         const { bytes = Buffer.alloc(0) } = history.storage.files().get(name) ?? {};
         for (const batch of batchPositions(bytes)) {
-          // All that stands before the checksum.
+          // All bytes before the CRC.
           for (let position = 0; position < 17; position++) {
             const { contents, repairs } = recovered(flipBit(name, batch + position, 1 << (position % 8)));
             assert.deepEqual(contents, whole, `byte ${position} of the batch at ${batch} of ${name}`);
@@ -227,7 +227,7 @@ describe('Recovery of a log', () => {
       }
     });
 
-    it('takes from the copies what any of them has, whatever is missing here', () => {
+    it('restores missing batches from any copy that has them', () => {
       const damages = [
         flipBit(first, 100),
         truncateTo(second, 100),
@@ -244,13 +244,13 @@ describe('Recovery of a log', () => {
         assert.deepEqual(contents, whole);
         checkCrashSafety();
       }
-      // Each copy is damaged elsewhere.
+      // Each copy is damaged in a different segment.
       const [firstDamage, secondDamage] = [flipBit(first, 100), flipBit(second, 100)];
       assert.deepEqual(recovered(firstDamage, secondDamage).contents, whole);
       assert.deepEqual(recovered(secondDamage, firstDamage).contents, whole);
     });
 
-    it('believes batches, and no checkpoint that contradicts them', () => {
+    it('trusts the batches over a conflicting epoch checkpoint', () => {
       for (const text of ['', '0\n1\n7 0\n', '0\n1\n0 5\n', '0\n2\n0 0\n1 2\n'])
         assert.deepEqual(
           recovered(write(`t-0/${epochCheckpointName}`, text)).contents.batches,
@@ -259,7 +259,7 @@ describe('Recovery of a log', () => {
     });
   });
 
-  it('finds where a file was torn, wherever that is, whose whole copy it shares memory with', () => {
+  it('detects a torn write at any position, even if the file shares memory with an intact copy', () => {
     const history = new History();
     history.run([{ kind: 'append', sizes: [50, 50] }]);
     const [name = ''] = [...history.storage.files().keys()].filter((path) => path.endsWith('.log'));
@@ -275,13 +275,13 @@ describe('Recovery of a log', () => {
     }
   });
 
-  it('begins where it ends when all of its segments are gone: it has nothing of what others still have before', () => {
+  it('starts empty at the checkpointed start offset if all segments are missing', () => {
     const storage = new RecordedStorage().withPrefix('');
     const actual = recoverLog('t-0', new Map(), storage, { checkpointedStart: 150 });
     assert.deepEqual([actual.logStartOffset, actual.logEndOffset], [150, 150]);
   });
 
-  it('goes on where its records end when its start lies behind that: others may have what is missing', () => {
+  it('ignores a checkpointed start offset beyond the log end, because other replicas may have the missing records', () => {
     const history = new History();
     history.run([{ kind: 'append', sizes: [51] }]);
     const files = filesUnder(history.storage.files(), 't-0/');
@@ -289,7 +289,7 @@ describe('Recovery of a log', () => {
     assert.deepEqual([actual.logStartOffset, actual.logEndOffset], [0, 2]);
   });
 
-  it('knows by the segment before that the epoch of a batch is damaged', () => {
+  it('detects a corrupt batch epoch from the previous segment', () => {
     const history = new History();
     history.run([
       { kind: 'newEpoch', where: 1 },
@@ -302,7 +302,7 @@ describe('Recovery of a log', () => {
     assert.deepEqual(readContents(open(recover(files, new RecordedStorage()))), readContents(history.log));
   });
 
-  it('knows the epoch of a damaged batch that the log begins inside of', () => {
+  it('recovers the corrupt epoch of the batch that contains the log start offset', () => {
     const history = new History();
     history.run([
       { kind: 'newEpoch', where: 0 },
@@ -315,7 +315,7 @@ describe('Recovery of a log', () => {
     assert.deepEqual(recover(files, new RecordedStorage()).epochs, [{ epoch: 1, startOffset: 1 }]);
   });
 
-  it('takes from the copies the batch that it begins inside of', () => {
+  it('restores the batch that contains the log start offset from a copy', () => {
     const history = new History();
     history.run([{ kind: 'append', sizes: [51, 251, 251] }]);
     history.log.advanceLogStartOffset(1);
@@ -328,7 +328,7 @@ describe('Recovery of a log', () => {
     assert.equal(actual.logStartOffset, 1);
   });
 
-  it('keeps the first batch of an epoch when the one behind it claims its offset', () => {
+  it('keeps the first batch of an epoch if the next batch has the same, corrupt offset', () => {
     const history = new History();
     history.run([
       { kind: 'append', sizes: [50, 50] },
@@ -344,7 +344,7 @@ describe('Recovery of a log', () => {
     assert.deepEqual(readContents(open(recover(files, new RecordedStorage()))), readContents(history.log));
   });
 
-  it('begins inside the first batch that a replica was given, where what came before was deleted', () => {
+  it('preserves a log start offset inside the first batch that a follower received', () => {
     const leader = new History();
     leader.run([{ kind: 'append', sizes: [51] }]);
     const { log, storage } = new History();
@@ -354,7 +354,7 @@ describe('Recovery of a log', () => {
     assert.equal(recover(storage.files(), new RecordedStorage()).logStartOffset, 1);
   });
 
-  it('hides no message because of a start that the checkpoint of epochs does not know', () => {
+  it('does not hide messages because of a start offset that conflicts with the epoch checkpoint', () => {
     const history = new History();
     history.run([{ kind: 'append', sizes: [51, 51] }]);
     history.log.advanceLogStartOffset(1);
@@ -367,7 +367,7 @@ describe('Recovery of a log', () => {
     assert.equal(recoverStartOffset(1, withoutEpochs), 1);
   });
 
-  it('writes down that an epoch is gone whose records were torn off: records of an older one come in their place', () => {
+  it('removes an epoch from the checkpoint if its records were torn off, because records of an older epoch may replace them', () => {
     const history = new History();
     history.run([
       { kind: 'append', sizes: [50] },
@@ -388,7 +388,7 @@ describe('Recovery of a log', () => {
   });
 });
 
-/** Something happens to the files of a node while nobody runs. */
+/** A change to the files of a node while it is stopped. */
 type Damage = (files: Map<string, StoredFile>) => void;
 
 const noDamage: Damage = () => {};
@@ -420,7 +420,7 @@ function applyDamage(files: StoredFiles, damage: Damage): StoredFiles {
   return changed;
 }
 
-/** After `count` operations and `torn` bytes of the next. */
+/** Checks recovery from a crash after `count` operations and `tornBytes` bytes of the next operation. */
 function checkCrash(history: History, count: number, tornBytes: number): void {
   const files = history.storage.files(count, tornBytes);
   const repairs = new RecordedStorage(files);
@@ -450,7 +450,7 @@ function checkCrash(history: History, count: number, tornBytes: number): void {
   checkRepairs(repairs, actual);
 }
 
-/** Whoever crashes again while the files are repaired finds the same. */
+/** Checks that a second crash at any point during the repair leads to the same contents. */
 function checkRepairs(repairs: RecordedStorage, actual: LogContents, copies?: LogCopies): void {
   for (let count = 0; count <= repairs.length; count++) {
     const again = recover(repairs.files(count), new RecordedStorage(), copies);

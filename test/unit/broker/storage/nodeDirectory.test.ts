@@ -3,7 +3,7 @@ import { NodeDirectory } from '../../../../src/broker/storage/nodeDirectory.ts';
 import { StorageQueue } from '../../../../src/broker/storage/storageQueue.ts';
 
 describe('NodeDirectory', () => {
-  it('vouches for the logs once they are on the disk, and no more before anything is added to them', () => {
+  it('writes the clean shutdown file after syncing the logs, and removes it before the next append', () => {
     const queue = new StorageQueue();
     const storage = queue.forDirectory('n');
     const directory = new NodeDirectory(storage, [1]);

@@ -12,8 +12,8 @@ import {
   writeQuorumState,
 } from '../../../../src/broker/storage/nodeFiles.ts';
 
-describe('The files of a node', () => {
-  it('say in meta.properties whose they are, as Kafka writes and reads it', () => {
+describe('node files', () => {
+  it("reads and writes meta.properties in Kafka's format", () => {
     const properties = {
       clusterId: 'MkU3OEVBNTcwNTJENDM2Qg',
       nodeId: 3,
@@ -33,7 +33,7 @@ describe('The files of a node', () => {
     assert.equal(readMetaProperties(Buffer.from('version=0\nbroker.id=1\n')), undefined);
   });
 
-  it('say in partition.metadata which topic they belong to', () => {
+  it('stores the topic ID in partition.metadata', () => {
     const bytes = writePartitionMetadata('KhO9arq8kuLj1Hsp48vkng');
     assert.equal(bytes.toString(), 'version: 0\ntopic_id: KhO9arq8kuLj1Hsp48vkng\n');
     assert.equal(readPartitionMetadata(bytes), 'KhO9arq8kuLj1Hsp48vkng');
@@ -41,14 +41,14 @@ describe('The files of a node', () => {
     assert.equal(readPartitionMetadata(Buffer.from('version: 9\ntopic_id: x\n')), undefined);
   });
 
-  it('say in .kafka_cleanshutdown which start ended as it should', () => {
+  it('stores the broker epoch in .kafka_cleanshutdown', () => {
     assert.equal(writeCleanShutdown(17).toString(), '{"version":0,"brokerEpoch":17}');
     assert.equal(readCleanShutdown(writeCleanShutdown(17)), 17);
     for (const bytes of [undefined, Buffer.from(''), Buffer.from('{"version":0}')])
       assert.equal(readCleanShutdown(bytes), undefined);
   });
 
-  it('name snapshots by where they end', () => {
+  it('names snapshots by end offset and epoch', () => {
     assert.equal(snapshotName({ offset: 1234, epoch: 5 }), '00000000000000001234-0000000005.checkpoint');
     assert.deepEqual(parseSnapshotName('00000000000000001234-0000000005.checkpoint'), {
       offset: 1234,
@@ -57,7 +57,7 @@ describe('The files of a node', () => {
     assert.equal(parseSnapshotName('00000000000000001234.log'), undefined);
   });
 
-  it('hold the vote in quorum-state, version 0', () => {
+  it('stores the vote in quorum-state, version 0', () => {
     const bytes = writeQuorumState({ epoch: 4, votedId: 2, leaderId: -1 }, [1, 2]);
     assert.equal(
       bytes.toString(),

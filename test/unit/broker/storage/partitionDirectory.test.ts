@@ -9,7 +9,7 @@ import { allBatches, append, createBatch } from '../log/batches.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
 
 describe('PartitionDirectory', () => {
-  it('has the indexes of a segment when the next one begins', () => {
+  it('writes the indexes of a segment when it is rolled', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
@@ -23,7 +23,7 @@ describe('PartitionDirectory', () => {
     ]);
   });
 
-  it('holds each record that compaction keeps, at whatever moment of a replacement it is found', () => {
+  it('keeps every retained record after a crash at any point of a segment replacement', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 100 }, files });
@@ -50,7 +50,7 @@ describe('PartitionDirectory', () => {
     assert.deepEqual(names.sort(), ['00000000000000000000.log', '00000000000000000003.log']);
   });
 
-  it('never tells of a record that compaction has removed as of a lost one', () => {
+  it('never reports a record that compaction removed as lost', () => {
     const storage = new RecordedStorage();
     const files = new PartitionDirectory(storage.withPrefix(''), 't-0', undefined, () => {});
     const log = new Log({ configs: { ...defaultLogConfig, segmentBytes: 150 }, files });

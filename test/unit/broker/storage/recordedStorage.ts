@@ -1,6 +1,6 @@
 /**
- * A storage that keeps the order it was given, so that a test can ask what files a crash at any moment would
- * have left.
+ * A storage that records operations in order, so that a test can get the files that a crash at any point
+ * would leave.
  */
 import type { Storage, StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 
@@ -10,22 +10,25 @@ export class RecordedStorage {
   readonly #operations: { readonly perform: Operation; readonly size: number }[] = [];
   readonly #initialFiles: StoredFiles;
 
-  /** @param before what the files were when the process started */
+  /** @param before The files at the start of the process. */
   constructor(before: StoredFiles = new Map()) {
     this.#initialFiles = before;
   }
 
-  /** How many operations there were. */
+  /** The number of recorded operations. */
   get length(): number {
     return this.#operations.length;
   }
 
-  /** Bytes of an operation that may be torn, 0 for the others. */
+  /** Returns the byte count of an append, which can be torn, or 0 for other operations. */
   operationSize(index: number): number {
     return this.#operations[index]?.size ?? 0;
   }
 
-  /** What one node writes to, its paths behind a prefix: all nodes share one order. */
+  /**
+   * Returns the storage of one node, with `prefix` added to its paths. All nodes share one order of
+   * operations.
+   */
   withPrefix(prefix: string): Storage {
     return {
       append: (path, bytes) => {
@@ -55,15 +58,12 @@ export class RecordedStorage {
             files.set(prefix + to + name.slice(prefix.length + from.length), bytes);
           }
         }),
-      // A process that crashes loses nothing that it has written.
+      // A process crash does not lose written data, so there is nothing to sync.
       sync: () => {},
     };
   }
 
-  /**
-   * The files after the first `count` operations.
-   * @param tornBytes what of one further operation, an append, got through
-   */
+  /** Returns the files after the first `count` operations and `tornBytes` bytes of the next append. */
   files(count = this.length, tornBytes = 0): StoredFiles {
     const files = new Map([...this.#initialFiles].map(([path, { bytes }]) => [path, bytes]));
     for (const { perform } of this.#operations.slice(0, count)) perform(files, Number.POSITIVE_INFINITY);
@@ -76,7 +76,7 @@ export class RecordedStorage {
   }
 }
 
-/** Those below a directory, by their names in it. */
+/** Returns the files in a directory, keyed by relative path. */
 export function filesUnder(files: StoredFiles, prefix: string): StoredFiles {
   return new Map(
     [...files]

@@ -8,22 +8,22 @@ import { readBatchSize, readLastOffset } from '../../../../src/protocol/recordBa
 import { encodeBatch } from '../../../../src/protocol/records.ts';
 import { append, createLog, noon } from '../log/batches.ts';
 
-/** A batch of one record at a time of its own. */
+/** Creates a batch with one record of the given timestamp and size. */
 function batchAt(timestamp: number, size: number): Buffer {
   return encodeBatch({ records: [{ key: null, value: Buffer.alloc(size), timestamp }] });
 }
 
 const emptyFile = { bytes: Buffer.alloc(0), modified: 0 };
 
-describe('Files of a segment', () => {
-  it('are named by the base offset', () => {
+describe('segment files', () => {
+  it('names files by base offset', () => {
     assert.equal(segmentName(12_345), '00000000000000012345');
     const names = ['00000000000000012345.log', 'leader-epoch-checkpoint', '00000000000000000007.log'];
     const files = [...names, '00000000000000000009.index'].map((name) => [name, emptyFile] as const);
     assert.deepEqual(listBaseOffsets(new Map(files)), [7, 12_345]);
   });
 
-  it('are indexed every 4 KB by the last offset of a batch, and by the newest time so far', () => {
+  it('indexes the last offset of a batch and the maximum timestamp every 4 KB', () => {
     const log = createLog();
     append(
       log,

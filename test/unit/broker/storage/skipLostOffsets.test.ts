@@ -1,6 +1,6 @@
 /**
- * What stood at the end of a log is gone from every broker: that is told, and no later message gets its
- * offset, or a group that has read it would pass over the later one.
+ * Tests recovery when the end of a log is lost on all brokers. The loss is reported and the offsets are not
+ * reused, because a group that has consumed them would skip the new messages.
  */
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
@@ -10,8 +10,8 @@ import { RecordedStorage } from './recordedStorage.ts';
 import { nodes, produce, readOffsets, recoverTestDisks, startOnDisks, waitForLeader } from './storedNodes.ts';
 
 /**
- * Three messages of the same size in each topic, and then something else: time in which it is written down
- * that they are committed.
+ * Produces three messages of equal size to each topic, then runs `finalAction`. By default, it waits until
+ * the high watermarks are checkpointed.
  */
 function createFiles(finalAction: (test: TestCluster) => void = (test) => test.advance(6_000)): StoredFiles {
   const storage = new RecordedStorage();
@@ -23,7 +23,7 @@ function createFiles(finalAction: (test: TestCluster) => void = (test) => test.a
   return storage.files();
 }
 
-/** The logs of user topics are changed on every broker. */
+/** Applies a change to the logs of the user topics on every broker. */
 function modifyLogs(files: StoredFiles, change: (bytes: Buffer) => Buffer): StoredFiles {
   const changed = ([path, file]: [string, StoredFile]): [string, StoredFile] =>
     /(orders|single)-0\/\d+\.log$/.test(path) ? [path, { ...file, bytes: change(file.bytes) }] : [path, file];
@@ -34,7 +34,7 @@ function dropLastMessage(bytes: Buffer): Buffer {
   return bytes.subarray(0, (bytes.length / 3) * 2);
 }
 
-describe('The end of a log that is gone from every broker', () => {
+describe('a log end that is lost on all brokers', () => {
   const losses: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
     'is damaged': (bytes) => {
       const copy = Buffer.from(bytes);
@@ -45,7 +45,7 @@ describe('The end of a log that is gone from every broker', () => {
     'was truncated inside a message': (bytes) => bytes.subarray(0, bytes.length - 1),
   };
   for (const [loss, damage] of Object.entries(losses)) {
-    it(`is told, keeps its offsets, and leaves what stands before when it ${loss}`, () => {
+    it(`reports the loss, skips the lost offsets and keeps earlier messages if the end ${loss}`, () => {
       const reports: string[] = [];
       let files = modifyLogs(createFiles(), damage);
       const expected = [0, 1];
@@ -67,7 +67,7 @@ describe('The end of a log that is gone from every broker', () => {
     });
   }
 
-  it('keeps its offsets when nothing is left of the log', () => {
+  it('skips the lost offsets if the whole log is missing', () => {
     const files = new Map([...createFiles()].filter(([path]) => !/(orders|single)-0\//.test(path)));
     const reports: string[] = [];
     const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 2);
@@ -78,7 +78,7 @@ describe('The end of a log that is gone from every broker', () => {
     assert.match(reports.join(), /orders-0: the last 3 messages were lost .*single-0: the last 3 messages/);
   });
 
-  it('keeps its offsets when messages were deleted right before a power cut, and nothing is told', () => {
+  it('skips the offsets without a report if messages were deleted just before a power failure', () => {
     const files = createFiles((test) => {
       for (const topic of ['orders', 'single']) {
         for (const value of ['d', 'e']) produce(test, topic, value);
@@ -98,7 +98,7 @@ describe('The end of a log that is gone from every broker', () => {
     assert.deepEqual(reports, []);
   });
 
-  it('is told of a damaged message also when nothing was written down since', () => {
+  it('reports a corrupt last message even if the high watermark was not checkpointed', () => {
     const files = modifyLogs(
       createFiles(() => {}),
       losses['is damaged'] ?? dropLastMessage,
@@ -113,15 +113,15 @@ describe('The end of a log that is gone from every broker', () => {
     );
   });
 
-  it('is not taken for that of a deleted topic that had the same name', () => {
+  it('ignores the checkpoint of a deleted topic with the same name', () => {
     assertNoOffsetsSkipped(withCheckpoint(createFiles(), 9, 'before the topics were created'));
   });
 
-  it('is not where only a damaged checkpoint can have it', () => {
+  it('ignores an implausible offset in a corrupt checkpoint', () => {
     assertNoOffsetsSkipped(withCheckpoint(createFiles(), 9_000_000_000, 'later'));
   });
 
-  it('is not where only one of several brokers has it', () => {
+  it('ignores an offset that is in the checkpoint of only one of several brokers', () => {
     const files = new Map(createFiles());
     const path = 'node-1/replication-offset-checkpoint';
     const text = files.get(path)?.bytes.toString() ?? '';
@@ -131,7 +131,7 @@ describe('The end of a log that is gone from every broker', () => {
   });
 });
 
-/** Says of both topics, on every broker, how far they are committed. */
+/** Writes a high watermark checkpoint for both topics on every broker. */
 function withCheckpoint(
   original: StoredFiles,
   offset: number,

@@ -5,7 +5,7 @@ import {
   type StorageStep,
 } from '../../../../src/broker/storage/storageQueue.ts';
 
-/** Steps in few words: lanes apart by `|`. */
+/** Formats each step as a string, with its lanes separated by `|`. */
 function formatSteps(steps: readonly StorageStep[]): string[] {
   return steps.map((step) => step.map((lane) => lane.map(formatOperation).join(', ')).join(' | '));
 }
@@ -16,7 +16,7 @@ function formatOperation(operation: FileOperation): string {
 }
 
 describe('StorageQueue', () => {
-  it("gathers what happens in the directories of users' topics, those of all nodes together", () => {
+  it('combines operations on user topics from all nodes into one step', () => {
     const queue = new StorageQueue();
     const [node1, node2] = [queue.forDirectory('node-1'), queue.forDirectory('node-2')];
     for (const letter of ['a', 'b']) {
@@ -33,7 +33,7 @@ describe('StorageQueue', () => {
     assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.position], [true, 0, 6]);
   });
 
-  it('takes nothing past what gives it its meaning', () => {
+  it('never reorders an operation across one that it depends on', () => {
     const queue = new StorageQueue();
     const storage = queue.forDirectory('n');
     const append = (path: string, letter: string): void => storage.append(path, Buffer.from(letter));
@@ -62,7 +62,7 @@ describe('StorageQueue', () => {
     ]);
   });
 
-  it('adds nothing to what has been taken', () => {
+  it('does not add operations to steps that were already taken', () => {
     const queue = new StorageQueue();
     const storage = queue.forDirectory('n');
     storage.append('t-0/0.log', Buffer.from('a'));

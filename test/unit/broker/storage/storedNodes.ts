@@ -1,4 +1,6 @@
-/** Whole clusters on recorded files: what a process leaves is what the next one starts from. */
+/**
+ * Helpers that run clusters on recorded storage, so that each run starts from the files of the previous one.
+ */
 import type { Disk } from '../../../../src/broker/disk.ts';
 import { recoverDisks } from '../../../../src/broker/storage/diskRecovery.ts';
 import type { StoredFiles } from '../../../../src/broker/storage/storage.ts';
@@ -12,7 +14,7 @@ import { filesUnder, type RecordedStorage } from './recordedStorage.ts';
 export const nodes = [1, 2, 3];
 export const clusterId = 'Mk3OEYBSD34fcwNTJENDM2Qk';
 
-/** The disks of a whole process, which writes in one order; or of those of its nodes that start. */
+/** Recovers the disks of the starting nodes. They share one storage, like the nodes of one process. */
 export function recoverTestDisks(
   storage: RecordedStorage,
   files: StoredFiles,
@@ -34,7 +36,7 @@ export function recoverTestDisks(
   );
 }
 
-/** A cluster on such disks, all its nodes started. */
+/** Starts a cluster with all nodes on the given disks. */
 export function startOnDisks(disks: ReadonlyMap<number, Disk>, seed: number): TestCluster {
   const configs = { 'metadata.log.max.record.bytes.between.snapshots': '1000' };
   return TestCluster.started({ seed, configs, openDisk: (nodeId) => disks.get(nodeId) as Disk });
@@ -46,11 +48,14 @@ export function waitForLeader(test: TestCluster, topic: string): number {
   return leader();
 }
 
-/** The leader's records once it knows them to be committed, as `offset:value`. */
+/** Waits until all of the leader's records are committed, and returns them as `offset:value`. */
 function readCommittedRecords(test: TestCluster, topic: string): readonly string[] {
   const leader = waitForLeader(test, topic);
   const { log } = test.replica(leader, topic);
-  test.until('all is committed', () => test.replica(leader, topic).highWatermark === log.logEndOffset);
+  test.until(
+    'all records are committed',
+    () => test.replica(leader, topic).highWatermark === log.logEndOffset,
+  );
   return formatRecords(allBatches(log).filter((batch) => !isControl(batch, 0)));
 }
 
@@ -62,7 +67,7 @@ export function readOffsets(test: TestCluster, topic: string): number[] {
   return readCommittedRecords(test, topic).map((text) => Number.parseInt(text, 10));
 }
 
-/** A message that the leader acknowledges once all in sync have it. */
+/** Produces a message with acks=all, and asserts that it succeeds. */
 export function produce(test: TestCluster, topic: string, value: string): void {
   assertError(test.produce(waitForLeader(test, topic), topic, [value])?.errorCode, 'NONE');
 }
