@@ -1,7 +1,13 @@
 /** Tests the fetch requests of a follower, and how it handles responses, including stale ones. */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
-import { leaderBatches, requestedPartition, respond, singleLeaderBatch, TestFollower } from './follower.ts';
+import {
+  leaderBatches,
+  requestedPartition,
+  respond,
+  singleLeaderBatch,
+  TestFollower,
+} from './testFollower.ts';
 
 describe('ReplicaFetcher', () => {
   it('fetches from its log end offset, with its last fetched epoch and the current leader epoch', () => {

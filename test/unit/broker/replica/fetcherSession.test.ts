@@ -11,7 +11,7 @@ import {
   respondWithPartitions,
   TestFollower,
   topic,
-} from './follower.ts';
+} from './testFollower.ts';
 
 const sessionId = 9;
 

@@ -6,7 +6,7 @@ import { LogCleaner } from '../../../../src/broker/replica/logCleaner.ts';
 import { Partition } from '../../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import { appendKeyed, compactedLog, keyedBatch, readKeyedRecords } from '../log/compactionHelpers.ts';
-import { topic } from './follower.ts';
+import { topic } from './testFollower.ts';
 
 const backoffMs = 1000;
 
