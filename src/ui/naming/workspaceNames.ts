@@ -8,7 +8,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
-import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
+import type { FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
 import { type NameEvaluation, NameLinter } from '../../naming/nameLinter.ts';
 import { ServiceResolver } from '../../naming/services.ts';
 import { type TopicLocation, topicLocations } from '../../naming/topicMap.ts';
