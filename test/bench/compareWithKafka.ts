@@ -29,7 +29,13 @@ const payloads = [
   { label: '10 KB', bytes: 10_000, messages: 20_000 },
 ];
 /** Sets `linger.ms` to 0, because the default of 5 ms would hide the latency of the brokers. */
-const latencyOptions = { pace: 500, messages: 3_000, warmUp: 500, bytes: 1_000, linger: 0 };
+const latencyOptions = {
+  messagesPerSecond: 500,
+  messages: 3_000,
+  warmUpMessages: 500,
+  bytes: 1_000,
+  lingerMs: 0,
+};
 /** The JVM flags of `kafka-server-start.sh`. */
 const javaFlags = [
   ...['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
@@ -61,14 +67,14 @@ async function start(): Promise<readonly [MeasuredCluster, MeasuredCluster]> {
   for (let remaining = startCount; ; remaining -= 1) {
     const startMs = performance.now();
     const { ready: servers, processIds, end } = await startEddy();
-    const eddy = { servers, processIds, end, figures: samples[0] };
+    const eddy = { servers, processIds, end, samples: samples[0] };
     addSample(eddy, 'start', performance.now() - startMs);
     const apache = await startApacheKafka({ javaFlags, settings });
     const kafka = {
       servers: apache.bootstrapServers,
       processIds: apache.processIds,
       end: apache.stop,
-      figures: samples[1],
+      samples: samples[1],
     };
     addSample(kafka, 'start', apache.startedInMs);
     if (remaining === 1) return [eddy, kafka];
@@ -118,7 +124,7 @@ async function deleteTopic({ servers }: MeasuredCluster, name: string): Promise<
   });
 }
 
-function addSample({ samples }: Pick<MeasuredCluster, 'figures'>, row: string, value: number): void {
+function addSample({ samples }: Pick<MeasuredCluster, 'samples'>, row: string, value: number): void {
   samples.set(row, [...(samples.get(row) ?? []), value]);
 }
 
