@@ -141,19 +141,31 @@ function print(): void {
   );
   const rate = (value: number): string => `${Math.round(value).toLocaleString('en')}/s`;
   const microseconds = (seconds: number): string => `${(seconds * 1e6).toFixed(1)} µs`;
-  for (const { label } of payloads) printRow(`messages of ${label} produced`, `produce ${label}`, rate, 1);
-  for (const { label } of payloads) printRow(`messages of ${label} consumed`, `consume ${label}`, rate, 1);
+  for (const { label } of payloads)
+    printComparison(`messages of ${label} produced`, `produce ${label}`, rate, 1);
+  for (const { label } of payloads)
+    printComparison(`messages of ${label} consumed`, `consume ${label}`, rate, 1);
   for (const kind of ['produce', 'consume'])
     for (const { label } of payloads)
-      printRow(`CPU time to ${kind} a message of ${label}`, `cpu of ${kind} ${label}`, microseconds, -1);
-  printRow('latency at 500 messages per second, average', 'latency', milliseconds, -1);
-  printRow('latency at 500 messages per second, 99th percentile', 'p99', milliseconds, -1);
-  printRow('peak memory', 'memory', mebibytes, -1);
-  printRow('startup until all brokers are ready', 'start', milliseconds, -1);
+      printComparison(
+        `CPU time to ${kind} a message of ${label}`,
+        `cpu of ${kind} ${label}`,
+        microseconds,
+        -1,
+      );
+  printComparison('latency at 500 messages per second, average', 'latency', milliseconds, -1);
+  printComparison('latency at 500 messages per second, 99th percentile', 'p99', milliseconds, -1);
+  printComparison('peak memory', 'memory', mebibytes, -1);
+  printComparison('startup until all brokers are ready', 'start', milliseconds, -1);
 }
 
 /** @param direction 1 if a higher value is better, -1 if a lower value is better */
-function printRow(label: string, row: string, unit: (value: number) => string, direction: 1 | -1): void {
+function printComparison(
+  label: string,
+  row: string,
+  unit: (value: number) => string,
+  direction: 1 | -1,
+): void {
   const [eddy, kafka] = clusters.map(({ samples }) => median(samples.get(row) ?? [])) as [number, number];
   say(label, unit(eddy), unit(kafka), `${((eddy / kafka) ** direction).toFixed(1)} times`);
 }
