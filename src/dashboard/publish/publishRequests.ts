@@ -80,7 +80,7 @@ export type PublishRequest = Infer<typeof publishRequest>;
 export const publishRequest = z.discriminatedUnion('type', [
   // The host responds with `facts`.
   request('inspect', { topic: resourceName, key, keyFormat: format }),
-  // The host responds with `schemaFacts`.
+  // The host responds with `getSchemaStatus`.
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
   request('publish', send),
