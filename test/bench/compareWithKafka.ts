@@ -10,7 +10,7 @@ import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { PerformanceTools } from './performanceTools.ts';
 import { cpuSeconds, peakResidentBytes, startEddy } from './processes.ts';
 import { requestOnce } from './rawConnection.ts';
-import { mebibytes, median, milliseconds, printHeading, say } from './resultTable.ts';
+import { mebibytes, median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 interface MeasuredCluster {
   /** `host:port,…` */
@@ -167,5 +167,5 @@ function printComparison(
   direction: 1 | -1,
 ): void {
   const [eddy, kafka] = clusters.map(({ samples }) => median(samples.get(row) ?? [])) as [number, number];
-  say(label, unit(eddy), unit(kafka), `${((eddy / kafka) ** direction).toFixed(1)} times`);
+  printRow(label, unit(eddy), unit(kafka), `${((eddy / kafka) ** direction).toFixed(1)} times`);
 }

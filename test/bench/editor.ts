@@ -9,7 +9,7 @@ import { Worker } from 'node:worker_threads';
 import kafkajs from 'kafkajs';
 import { packageExtension } from '../../scripts/package.ts';
 import type { ControlEvent, ControlRequest } from '../../src/server/control.ts';
-import { mebibyte, mebibytes, milliseconds, printHeading, say } from './resultTable.ts';
+import { mebibyte, mebibytes, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const payloadBytes = 100 * mebibyte;
 const batchBytes = 64 * 1024;
@@ -50,14 +50,14 @@ class Cluster {
 }
 
 printHeading('In the editor');
-say('VSIX', `${(statSync(await packageExtension()).size / 1024).toFixed(0)} KB`);
+printRow('VSIX', `${(statSync(await packageExtension()).size / 1024).toFixed(0)} KB`);
 const residentBefore = process.memoryUsage().rss;
 const startMs = performance.now();
 const cluster = new Cluster();
 const brokers = await cluster.start();
-say('worker thread startup until three brokers are ready', milliseconds(performance.now() - startMs));
+printRow('worker thread startup until three brokers are ready', milliseconds(performance.now() - startMs));
 const idle = await cluster.request({ type: 'status' }, 'status');
-say('additional memory of the idle cluster', mebibytes(idle.memory.residentBytes - residentBefore));
+printRow('additional memory of the idle cluster', mebibytes(idle.memory.residentBytes - residentBefore));
 
 const kafka = new kafkajs.Kafka({ brokers: [...brokers], logLevel: kafkajs.logLevel.ERROR });
 const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
@@ -65,8 +65,8 @@ await producer.connect();
 await measureRate(1_000, 100);
 await fill();
 const full = await cluster.request({ type: 'status' }, 'status');
-say('log bytes, three replicas summed', mebibytes(full.memory.logBytes));
-say('memory, including the producer', mebibytes(full.memory.residentBytes));
+printRow('log bytes, three replicas summed', mebibytes(full.memory.logBytes));
+printRow('memory, including the producer', mebibytes(full.memory.residentBytes));
 await producer.disconnect();
 await cluster.close();
 
@@ -80,7 +80,7 @@ async function measureRate(perRequest: number, requests: number): Promise<void> 
   const startMs = performance.now();
   for (let sent = 0; sent < requests; sent += 1) await producer.send({ topic: 'bench', acks: -1, messages });
   const rate = (requests * perRequest) / ((performance.now() - startMs) / 1000);
-  say(
+  printRow(
     'KafkaJS, acks=all, RF 3, 100-byte messages, 1,000 per request',
     `${Math.round(rate).toLocaleString('en')} msg/s`,
   );

@@ -11,7 +11,7 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { requestOnce } from './rawConnection.ts';
-import { medianAndSpread, printHeading, say } from './resultTable.ts';
+import { medianAndSpread, printHeading, printRow } from './resultTable.ts';
 import { startInProcessCluster } from './startInProcessCluster.ts';
 
 /** The cluster under test: Eddy, or Apache Kafka for comparison. */
@@ -58,8 +58,8 @@ async function measureFailover(cluster: KillableCluster, runs: number): Promise<
     const hasNewController = async () => (await findController(addresses, controllerId)) !== undefined;
     controllerTimes.push(await timeToRecover(cluster, controllerId, hasNewController));
   }
-  say('leader killed, until the next record with acks=all', medianAndSpread(leaderTimes));
-  say('controller killed, until a new one is elected', medianAndSpread(controllerTimes));
+  printRow('leader killed, until the next record with acks=all', medianAndSpread(leaderTimes));
+  printRow('controller killed, until a new one is elected', medianAndSpread(controllerTimes));
 }
 
 /**

@@ -14,7 +14,7 @@ import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compileJava, javaFlags } from '../interop/javaPrograms.ts';
 import { startEddy, startServer } from './processes.ts';
 import { requestOnce } from './rawConnection.ts';
-import { median, milliseconds, printHeading, say } from './resultTable.ts';
+import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 interface Cluster {
   /** `host:port,…` */
@@ -51,7 +51,7 @@ for (let round = 0; round < rounds; round += 1) {
 }
 printHeading('Startup until the first acknowledged message', 'one cluster', 'four in parallel');
 for (const name of Object.keys(candidates))
-  say(name, formatMedian(singleSamples, name), formatMedian(parallelSamples, name));
+  printRow(name, formatMedian(singleSamples, name), formatMedian(parallelSamples, name));
 
 async function startEddyCluster(brokers: number): Promise<Cluster> {
   const { ready, end } = await startEddy(['--brokers', String(brokers)]);

@@ -6,7 +6,7 @@
 import { startEddy } from './processes.ts';
 import { replay } from './replay.ts';
 import { findLeaderPort, produceRequest, topic } from './requests.ts';
-import { median, milliseconds, printHeading, say } from './resultTable.ts';
+import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const batches = 200_000;
 const requestsInFlight = 64;
@@ -21,7 +21,7 @@ const pauses = eddy.printed
   .flatMap((line) => /([\d.]+) \/ [\d.]+ ms/.exec(line)?.[1] ?? []);
 const pausesMs = pauses.map(Number);
 printHeading('GC pauses with up to 200,000 live batches of 1 KB', 'longest', 'median', 'count');
-say(
+printRow(
   'three brokers',
   milliseconds(Math.max(...pausesMs)),
   milliseconds(median(pausesMs)),

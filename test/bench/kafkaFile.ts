@@ -8,7 +8,7 @@ import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
 import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shopData } from '../unit/kafkaFile/service/support.ts';
-import { median, milliseconds, printGrowthRow, printHeading, say } from './resultTable.ts';
+import { median, milliseconds, printGrowthRow, printHeading, printRow } from './resultTable.ts';
 
 const megabyte = 1_000_000;
 const smallBytes = megabyte / 2;
@@ -40,7 +40,7 @@ for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{
   const text = precedingText + typed;
   const run = () => getCompletions(getCursorContext(parseKafkaFile(text), text.length), shopData);
   const times = Array.from({ length: rounds }, () => measureCpuTime(run).milliseconds);
-  say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
+  printRow(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
 }
 
 printHeading('CPU time for .kafka files', '0.5 MB', '5 MB', 'growth');

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { generatedFolders, generateFolder } from './lintFolders.ts';
 import { measureLint, measureLongFiles } from './lintLongFiles.ts';
-import { mebibyte, mebibytes, median, milliseconds, printHeading, say } from './resultTable.ts';
+import { mebibyte, mebibytes, median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const rounds = 3;
 const cli = process.env.EDDY_CLI ?? join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
@@ -47,7 +47,7 @@ function measure(label: string, folder: string): void {
     const ripgrepColumns = hasRipgrep
       ? [milliseconds(searchMs), `${(timeMs / searchMs).toFixed(0)} times`]
       : ['not installed'];
-    say(
+    printRow(
       kind === 'first' ? label : '  again, with the cache',
       milliseconds(timeMs),
       memory,

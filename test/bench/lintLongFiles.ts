@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { say } from './resultTable.ts';
+import { printRow } from './resultTable.ts';
 
 interface LongFile {
   readonly description: string;
@@ -71,8 +71,8 @@ export function measureLongFiles(cli: string): void {
       if (empty === undefined || base === undefined || tenfold === undefined) continue;
       const formatUsage = ({ milliseconds, mebibytes }: ProcessUsage) =>
         `${Math.max(0, milliseconds - empty.milliseconds).toFixed(0)} ms, ${Math.max(0, mebibytes - empty.mebibytes).toFixed(0)} MiB`;
-      say(`lint of ${count.toLocaleString('en')} ${description}`, formatUsage(base));
-      say('  ten times as many', formatUsage(tenfold));
+      printRow(`lint of ${count.toLocaleString('en')} ${description}`, formatUsage(base));
+      printRow('  ten times as many', formatUsage(tenfold));
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });

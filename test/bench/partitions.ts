@@ -13,7 +13,7 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { connectRaw } from './rawConnection.ts';
-import { mebibyte, say } from './resultTable.ts';
+import { mebibyte, printRow } from './resultTable.ts';
 import { startInProcessCluster } from './startInProcessCluster.ts';
 
 type Measurements = Readonly<Record<string, number>>;
@@ -37,10 +37,10 @@ else {
   const results = new Map(
     ['partitions', 'topics'].map((scenario) => [scenario, sizes.map((count) => measure(scenario, count))]),
   );
-  say('', sizes.map((count) => count.toLocaleString('en').padStart(10)).join(''));
+  printRow('', sizes.map((count) => count.toLocaleString('en').padStart(10)).join(''));
   for (const [scenario, label, name, unit] of rows) {
     const cells = results.get(scenario)?.map((figure) => figure[name]?.toFixed(1).padStart(10)) ?? [];
-    say(label, `${cells.join('')} ${unit}`);
+    printRow(label, `${cells.join('')} ${unit}`);
   }
 }
 

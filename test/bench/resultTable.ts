@@ -13,7 +13,7 @@ export function printHeading(title: string, ...columns: readonly string[]): void
   process.stdout.write(`\n${formatLine(title, columns)}\n`);
 }
 
-export function say(label: string, ...cells: readonly string[]): void {
+export function printRow(label: string, ...cells: readonly string[]): void {
   process.stdout.write(`${formatLine(`  ${label}`, cells)}\n`);
 }
 
@@ -24,7 +24,7 @@ export function printGrowthRow(
   tenfold: number,
   unit: (value: number) => string = milliseconds,
 ): void {
-  say(label, unit(base), unit(tenfold), `${(tenfold / base).toFixed(1)} times`);
+  printRow(label, unit(base), unit(tenfold), `${(tenfold / base).toFixed(1)} times`);
 }
 
 export function milliseconds(value: number): string {

@@ -12,7 +12,7 @@ import { encodeBatch } from '../../src/protocol/records.ts';
 import { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
 import { requestOnce } from './rawConnection.ts';
-import { medianAndSpread, say } from './resultTable.ts';
+import { medianAndSpread, printRow } from './resultTable.ts';
 
 const runs = 3;
 const partitions = 4;
@@ -35,8 +35,8 @@ try {
       await restarted.server.close();
       await restarted.place?.close();
     }
-    say(`saving ${mebibytes} MB of messages in three replicas`, medianAndSpread(saving));
-    say('  startup with the saved messages', medianAndSpread(starting));
+    printRow(`saving ${mebibytes} MB of messages in three replicas`, medianAndSpread(saving));
+    printRow('  startup with the saved messages', medianAndSpread(starting));
   }
 } finally {
   rmSync(directory, { recursive: true });

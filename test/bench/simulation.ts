@@ -3,7 +3,7 @@
  * on one core.
  */
 import { simulate } from '../simulation/clusterSimulator.ts';
-import { printHeading, say } from './resultTable.ts';
+import { printHeading, printRow } from './resultTable.ts';
 
 const seeds = 6;
 const durationMs = 20_000;
@@ -12,4 +12,4 @@ const startMs = performance.now();
 for (let seed = 1; seed <= seeds; seed += 1) simulate({ seed, durationMs });
 const elapsedMs = performance.now() - startMs;
 printHeading('Simulation');
-say('simulated seconds per second, on one core', ((seeds * durationMs) / elapsedMs).toFixed(0));
+printRow('simulated seconds per second, on one core', ((seeds * durationMs) / elapsedMs).toFixed(0));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { cpuSeconds, startEddy, startProcess } from './processes.ts';
 import { replay } from './replay.ts';
 import { fetchRequest, findLeaderPort, produceRequest, topic } from './requests.ts';
-import { median, printHeading, say } from './resultTable.ts';
+import { median, printHeading, printRow } from './resultTable.ts';
 
 const rounds = 5;
 const kibibyte = 1_024;
@@ -67,7 +67,7 @@ async function compare({ label, frame, responseBytes, requests }: (typeof cases)
     costs.socket.push(socketSeconds);
   }
   const [eddySeconds, socketSeconds] = [median(costs.eddy), median(costs.socket)];
-  say(
+  printRow(
     label,
     microseconds(eddySeconds),
     microseconds(socketSeconds),

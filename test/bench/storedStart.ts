@@ -10,7 +10,7 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { requestOnce } from './rawConnection.ts';
-import { mebibytes, medianAndSpread, say } from './resultTable.ts';
+import { mebibytes, medianAndSpread, printRow } from './resultTable.ts';
 
 const batches = 1_000;
 const recordsInBatch = 1_000;
@@ -31,8 +31,8 @@ try {
     memory.push(restarted.peakBytes());
     await restarted.end();
   }
-  say('startup with 1 GB of messages in three replicas', medianAndSpread(durationsMs));
-  say('  peak memory during startup', mebibytes(Math.max(...memory)));
+  printRow('startup with 1 GB of messages in three replicas', medianAndSpread(durationsMs));
+  printRow('  peak memory during startup', mebibytes(Math.max(...memory)));
 } finally {
   rmSync(directory, { recursive: true });
 }

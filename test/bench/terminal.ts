@@ -8,14 +8,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startEddy } from './processes.ts';
-import { median, milliseconds, printHeading, say } from './resultTable.ts';
+import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const count = 100_000;
 const rounds = 5;
 const cli = `"${process.execPath}" "${join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs')}"`;
 
 if (spawnSync('kcat', ['-V']).status !== 0) {
-  say('messages in the terminal, compared with kcat', 'skipped: kcat is not installed');
+  printRow('messages in the terminal, compared with kcat', 'skipped: kcat is not installed');
 } else {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-bench-terminal-'));
   const cluster = await startEddy(['--memory-limit', '8192']);
@@ -59,7 +59,7 @@ function measure(servers: string, file: string): void {
 function compare(label: string, eddy: string, kcat: string): void {
   const times = Array.from({ length: rounds }, () => [measureMs(eddy), measureMs(kcat)] as const);
   const [eddyMs, kcatMs] = [median(times.map(([time]) => time)), median(times.map(([, time]) => time))];
-  say(label, milliseconds(eddyMs), milliseconds(kcatMs), (eddyMs / kcatMs).toFixed(1));
+  printRow(label, milliseconds(eddyMs), milliseconds(kcatMs), (eddyMs / kcatMs).toFixed(1));
 }
 
 function measureMs(command: string): number {
