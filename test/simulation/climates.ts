@@ -32,7 +32,7 @@ export interface Climate {
 }
 
 const three: Climate = {
-  name: 'three nodes, troubled',
+  name: 'three nodes, moderate faults',
   nodes: 3,
   intervalMs: 1_500,
   downtimeMs: 3_000,
@@ -47,15 +47,15 @@ const three: Climate = {
 
 /** Seeds take them in turn; what a climate has by itself stands there, the rest is as with three nodes. */
 const climates: readonly Climate[] = [
-  { ...three, name: 'three nodes, quiet', intervalMs: 4_000, downtimeMs: 5_000, strikes: 0.05 },
+  { ...three, name: 'three nodes, rare faults', intervalMs: 4_000, downtimeMs: 5_000, strikes: 0.05 },
   three,
-  { ...three, name: 'three nodes, stormy', intervalMs: 500, downtimeMs: 1_500, strikes: 0.2 },
+  { ...three, name: 'three nodes, frequent faults', intervalMs: 500, downtimeMs: 1_500, strikes: 0.2 },
   { ...three, name: 'five nodes', nodes: 5, intervalMs: 1_000 },
-  { ...three, name: 'three nodes, one is enough', minInsyncReplicas: 1 },
-  { ...three, name: 'three nodes, long calm and large batches', intervalMs: 15_000, batchRecords: 25 },
-  { ...three, name: 'three nodes, all must have it', intervalMs: 3_000, minInsyncReplicas: 3 },
-  { ...three, name: 'three nodes, two replicas, cut off in turn', replicas: 2, strikes: 0.2, turns: 0.6 },
-  { ...three, name: 'three nodes, struck while they commit', commitStrikes: 0.01 },
+  { ...three, name: 'three nodes, min ISR 1', minInsyncReplicas: 1 },
+  { ...three, name: 'three nodes, very rare faults, large batches', intervalMs: 15_000, batchRecords: 25 },
+  { ...three, name: 'three nodes, min ISR 3', intervalMs: 3_000, minInsyncReplicas: 3 },
+  { ...three, name: 'three nodes, two replicas, diverging leaders', replicas: 2, strikes: 0.2, turns: 0.6 },
+  { ...three, name: 'three nodes, faults at commits', commitStrikes: 0.01 },
   { ...three, name: 'two nodes', nodes: 2 },
   { ...three, name: 'one node', nodes: 1, minInsyncReplicas: 1 },
 ];

@@ -211,7 +211,7 @@ class ClusterSimulator {
     for (const nodeId of this.#cluster.nodeIds) this.#cluster.startNode(nodeId);
     this.#settle('the cluster starts', () => this.#cluster.isReady);
     this.#workload.start();
-    this.#settle('its topics are made', () => this.#workload.isReady);
+    this.#settle('the topics are created', () => this.#workload.isReady);
     this.#faults.start();
     this.#runUntil(this.#timers.now + this.#options.durationMs, () => false);
     const recoveryMs = this.#recover();
@@ -249,7 +249,7 @@ class ClusterSimulator {
     this.#settle('everything is consumed', () => this.#workload.isConsumed);
     this.#survivesOne();
     // Somebody may have moved a partition since, by a request that took its time.
-    this.#settle('replicas know what is committed', () => this.#allInSync() && this.#allCommitted());
+    this.#settle('all high watermarks reach the log end', () => this.#allInSync() && this.#allCommitted());
     // That may have been more than consumers could be shown before.
     this.#settle('everything is consumed again', () => this.#workload.isConsumed);
     this.#records.checkFinalState();
@@ -266,10 +266,10 @@ class ClusterSimulator {
     const { nodeIds } = this.#cluster;
     const nodeId = nodeIds[this.#options.seed % nodeIds.length];
     if (nodeId === undefined || nodeIds.length < 3) return;
-    this.#note(`kill ${nodeId}, with all else well`);
+    this.#note(`kill ${nodeId} in the healthy cluster`);
     this.#cluster.killNode(nodeId);
     this.#clients.disconnectNode(nodeId);
-    this.#settle(`nobody waits for ${nodeId}`, () => !this.#leadsStill(nodeId));
+    this.#settle(`the cluster fails over from ${nodeId}`, () => !this.#leadsStill(nodeId));
     this.#cluster.startNode(nodeId);
     this.#settle('all replicas are in sync again', () => this.#cluster.isReady && this.#allInSync());
   }
@@ -293,7 +293,7 @@ class ClusterSimulator {
       const watched = this.#cluster.broker(nodeId)?.purgatory.watchedKeys ?? 0;
       check(
         watched <= followers,
-        `${nodeId} has ${followers} followers, and ${watched} things are waited for`,
+        `${nodeId} has ${followers} followers, but ${watched} watched purgatory keys`,
       );
     }
   }
@@ -317,7 +317,7 @@ class ClusterSimulator {
   #step(now: number): void {
     this.#jumpBy = 0;
     this.#stepsNow = now === this.#timers.now ? this.#stepsNow + 1 : 0;
-    check(this.#stepsNow < 10_000, 'time does not go on');
+    check(this.#stepsNow < 10_000, 'simulated time does not advance');
     this.#cluster.advanceTo(now);
     this.#timers.advanceTo(now);
     this.#leadership.poll();
@@ -353,7 +353,7 @@ class ClusterSimulator {
       request: (api, version, body) => {
         if (api.key === fetchSnapshotApi.key) {
           this.#snapshotFetches += 1;
-          this.#note('a snapshot of the metadata is asked for');
+          this.#note('a node fetches a metadata snapshot');
         }
         return overWire.request(api, version, body);
       },

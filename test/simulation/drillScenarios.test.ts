@@ -34,7 +34,11 @@ describe('drills on a node', () => {
       assertError(test.produce(leader, 't', ['never'])?.errorCode, 'REQUEST_TIMED_OUT');
       test.until('another leader', () => test.replica(heir, 't').role === 'leader');
       assert.deepEqual(leaderAndIsr(test, heir), [heir, [heir, other]]);
-      assert.deepEqual(leaderAndIsr(test, leader), [leader, nodes], 'it knows no better');
+      assert.deepEqual(
+        leaderAndIsr(test, leader),
+        [leader, nodes],
+        'the isolated leader still has its old metadata',
+      );
       assert.equal(test.produce(heir, 't', ['by the others'])?.baseOffset, 1);
 
       test.network.clearFault(leader);

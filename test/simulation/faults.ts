@@ -163,7 +163,7 @@ export class Faults {
     const { cluster, clients, network, powerCuts } = this.#host;
     if (powerCuts.atRiskNode !== undefined || powerCuts.unregistered !== undefined) return false;
     const isCrash = this.#chance(0.5);
-    this.#host.note(isCrash ? 'the process is killed' : 'the process ends in order');
+    this.#host.note(isCrash ? 'the process is killed' : 'the process shuts down cleanly');
     const spared = sparedCopies(this.#host);
     if (!isCrash) cluster.close();
     for (const nodeId of cluster.nodeIds) {
@@ -225,7 +225,7 @@ export class Faults {
   }
 
   #part(side: readonly number[]): void {
-    this.#host.note(`part [${side}] from the rest`);
+    this.#host.note(`partition [${side}] from the rest`);
     this.#host.network.part(this.#host.cluster.nodeIds, side);
   }
 

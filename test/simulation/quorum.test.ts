@@ -22,7 +22,7 @@ describe('quorum under faults', () => {
     }
     assert.ok(
       committed > seeds.length * 10,
-      `only ${committed} batches were committed: the histories say little`,
+      `only ${committed} batches were committed: the histories prove too little`,
     );
     assert.ok(fetched >= seeds.length, `only ${fetched} times did a follower need a snapshot`);
     assert.ok(starts >= seeds.length, `only ${starts} times did a node start from a snapshot`);

@@ -109,7 +109,7 @@ describe('a quorum of one process', () => {
         const quorum = new Quorum(size, seed);
         quorum.until(2 * electionTimeout, () => quorum.leader !== undefined);
         quorum.pass(0);
-        assert.equal(new Set(quorum.nodes.map((node) => node.leaderId)).size, 1, 'and everyone knows');
+        assert.equal(new Set(quorum.nodes.map((node) => node.leaderId)).size, 1, 'all nodes know the leader');
       }
     });
   }
@@ -187,7 +187,7 @@ describe('a quorum of one process', () => {
       outcome = ok;
     });
     quorum.until(1.5 * fetchTimeout, () => !old.isLeader);
-    assert.equal(outcome, false, 'it knows by itself that it lost its majority');
+    assert.equal(outcome, false, 'the leader detects that it has lost the majority');
     quorum.until(fetchTimeout, () => quorum.leader !== undefined);
     const kept = quorum.append('kept');
     quorum.pass(0);

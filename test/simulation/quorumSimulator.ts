@@ -226,7 +226,7 @@ class QuorumSimulator {
         },
         handleLeaderChange: (leaderId, epoch) => {
           if (leaderId === id) this.#checker.takesOver(life, epoch);
-          this.#note(`${id} hears that ${leaderId} leads epoch ${epoch}`);
+          this.#note(`${id} learns that ${leaderId} leads epoch ${epoch}`);
         },
       },
     });
@@ -348,7 +348,7 @@ class QuorumSimulator {
    */
   #blink(machine: Machine): void {
     if (this.#calm || machine.node === undefined) return;
-    this.#note(`blink ${machine.id}`);
+    this.#note(`bounce ${machine.id}`);
     machine.node.close();
     this.#start(machine);
   }
@@ -375,7 +375,7 @@ class QuorumSimulator {
   }
 
   #part(side: readonly Machine[]): void {
-    this.#note(`part [${side.map(({ id }) => id)}] from the rest`);
+    this.#note(`partition [${side.map(({ id }) => id)}] from the rest`);
     for (const from of this.#machines) {
       for (const to of this.#machines) {
         if (side.includes(from) !== side.includes(to)) this.#cut.add(`${from.id}>${to.id}`);

@@ -16,8 +16,8 @@ describe('a restart of the whole cluster', () => {
       test.createTopic('orders', assignments);
       test.cluster.close();
       for (const nodeId of test.cluster.nodeIds) test.cluster.startNode(nodeId);
-      test.until('it serves again', () => test.cluster.isReady);
-      test.until('each leads its share', () => leadersOf(test).join() === '1,2,3,1,2,3', noticedMs);
+      test.until('the cluster is ready', () => test.cluster.isReady);
+      test.until('the leaders are balanced', () => leadersOf(test).join() === '1,2,3,1,2,3', noticedMs);
     });
   }
 });

@@ -41,7 +41,7 @@ await runHistories(histories(), jobs, (outcome) => {
   return undefined;
 });
 const speed = Math.round(simulatedMs / (performance.now() - began));
-process.stdout.write(`${speed} simulated seconds in each second, on ${jobs} threads\n`);
+process.stdout.write(`${speed} simulated seconds per second, on ${jobs} threads\n`);
 process.stdout.write(`${count} seeds, ${failures} failures\n`);
 process.exitCode = failures === 0 ? 0 : 1;
 
@@ -83,7 +83,7 @@ function summary({ history: { seed }, result, tookMs }: HistoryOutcome): string 
   return (
     `seed ${seed}: ${acknowledgedRecords} records acknowledged, ${elections} elections, ` +
     `${controllers} controllers, ${generations} generations, ${powerCuts} power cuts, ` +
-    `${removedRecords} records compacted away, ${replays} replays, well again after ${recoveryMs} ms, ` +
+    `${removedRecords} records compacted away, ${replays} replays, recovered after ${recoveryMs} ms, ` +
     `history ${hash.slice(0, 12)}, ${Math.round(tookMs)} ms\n`
   );
 }

@@ -108,7 +108,7 @@ export class SimulatedNetwork implements Network {
       if (next.at > this.#now) return;
       this.#messages.pop();
       this.#deliveredNow += 1;
-      if (this.#deliveredNow > tooManyAtOnce) throw new Error('messages go back and forth without end');
+      if (this.#deliveredNow > tooManyAtOnce) throw new Error('the nodes are in an endless message loop');
       next.deliver();
     }
   }

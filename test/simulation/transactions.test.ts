@@ -24,7 +24,7 @@ describe('simulation of transactions', function () {
       ),
     );
     assert.ok(troubled.filter((line) => / processor\d+ commits /.test(line)).length > 10);
-    assert.ok(told.flat().some((line) => / processor\d+ is refused/.test(line)));
+    assert.ok(told.flat().some((line) => / processor\d+ is rejected/.test(line)));
   });
 
   it('has refused members that had lost their partitions', () => {

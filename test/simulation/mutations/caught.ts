@@ -12,8 +12,8 @@ export interface CaughtMutation {
 
 export const caughtPath = join(import.meta.dirname, 'caught.txt');
 
-const header = `# Which seed finds which deliberate mistake (mutationList.ts), and by what: npm run simulate:mutations -- --rewrite
-# A mistake in the quorum is looked for in histories of a quorum alone.
+const header = `# The seed and failure that catch each mutation in mutationList.ts. To update: npm run simulate:mutations -- --rewrite
+# Mutations of the quorum run in quorum-only histories.
 `;
 
 export function formatCaught(caught: readonly CaughtMutation[]): string {

@@ -31,6 +31,6 @@ export function installMutation(mutation: Mutation): void {
 /** @throws when the text to replace is not there exactly once */
 export function mutate(source: string, { file, find, replace }: Mutation): string {
   const parts = source.split(find);
-  if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} of: ${find}`);
+  if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} occurrences of: ${find}`);
   return parts.join(replace);
 }

@@ -153,7 +153,7 @@ const quorum: RunCommand = ({ cluster }, { options }) => {
   if (at === undefined) return cluster.cluster.nodeIds.map((nodeId) => quorumViewOf(cluster, nodeId));
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const answer = cluster.ask(Number(at), describeQuorumApi, { topics })?.topics[0]?.partitions[0];
-  if (answer === undefined) return ['no answer'];
+  if (answer === undefined) return ['no response'];
   const { errorCode, leaderId, leaderEpoch, highWatermark } = answer;
   if (errorCode !== 0) return [errorByCode(errorCode).name];
   return [`leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`];

@@ -77,7 +77,7 @@ const heartbeat: RunCommand = (scenario, { words }) => {
   const { memberId, generation } = memberOf(scenario, groupId, name);
   const body = { groupId, generationId: generation, memberId };
   const nodeId = coordinatorOf(scenario, groupId);
-  return [`${nodeId} answers: ${nameOf(scenario.cluster.ask(nodeId, heartbeatApi, body)?.errorCode)}`];
+  return [`${nodeId} responds: ${nameOf(scenario.cluster.ask(nodeId, heartbeatApi, body)?.errorCode)}`];
 };
 
 /** `commit billing alice orders-0 2` */
@@ -93,7 +93,7 @@ const commit: RunCommand = (scenario, { words }) => {
   const body = { groupId, generationIdOrMemberEpoch: generation, memberId, topics };
   const nodeId = coordinatorOf(scenario, groupId);
   const response = scenario.cluster.ask(nodeId, offsetCommitApi, body);
-  return [`${nodeId} answers: ${nameOf(response?.topics[0]?.partitions[0]?.errorCode)}`];
+  return [`${nodeId} responds: ${nameOf(response?.topics[0]?.partitions[0]?.errorCode)}`];
 };
 
 /** `committed billing orders-0` */
@@ -108,8 +108,8 @@ const committed: RunCommand = (scenario, { words }) => {
     requireStable: true,
   });
   const answer = response?.groups[0];
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${nameOf(answer?.errorCode)}`];
-  return [`${nodeId} answers: ${answer.topics[0]?.partitions[0]?.committedOffset}`];
+  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
+  return [`${nodeId} responds: ${answer.topics[0]?.partitions[0]?.committedOffset}`];
 };
 
 /** `group billing`: its state and members, as its coordinator describes it. */
@@ -117,7 +117,7 @@ const group: RunCommand = (scenario, { words }) => {
   const [groupId = ''] = words;
   const nodeId = coordinatorOf(scenario, groupId);
   const answer = scenario.cluster.ask(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${nameOf(answer?.errorCode)}`];
+  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
   const members = answer.members.map(({ clientId, memberAssignment }) => {
     return `${clientId} [${decodeAssignment(memberAssignment)}]`;
   });
@@ -157,5 +157,5 @@ function memberOf({ members }: Scenario, groupId: string, name: string) {
 }
 
 function nameOf(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }

@@ -54,10 +54,10 @@ function produceAnswer(
   response: Decoded<typeof produceApi.response> | undefined,
 ): string {
   const answer = response?.responses[0]?.partitionResponses[0];
-  if (answer === undefined) return 'no answer';
-  if (answer.errorCode !== errorCodes.NONE) return `${node} answers: ${errorByCode(answer.errorCode).name}`;
+  if (answer === undefined) return 'no response';
+  if (answer.errorCode !== errorCodes.NONE) return `${node} responds: ${errorByCode(answer.errorCode).name}`;
   const last = answer.baseOffset + values.length - 1;
-  return `${node} answers: written at ${answer.baseOffset}${values.length > 1 ? ` to ${last}` : ''}`;
+  return `${node} responds: written at ${answer.baseOffset}${values.length > 1 ? ` to ${last}` : ''}`;
 }
 
 /** `fetch orders-0 [from=0] [at=1] [epoch=0]`: what a consumer is given now, and how far it may read. */
@@ -83,13 +83,14 @@ function fetch(scenario: Scenario, { words, options }: Command): readonly string
     forgottenTopicsData: [],
   };
   const answer = cluster.ask(node, fetchApi, body)?.responses[0]?.partitions[0];
-  if (answer === undefined) return ['no answer'];
-  if (answer.errorCode !== errorCodes.NONE) return [`${node} answers: ${errorByCode(answer.errorCode).name}`];
+  if (answer === undefined) return ['no response'];
+  if (answer.errorCode !== errorCodes.NONE)
+    return [`${node} responds: ${errorByCode(answer.errorCode).name}`];
   const found = [...dataRecords(answer.records === null ? [] : [answer.records])]
     .filter(({ offset }) => offset >= from)
     .map(({ offset, value }) => `${offset}:${decodeText(value)}`);
   const shown = found.length === 0 ? 'nothing' : found.join(' ');
-  return [`${node} gives ${shown}, high watermark ${answer.highWatermark}`];
+  return [`${node} returns ${shown}, high watermark ${answer.highWatermark}`];
 }
 
 /**
@@ -134,7 +135,7 @@ function targetOf(
 ): number {
   const at = options.get('at');
   const node = at === undefined ? cluster.eye.registration(topic, partition)?.leader : Number(at);
-  if (node === undefined || node < 0) throw new Error(`${topic}-${partition} has no leader to ask`);
+  if (node === undefined || node < 0) throw new Error(`${topic}-${partition} has no leader`);
   return node;
 }
 

@@ -50,8 +50,8 @@ export function playTranscript(source: string): string {
       return scenario.cluster.takeEvents().filter((event) => event.includes('controller'));
     }
     const run = commands.get(command.verb);
-    if (run === undefined) throw new Error(`"${text}" is not a command of scenarios`);
-    if (scenario === undefined) throw new Error('a scenario begins with: cluster 3');
+    if (run === undefined) throw new Error(`"${text}" is not a scenario command`);
+    if (scenario === undefined) throw new Error('a scenario must start with a line such as: cluster 3');
     const answer = run(scenario, command);
     return [...scenario.cluster.takeEvents(), ...answer];
   });

@@ -157,7 +157,7 @@ export class ScenarioCluster {
       if (name !== undefined) own.push(client);
       client.request(nodeId, api, body, timeoutMs, (response) => answers.set(index, response));
     });
-    this.waitFor('every answer', () => answers.size === questions.length);
+    this.waitFor('all responses', () => answers.size === questions.length);
     for (const client of own) client.close();
     return questions.map((_, index) => answers.get(index));
   }
@@ -175,7 +175,8 @@ export class ScenarioCluster {
 
   /** Nothing of what the node has not synced is left. @throws in a cluster whose disks lose nothing */
   cutPower(nodeId: number): void {
-    if (this.#disks === undefined) throw new Error('say how often disks sync: cluster 3 syncs=20s');
+    if (this.#disks === undefined)
+      throw new Error('cut-power needs a sync interval, such as: cluster 3 syncs=20s');
     this.kill(nodeId);
     this.eye.powerCuts.onPowerCut(nodeId);
     this.#disks.cutPower(nodeId);

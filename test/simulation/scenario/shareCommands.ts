@@ -53,7 +53,7 @@ const take: RunCommand = (scenario, { words: [groupId = '', name = '', where, mo
   session.epoch += 1;
   const answer = scenario.cluster.ask(session.nodeId, shareFetchApi, body);
   const error = answer?.errorCode || answer?.responses[0]?.partitions[0]?.errorCode;
-  if (answer === undefined || error) return [`${session.nodeId} answers: ${nameOf(error)}`];
+  if (answer === undefined || error) return [`${session.nodeId} responds: ${nameOf(error)}`];
   const taken = answer.responses[0]?.partitions[0]?.acquiredRecords ?? [];
   if (taken.length === 0) return [`${name} gets nothing`];
   return taken.map(
@@ -74,7 +74,7 @@ const say: RunCommand = (scenario, { words: [groupId = '', name = '', where, wor
   session.epoch += 1;
   const answer = scenario.cluster.ask(session.nodeId, shareAcknowledgeApi, body);
   const error = answer?.errorCode || answer?.responses[0]?.partitions[0]?.errorCode;
-  return [`${session.nodeId} answers: ${nameOf(error)}`];
+  return [`${session.nodeId} responds: ${nameOf(error)}`];
 };
 
 /** `left billing orders-0`: how many records the group has before it. */
@@ -119,5 +119,5 @@ function idOf({ cluster }: Scenario, topic: string): string {
 }
 
 function nameOf(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }

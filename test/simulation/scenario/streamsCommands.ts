@@ -45,7 +45,7 @@ const application: RunCommand = (scenario, { words: [groupId = ''] }) => {
   const nodeId = coordinatorOf(scenario, groupId);
   const request = { groupIds: [groupId], includeAuthorizedOperations: false };
   const group = scenario.cluster.ask(nodeId, streamsGroupDescribeApi, request)?.groups[0];
-  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${nameOf(group?.errorCode)}`];
+  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(group?.errorCode)}`];
   const members = group.members.map(
     ({ memberId, assignment }) => `${memberId} [${tasksOf(assignment.activeTasks)}]`,
   );
@@ -66,7 +66,7 @@ function heartbeat(
   more: Partial<Heartbeat>,
 ): readonly string[] {
   const known = scenario.threads.get(`${groupId} ${name}`);
-  if (known === undefined) throw new Error(`${name} is no thread of ${groupId}`);
+  if (known === undefined) throw new Error(`${name} is not a thread of ${groupId}`);
   const nodeId = coordinatorOf(scenario, groupId);
   const answer = scenario.cluster.ask(nodeId, streamsGroupHeartbeatApi, {
     groupId,
@@ -76,11 +76,11 @@ function heartbeat(
     ...known.tasks,
     ...more,
   });
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${nameOf(answer?.errorCode)}`];
-  if (answer.memberEpoch < 0) return [`${name} is gone`];
+  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
+  if (answer.memberEpoch < 0) return [`${name} has left`];
   const tasks = answer.activeTasks === null ? known.tasks : answer;
   scenario.threads.set(`${groupId} ${name}`, { epoch: answer.memberEpoch, tasks });
-  const status = (answer.status ?? []).map(({ statusDetail }) => `${nodeId} says: ${statusDetail}`);
+  const status = (answer.status ?? []).map(({ statusDetail }) => `${nodeId} reports: ${statusDetail}`);
   return [...status, `${name} has [${tasksOf(tasks.activeTasks)}] in epoch ${answer.memberEpoch}`];
 }
 
@@ -116,5 +116,5 @@ function tasksOf(tasks: Answer['activeTasks']): readonly string[] {
 }
 
 function nameOf(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }
