@@ -1,6 +1,6 @@
 /** What a history is like as a whole, by its seed: how many nodes, how rough, how much there is to do. */
 
-export interface Climate {
+export interface FaultProfile {
   readonly name: string;
   readonly nodes: number;
   /** Longest time between two faults. */
@@ -8,18 +8,18 @@ export interface Climate {
   /** Longest time a node stays down. */
   readonly downtimeMs: number;
   /** How likely a new leader or controller is struck in its first moments, which are the dangerous ones. */
-  readonly strikes: number;
+  readonly electionFaultRate: number;
   /** How likely a leader is struck at the very moment at which it has committed something. */
-  readonly commitStrikes: number;
+  readonly commitFaultRate: number;
   /**
    * How likely a fault is two leaders of a partition cut off in turn, so that each writes what the other
    * never sees.
    */
-  readonly turns: number;
+  readonly divergenceRate: number;
   /** Replicas of a topic, as far as there are nodes. */
   readonly replicas: number;
   /** Most records in a batch of an idempotent producer. */
-  readonly batchRecords: number;
+  readonly maxBatchRecords: number;
   /** `min.insync.replicas` of the topic whose records must survive; of the other one it is 1. */
   readonly minInsyncReplicas: number;
   /**
@@ -31,59 +31,82 @@ export interface Climate {
   readonly healMs?: number;
 }
 
-const three: Climate = {
+const baseProfile: FaultProfile = {
   name: 'three nodes, moderate faults',
   nodes: 3,
   intervalMs: 1_500,
   downtimeMs: 3_000,
-  strikes: 0.1,
-  commitStrikes: 0.002,
-  turns: 0.05,
+  electionFaultRate: 0.1,
+  commitFaultRate: 0.002,
+  divergenceRate: 0.05,
   replicas: 3,
-  batchRecords: 3,
+  maxBatchRecords: 3,
   minInsyncReplicas: 2,
   powerCuts: false,
 };
 
 /** Seeds take them in turn; what a climate has by itself stands there, the rest is as with three nodes. */
-const climates: readonly Climate[] = [
-  { ...three, name: 'three nodes, rare faults', intervalMs: 4_000, downtimeMs: 5_000, strikes: 0.05 },
-  three,
-  { ...three, name: 'three nodes, frequent faults', intervalMs: 500, downtimeMs: 1_500, strikes: 0.2 },
-  { ...three, name: 'five nodes', nodes: 5, intervalMs: 1_000 },
-  { ...three, name: 'three nodes, min ISR 1', minInsyncReplicas: 1 },
-  { ...three, name: 'three nodes, very rare faults, large batches', intervalMs: 15_000, batchRecords: 25 },
-  { ...three, name: 'three nodes, min ISR 3', intervalMs: 3_000, minInsyncReplicas: 3 },
-  { ...three, name: 'three nodes, two replicas, diverging leaders', replicas: 2, strikes: 0.2, turns: 0.6 },
-  { ...three, name: 'three nodes, faults at commits', commitStrikes: 0.01 },
-  { ...three, name: 'two nodes', nodes: 2 },
-  { ...three, name: 'one node', nodes: 1, minInsyncReplicas: 1 },
+const faultProfiles: readonly FaultProfile[] = [
+  {
+    ...baseProfile,
+    name: 'three nodes, rare faults',
+    intervalMs: 4_000,
+    downtimeMs: 5_000,
+    electionFaultRate: 0.05,
+  },
+  baseProfile,
+  {
+    ...baseProfile,
+    name: 'three nodes, frequent faults',
+    intervalMs: 500,
+    downtimeMs: 1_500,
+    electionFaultRate: 0.2,
+  },
+  { ...baseProfile, name: 'five nodes', nodes: 5, intervalMs: 1_000 },
+  { ...baseProfile, name: 'three nodes, min ISR 1', minInsyncReplicas: 1 },
+  {
+    ...baseProfile,
+    name: 'three nodes, very rare faults, large batches',
+    intervalMs: 15_000,
+    maxBatchRecords: 25,
+  },
+  { ...baseProfile, name: 'three nodes, min ISR 3', intervalMs: 3_000, minInsyncReplicas: 3 },
+  {
+    ...baseProfile,
+    name: 'three nodes, two replicas, diverging leaders',
+    replicas: 2,
+    electionFaultRate: 0.2,
+    divergenceRate: 0.6,
+  },
+  { ...baseProfile, name: 'three nodes, faults at commits', commitFaultRate: 0.01 },
+  { ...baseProfile, name: 'two nodes', nodes: 2 },
+  { ...baseProfile, name: 'one node', nodes: 1, minInsyncReplicas: 1 },
 ];
 
 /** Every third round of seeds has power cuts, where there are nodes that can cover each other. */
-export function climateOf(seed: number): Climate {
-  const climate = climates[seed % climates.length] ?? three;
-  const powerCuts = climate.nodes > 1 && Math.floor(seed / climates.length) % 3 === 1;
-  if (!powerCuts) return climate;
-  const minInsyncReplicas = Math.max(2, climate.minInsyncReplicas);
-  return { ...climate, name: `${climate.name}, power cuts`, minInsyncReplicas, powerCuts };
+export function selectFaultProfile(seed: number): FaultProfile {
+  const profile = faultProfiles[seed % faultProfiles.length] ?? baseProfile;
+  const powerCuts = profile.nodes > 1 && Math.floor(seed / faultProfiles.length) % 3 === 1;
+  if (!powerCuts) return profile;
+  const minInsyncReplicas = Math.max(2, profile.minInsyncReplicas);
+  return { ...profile, name: `${profile.name}, power cuts`, minInsyncReplicas, powerCuts };
 }
 
 /**
  * For histories with transactions, which take many steps in many places: without a pause between faults
  * hardly one would end. Every fourth keeps its weather all the same.
  */
-export function calmerClimateOf(seed: number): Climate {
-  const climate = climateOf(seed);
-  if (seed % 4 === 0) return climate;
-  const { intervalMs, strikes, commitStrikes } = climate;
+export function selectMilderFaultProfile(seed: number): FaultProfile {
+  const profile = selectFaultProfile(seed);
+  if (seed % 4 === 0) return profile;
+  const { intervalMs, electionFaultRate, commitFaultRate } = profile;
   return {
-    ...climate,
+    ...profile,
     intervalMs: Math.max(2_500, intervalMs),
-    strikes: strikes / 10,
-    commitStrikes: commitStrikes / 10,
+    electionFaultRate: electionFaultRate / 10,
+    commitFaultRate: commitFaultRate / 10,
     healMs: 1_000,
   };
 }
 
-export const climateCount = climates.length;
+export const faultProfileCount = faultProfiles.length;

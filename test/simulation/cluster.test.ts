@@ -5,7 +5,7 @@
  */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
-import { climateCount, climateOf } from './climates.ts';
+import { faultProfileCount, selectFaultProfile } from './climates.ts';
 import type { SimulationResult } from './clusterSimulator.ts';
 import {
   firstExtraSeed,
@@ -18,13 +18,13 @@ import {
 const durationMs = 6_000;
 /** So little that records must go all the time; what nobody may drop, such as metadata, still fits. */
 const memoryLimitBytes = 260_000;
-const known = seedsFrom(1).map(historyOf);
-const others = runsExtraSeeds ? seedsFrom(firstExtraSeed).map(historyOf) : [];
+const fixedHistories = seedsFrom(1).map(createHistory);
+const extraHistories = runsExtraSeeds ? seedsFrom(firstExtraSeed).map(createHistory) : [];
 /** In which nodes lose what their disks have not synced. */
-const cut = [12, 14, 16].map(historyOf);
-const otherCut = runsExtraSeeds ? firstWithPowerCuts(firstExtraSeed, 3).map(historyOf) : [];
-const capped = [41, 46, 58].map((seed) => ({ ...historyOf(seed), memoryLimitBytes }));
-const otherCapped = others.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
+const powerCutHistories = [12, 14, 16].map(createHistory);
+const extraPowerCutHistories = runsExtraSeeds ? firstWithPowerCuts(firstExtraSeed, 3).map(createHistory) : [];
+const cappedHistories = [41, 46, 58].map((seed) => ({ ...createHistory(seed), memoryLimitBytes }));
+const extraCappedHistories = extraHistories.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
 
 describe('simulation of the cluster', function () {
   // The histories only compute, so the limit guards against a hang and not against a busy machine.
@@ -32,15 +32,27 @@ describe('simulation of the cluster', function () {
   const outcomes = new Map<History, HistoryOutcome>();
 
   before(async () => {
-    const all = [...known, ...others, ...cut, ...otherCut, ...capped, ...otherCapped];
-    let told = 0;
+    const all = [
+      ...fixedHistories,
+      ...extraHistories,
+      ...powerCutHistories,
+      ...extraPowerCutHistories,
+      ...cappedHistories,
+      ...extraCappedHistories,
+    ];
+    let nextIndex = 0;
     await runHistories(all, availableParallelism(), (outcome) => {
-      outcomes.set(all[told++] as History, outcome);
+      outcomes.set(all[nextIndex++] as History, outcome);
       return false;
     });
   });
 
-  for (const history of [...known, ...others, ...cut, ...otherCut]) {
+  for (const history of [
+    ...fixedHistories,
+    ...extraHistories,
+    ...powerCutHistories,
+    ...extraPowerCutHistories,
+  ]) {
     it(`seed ${history.seed} keeps every promise`, () => {
       const { failure } = outcomes.get(history) ?? {};
       const replay = `npm run simulate -- --plain --seed ${history.seed} --seconds ${durationMs / 1000} --trace`;
@@ -48,54 +60,68 @@ describe('simulation of the cluster', function () {
     });
   }
 
-  for (const history of [...capped, ...otherCapped]) {
+  for (const history of [...cappedHistories, ...extraCappedHistories]) {
     it(`seed ${history.seed} keeps every promise but for what a cap on memory removes`, () => {
       const { failure, result } = outcomes.get(history) ?? {};
       assert.ok(failure === undefined, failure?.stack ?? failure?.message);
-      if (capped.includes(history)) assert.ok((result?.droppedBytes ?? 0) > 10_000, 'records were dropped');
+      if (cappedHistories.includes(history))
+        assert.ok((result?.droppedBytes ?? 0) > 10_000, 'records were dropped');
     });
   }
 
   it('the same seed makes the same history, on however many threads', async () => {
-    const again: (string | undefined)[] = [];
-    const repeated = [...known.slice(0, 2), ...cut.slice(0, 1), ...capped.slice(0, 1)];
+    const hashes: (string | undefined)[] = [];
+    const repeated = [
+      ...fixedHistories.slice(0, 2),
+      ...powerCutHistories.slice(0, 1),
+      ...cappedHistories.slice(0, 1),
+    ];
     await runHistories(repeated, repeated.length, ({ result }) => {
-      again.push(result?.hash);
+      hashes.push(result?.hash);
       return false;
     });
     assert.deepEqual(
-      again,
+      hashes,
       repeated.map((history) => outcomes.get(history)?.result?.hash),
     );
-    assert.equal(new Set(again).size, repeated.length);
+    assert.equal(new Set(hashes).size, repeated.length);
   });
 
   it('the histories are not idle: records, elections, controllers, generations, snapshots', () => {
-    const sum = (of: keyof SimulationResult): number =>
-      known.reduce((total, history) => total + Number(outcomes.get(history)?.result?.[of as 'elections']), 0);
+    const sum = (field: keyof SimulationResult): number =>
+      fixedHistories.reduce(
+        (total, history) => total + Number(outcomes.get(history)?.result?.[field as 'elections']),
+        0,
+      );
     assert.ok(sum('acknowledgedRecords') > 100);
     assert.ok(sum('deletions') > 3);
-    assert.ok(sum('elections') > known.length);
-    assert.ok(sum('controllers') > known.length);
-    assert.ok(sum('replays') > known.length);
+    assert.ok(sum('elections') > fixedHistories.length);
+    assert.ok(sum('controllers') > fixedHistories.length);
+    assert.ok(sum('replays') > fixedHistories.length);
     assert.ok(sum('removedRecords') > 100);
-    assert.ok(sum('generations') > known.length);
-    assert.ok(sum('snapshotFetches') > known.length);
-    assert.ok(cut.reduce((total, history) => total + (outcomes.get(history)?.result?.powerCuts ?? 0), 0) > 2);
+    assert.ok(sum('generations') > fixedHistories.length);
+    assert.ok(sum('snapshotFetches') > fixedHistories.length);
+    assert.ok(
+      powerCutHistories.reduce(
+        (total, history) => total + (outcomes.get(history)?.result?.powerCuts ?? 0),
+        0,
+      ) > 2,
+    );
   });
 });
 
-function historyOf(seed: number): History {
+function createHistory(seed: number): History {
   return { seed, durationMs, trace: false };
 }
 
 function firstWithPowerCuts(from: number, count: number): readonly number[] {
   const seeds: number[] = [];
-  for (let seed = from; seeds.length < count; seed += 1) if (climateOf(seed).powerCuts) seeds.push(seed);
+  for (let seed = from; seeds.length < count; seed += 1)
+    if (selectFaultProfile(seed).powerCuts) seeds.push(seed);
   return seeds;
 }
 
 /** One of each climate. */
 function seedsFrom(first: number): readonly number[] {
-  return Array.from({ length: climateCount }, (_, index) => first + index);
+  return Array.from({ length: faultProfileCount }, (_, index) => first + index);
 }

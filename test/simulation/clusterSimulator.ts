@@ -24,9 +24,9 @@ import { TransactionLedger } from './checkers/transactionLedger.ts';
 import type { ClientHost } from './clients/clientHost.ts';
 import { ClientNetwork } from './clients/clientNetwork.ts';
 import { Workload, type WorkloadExtras } from './clients/workload.ts';
-import { type Climate, calmerClimateOf, climateOf } from './climates.ts';
-import { Faults } from './faults.ts';
-import { overWire } from './overWire.ts';
+import { type FaultProfile, selectFaultProfile, selectMilderFaultProfile } from './climates.ts';
+import { FaultInjector } from './faults.ts';
+import { serializingCarrier } from './overWire.ts';
 import { seededRandom } from './seededRandom.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
 import { SimulatedNetwork } from './simulatedNetwork.ts';
@@ -82,11 +82,11 @@ export class SimulationFailure extends Error {
   }
 }
 
-const epoch = 1_700_000_000_000;
+const startMs = 1_700_000_000_000;
 /** Once faults have stopped, all must be well within this time. */
-const patienceMs = 60_000;
+const recoveryTimeoutMs = 60_000;
 /** Longer than any request may wait. */
-const silenceMs = 3_000;
+const drainMs = 3_000;
 
 /** Shorter than anybody would set them, so that a minute holds many elections. */
 const configs = {
@@ -139,13 +139,13 @@ export function simulate(options: SimulationOptions): SimulationResult {
 class ClusterSimulator {
   readonly trace: string[] = [];
   readonly #options: SimulationOptions;
-  readonly #climate: Climate;
-  readonly #timers = new Timers(epoch);
+  readonly #profile: FaultProfile;
+  readonly #timers = new Timers(startMs);
   readonly #network: SimulatedNetwork;
   readonly #clients: ClientNetwork;
   readonly #disks: SimulatedDisks | undefined;
   readonly #cluster: Cluster;
-  readonly #eye: ClusterInspector;
+  readonly #inspector: ClusterInspector;
   readonly #records: RecordsChecker;
   readonly #owners = new OwnerChecker();
   readonly #offsets: OffsetsChecker;
@@ -153,65 +153,67 @@ class ClusterSimulator {
   readonly #leadership: LeadershipChecker;
   readonly #metadata: MetadataChecker;
   readonly #replicas: ReplicaWatcher;
-  readonly #faults: Faults;
+  readonly #faults: FaultInjector;
   readonly #workload: Workload;
-  #jumpBy = 0;
-  #stepsNow = 0;
+  #clockJumpMs = 0;
+  #stepsAtCurrentTime = 0;
   #snapshotFetches = 0;
 
   constructor(options: SimulationOptions) {
     this.#options = options;
     const { seed, memoryLimitBytes } = options;
     const isCapped = memoryLimitBytes !== undefined;
-    this.#climate = options.transactions ? calmerClimateOf(seed) : climateOf(seed);
+    this.#profile = options.transactions ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
     // Streams of their own, so that a client more does not change every other draw.
     const stream = (salt: number): (() => number) => seededRandom(seed * 7919 + salt);
-    this.#network = new SimulatedNetwork(epoch, stream(1));
-    this.#disks = this.#climate.powerCuts ? this.#makeDisks(stream(6)) : undefined;
+    this.#network = new SimulatedNetwork(startMs, stream(1));
+    this.#disks = this.#profile.powerCuts ? this.#createDisks(stream(6)) : undefined;
     const disks = this.#disks;
     this.#cluster = new Cluster({
-      endpoints: Array.from({ length: this.#climate.nodes }, (_, index) => ({
+      endpoints: Array.from({ length: this.#profile.nodes }, (_, index) => ({
         host: '127.0.0.1',
         port: 9092 + index,
       })),
       configs: new BrokerConfigs({
         ...configs,
-        'offsets.topic.replication.factor': String(Math.min(3, this.#climate.nodes)),
-        'share.coordinator.state.topic.replication.factor': String(Math.min(3, this.#climate.nodes)),
-        'share.coordinator.state.topic.min.isr': String(Math.min(2, this.#climate.nodes)),
+        'offsets.topic.replication.factor': String(Math.min(3, this.#profile.nodes)),
+        'share.coordinator.state.topic.replication.factor': String(Math.min(3, this.#profile.nodes)),
+        'share.coordinator.state.topic.min.isr': String(Math.min(2, this.#profile.nodes)),
         ...(isCapped ? { 'log.roll.ms': '500' } : {}),
-        ...(this.#climate.powerCuts ? { 'min.insync.replicas': '2' } : {}),
+        ...(this.#profile.powerCuts ? { 'min.insync.replicas': '2' } : {}),
       }),
-      now: epoch,
+      now: startMs,
       random: stream(2),
       network: this.#network,
-      carrier: this.#countingCarrier(),
+      carrier: this.#createCountingCarrier(),
       ...(isCapped ? { memoryLimitBytes } : {}),
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.#clients = new ClientNetwork({ cluster: this.#cluster, timers: this.#timers, random: stream(3) });
-    this.#eye = new ClusterInspector(this.#cluster);
-    this.#records = new RecordsChecker(this.#eye, new DeletionTracker(this.#eye, isCapped), (topic) =>
-      this.#workload.minInsyncReplicas(topic),
+    this.#inspector = new ClusterInspector(this.#cluster);
+    this.#records = new RecordsChecker(
+      this.#inspector,
+      new DeletionTracker(this.#inspector, isCapped),
+      (topic) => this.#workload.minInsyncReplicas(topic),
     );
-    this.#offsets = new OffsetsChecker(this.#eye);
-    this.#compaction = new CompactionChecker(this.#eye);
-    this.#metadata = new MetadataChecker(this.#eye);
-    this.#leadership = this.#makeLeadershipChecker();
-    const observers = [this.#leadership, new ReplicaChecker(this.#eye), this.#compaction];
-    this.#replicas = new ReplicaWatcher(this.#eye, observers);
-    this.#faults = this.#makeFaults(stream(4));
-    const host = this.#clientHost(stream(5));
-    this.#workload = new Workload(host, this.#eye, this.#climate, options);
-    this.#cluster.onNodeStopped = (nodeId) => this.#faults.stopped(nodeId);
+    this.#offsets = new OffsetsChecker(this.#inspector);
+    this.#compaction = new CompactionChecker(this.#inspector);
+    this.#metadata = new MetadataChecker(this.#inspector);
+    this.#leadership = this.#createLeadershipChecker();
+    const observers = [this.#leadership, new ReplicaChecker(this.#inspector), this.#compaction];
+    this.#replicas = new ReplicaWatcher(this.#inspector, observers);
+    this.#faults = this.#createFaultInjector(stream(4));
+    const host = this.#createClientHost(stream(5));
+    this.#workload = new Workload(host, this.#inspector, this.#profile, options);
+    this.#cluster.onNodeStopped = (nodeId) => this.#faults.onNodeStopped(nodeId);
   }
 
   run(): SimulationResult {
-    this.#note(this.#climate.name);
+    this.#note(this.#profile.name);
     for (const nodeId of this.#cluster.nodeIds) this.#cluster.startNode(nodeId);
-    this.#settle('the cluster starts', () => this.#cluster.isReady);
+    this.#waitFor('the cluster starts', () => this.#cluster.isReady);
     this.#workload.start();
-    this.#settle('the topics are created', () => this.#workload.isReady);
+    this.#waitFor('the topics are created', () => this.#workload.isReady);
     this.#faults.start();
     this.#runUntil(this.#timers.now + this.#options.durationMs, () => false);
     const recoveryMs = this.#recover();
@@ -221,14 +223,14 @@ class ClusterSimulator {
       acknowledgedRecords: this.#records.acknowledgedRecords,
       droppedBytes: this.#cluster.memoryLimit.usage.droppedBytes,
       deletions: this.#records.removals.acknowledgedDeletions,
-      powerCuts: this.#eye.powerCuts.count,
+      powerCuts: this.#inspector.powerCuts.count,
       elections: this.#leadership.elections,
       controllers: this.#leadership.controllerEpochs,
       generations: this.#owners.generations,
       snapshotFetches: this.#snapshotFetches,
       replays: this.#compaction.replays,
       removedRecords: this.#compaction.removedRecords,
-      simulatedMs: this.#timers.now - epoch,
+      simulatedMs: this.#timers.now - startMs,
       recoveryMs,
     };
   }
@@ -240,42 +242,42 @@ class ClusterSimulator {
     this.#faults.end();
     // Longer than any message is under way: what strays from before the end is still a fault.
     this.#runUntil(from + 2_000, () => false);
-    const calm = this.#timers.now;
-    this.#clients.onRequestTimeout = (what, since) =>
-      check(since < calm, `${what} has waited since ${since - epoch}`);
+    const stableSinceMs = this.#timers.now;
+    this.#clients.onRequestTimeout = (description, since) =>
+      check(since < stableSinceMs, `${description} has waited since ${since - startMs}`);
     this.#workload.finish();
-    this.#settle('all replicas are in sync', () => this.#cluster.isReady && this.#allInSync());
-    this.#settle('every record is acknowledged', () => this.#workload.isDelivered);
-    this.#settle('everything is consumed', () => this.#workload.isConsumed);
-    this.#survivesOne();
+    this.#waitFor('all replicas are in sync', () => this.#cluster.isReady && this.#allInSync());
+    this.#waitFor('every record is acknowledged', () => this.#workload.isDelivered);
+    this.#waitFor('everything is consumed', () => this.#workload.isConsumed);
+    this.#checkSurvivesOneCrash();
     // Somebody may have moved a partition since, by a request that took its time.
-    this.#settle('all high watermarks reach the log end', () => this.#allInSync() && this.#allCommitted());
+    this.#waitFor('all high watermarks reach the log end', () => this.#allInSync() && this.#allCommitted());
     // That may have been more than consumers could be shown before.
-    this.#settle('everything is consumed again', () => this.#workload.isConsumed);
+    this.#waitFor('everything is consumed again', () => this.#workload.isConsumed);
     this.#records.checkFinalState();
     this.#offsets.checkFinalState();
     this.#compaction.checkFinalState();
     this.#workload.checkFinalState();
     const recoveryMs = this.#timers.now - from;
-    this.#fallsSilent();
+    this.#checkNoPendingRequests();
     return recoveryMs;
   }
 
   /** With all else well a node dies: the others take over from it, and take it back. */
-  #survivesOne(): void {
+  #checkSurvivesOneCrash(): void {
     const { nodeIds } = this.#cluster;
     const nodeId = nodeIds[this.#options.seed % nodeIds.length];
     if (nodeId === undefined || nodeIds.length < 3) return;
     this.#note(`kill ${nodeId} in the healthy cluster`);
     this.#cluster.killNode(nodeId);
     this.#clients.disconnectNode(nodeId);
-    this.#settle(`the cluster fails over from ${nodeId}`, () => !this.#leadsStill(nodeId));
+    this.#waitFor(`the cluster fails over from ${nodeId}`, () => !this.#isFailoverPending(nodeId));
     this.#cluster.startNode(nodeId);
-    this.#settle('all replicas are in sync again', () => this.#cluster.isReady && this.#allInSync());
+    this.#waitFor('all replicas are in sync again', () => this.#cluster.isReady && this.#allInSync());
   }
 
-  #leadsStill(nodeId: number): boolean {
-    const topics = [...(this.#eye.image?.topicsByName.values() ?? [])];
+  #isFailoverPending(nodeId: number): boolean {
+    const topics = [...(this.#inspector.image?.topicsByName.values() ?? [])];
     const hasController = this.#cluster.nodeIds.some(
       (other) => this.#cluster.broker(other)?.controller !== undefined,
     );
@@ -285,9 +287,9 @@ class ClusterSimulator {
   }
 
   /** Nobody asks anything any more: after a while nothing waits but a fetch of each follower. */
-  #fallsSilent(): void {
+  #checkNoPendingRequests(): void {
     this.#workload.close();
-    this.#runUntil(this.#timers.now + silenceMs, () => false);
+    this.#runUntil(this.#timers.now + drainMs, () => false);
     const followers = this.#cluster.nodeIds.length - 1;
     for (const nodeId of this.#cluster.nodeIds) {
       const watched = this.#cluster.broker(nodeId)?.purgatory.watchedKeys ?? 0;
@@ -298,10 +300,10 @@ class ClusterSimulator {
     }
   }
 
-  #settle(what: string, done: () => boolean): void {
-    this.#runUntil(this.#timers.now + patienceMs, done);
-    check(done(), `${what}: not within ${patienceMs / 1000} s`);
-    this.#note(what);
+  #waitFor(description: string, done: () => boolean): void {
+    this.#runUntil(this.#timers.now + recoveryTimeoutMs, done);
+    check(done(), `${description}: not within ${recoveryTimeoutMs / 1000} s`);
+    this.#note(description);
   }
 
   #runUntil(end: number, done: () => boolean): void {
@@ -309,15 +311,15 @@ class ClusterSimulator {
       const next = Math.min(this.#cluster.nextDeadline() ?? end, this.#timers.nextDeadline() ?? end);
       if (next > end) return;
       // Clocks tell whole milliseconds.
-      this.#step(Math.max(this.#timers.now, Math.ceil(next)) + this.#jumpBy);
+      this.#step(Math.max(this.#timers.now, Math.ceil(next)) + this.#clockJumpMs);
       if (this.#timers.now >= end) return;
     }
   }
 
   #step(now: number): void {
-    this.#jumpBy = 0;
-    this.#stepsNow = now === this.#timers.now ? this.#stepsNow + 1 : 0;
-    check(this.#stepsNow < 10_000, 'simulated time does not advance');
+    this.#clockJumpMs = 0;
+    this.#stepsAtCurrentTime = now === this.#timers.now ? this.#stepsAtCurrentTime + 1 : 0;
+    check(this.#stepsAtCurrentTime < 10_000, 'simulated time does not advance');
     this.#cluster.advanceTo(now);
     this.#timers.advanceTo(now);
     this.#leadership.poll();
@@ -326,7 +328,7 @@ class ClusterSimulator {
   }
 
   #allInSync(): boolean {
-    const topics = [...(this.#eye.image?.topicsByName.values() ?? [])];
+    const topics = [...(this.#inspector.image?.topicsByName.values() ?? [])];
     return topics.every(({ partitions }) =>
       partitions.every(({ leader, isr, replicas }) => leader !== -1 && isr.length === replicas.length),
     );
@@ -337,90 +339,90 @@ class ClusterSimulator {
     return brokers.every(
       (broker) =>
         broker !== undefined &&
-        broker.image.offset === this.#eye.image?.offset &&
+        broker.image.offset === this.#inspector.image?.offset &&
         [...broker.replicas.all()].every(
           (partition) =>
             partition.highWatermark === partition.log.logEndOffset &&
             partition.leaderEpoch ===
-              this.#eye.image?.partition(partition.topic.id, partition.index)?.leaderEpoch,
+              this.#inspector.image?.partition(partition.topic.id, partition.index)?.leaderEpoch,
         ),
     );
   }
 
-  #countingCarrier(): MessageCarrier {
+  #createCountingCarrier(): MessageCarrier {
     return {
-      ...overWire,
+      ...serializingCarrier,
       request: (api, version, body) => {
         if (api.key === fetchSnapshotApi.key) {
           this.#snapshotFetches += 1;
           this.#note('a node fetches a metadata snapshot');
         }
-        return overWire.request(api, version, body);
+        return serializingCarrier.request(api, version, body);
       },
     };
   }
 
-  #makeLeadershipChecker(): LeadershipChecker {
-    return new LeadershipChecker(this.#eye, {
+  #createLeadershipChecker(): LeadershipChecker {
+    return new LeadershipChecker(this.#inspector, {
       elected: (topic, partition, nodeId, leaderEpoch) => {
         this.#note(`${nodeId} leads ${topic}-${partition} in epoch ${leaderEpoch}`);
-        this.#faults.elected(nodeId);
+        this.#faults.onElected(nodeId);
       },
-      committed: (nodeId) => this.#faults.committed(nodeId),
-      truncated: (leaderId) => this.#faults.truncated(leaderId),
+      committed: (nodeId) => this.#faults.onCommitted(nodeId),
+      truncated: (leaderId) => this.#faults.onTruncated(leaderId),
       controller: (nodeId, quorumEpoch) => {
         this.#note(`${nodeId} is the controller of epoch ${quorumEpoch}`);
-        this.#faults.elected(nodeId);
+        this.#faults.onElected(nodeId);
       },
     });
   }
 
-  #makeDisks(random: () => number): SimulatedDisks {
+  #createDisks(random: () => number): SimulatedDisks {
     return new SimulatedDisks({
-      nodes: this.#climate.nodes,
+      nodes: this.#profile.nodes,
       now: () => this.#timers.now,
       random,
       reopened: (nodeId, before, after) => {
-        const { powerCuts } = this.#eye;
+        const { powerCuts } = this.#inspector;
         if (powerCuts.isDamaged(nodeId)) this.#leadership.markDamaged(nodeId);
         powerCuts.onReopened(nodeId, before, after);
       },
     });
   }
 
-  #makeFaults(random: () => number): Faults {
-    const eye = this.#eye;
-    return new Faults(
+  #createFaultInjector(random: () => number): FaultInjector {
+    const inspector = this.#inspector;
+    return new FaultInjector(
       {
         cluster: this.#cluster,
         timers: this.#timers,
         network: this.#network,
         clients: this.#clients,
         disks: this.#disks,
-        powerCuts: this.#eye.powerCuts,
+        powerCuts: this.#inspector.powerCuts,
         get image() {
-          return eye.image;
+          return inspector.image;
         },
         random,
         note: (event) => this.#note(event),
-        leader: () => this.#anyLeader(random),
-        jump: (ms) => {
-          this.#jumpBy += ms;
+        pickPartitionLeader: () => this.#pickPartitionLeader(random),
+        jumpClock: (ms) => {
+          this.#clockJumpMs += ms;
         },
       },
-      this.#climate,
+      this.#profile,
     );
   }
 
-  #anyLeader(random: () => number): (() => number) | undefined {
-    const topics = [...(this.#eye.image?.topicsByName.values() ?? [])];
+  #pickPartitionLeader(random: () => number): (() => number) | undefined {
+    const topics = [...(this.#inspector.image?.topicsByName.values() ?? [])];
     const topic = topics[Math.floor(random() * topics.length)];
     if (topic === undefined) return undefined;
     const partition = Math.floor(random() * topic.partitions.length);
-    return () => this.#eye.registration(topic.name, partition)?.leader ?? -1;
+    return () => this.#inspector.registration(topic.name, partition)?.leader ?? -1;
   }
 
-  #clientHost(random: () => number): ClientHost {
+  #createClientHost(random: () => number): ClientHost {
     return {
       timers: this.#timers,
       network: this.#clients,
@@ -433,13 +435,14 @@ class ClusterSimulator {
       random,
       note: (event) => this.#note(event),
       leaderEpoch: (nodeId, topic, partition) => this.#leaderEpoch(nodeId, topic, partition),
-      isCompactedAway: (place, producerId, baseSequence) => {
-        const found = this.#eye.baseSequences(place, producerId);
-        const isGone = !found.includes(baseSequence) && found.some((other) => other > baseSequence);
-        return isGone && this.#eye.isCompacted(place.topic);
+      isCompactedAway: (replica, producerId, baseSequence) => {
+        const sequences = this.#inspector.baseSequences(replica, producerId);
+        const isMissing =
+          !sequences.includes(baseSequence) && sequences.some((other) => other > baseSequence);
+        return isMissing && this.#inspector.isCompacted(replica.topic);
       },
       coordinatorEpoch: (nodeId, groupId) => {
-        const partitions = this.#eye.image?.topicsByName.get(offsetsTopicName)?.partitions.length;
+        const partitions = this.#inspector.image?.topicsByName.get(offsetsTopicName)?.partitions.length;
         if (partitions === undefined) return undefined;
         return this.#leaderEpoch(nodeId, offsetsTopicName, coordinatorPartition(groupId, partitions));
       },
@@ -447,11 +450,11 @@ class ClusterSimulator {
   }
 
   #leaderEpoch(nodeId: number, topic: string, partition: number): number | undefined {
-    const registration = this.#eye.registration(topic, partition);
+    const registration = this.#inspector.registration(topic, partition);
     return registration?.leader === nodeId ? registration.leaderEpoch : undefined;
   }
 
   #note(event: string): void {
-    this.trace.push(`${this.#timers.now - epoch} ${event}`);
+    this.trace.push(`${this.#timers.now - startMs} ${event}`);
   }
 }

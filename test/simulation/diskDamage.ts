@@ -25,32 +25,32 @@ export function damageFiles(
   nodeId: number,
   files: NodeFiles,
 ): void {
-  const directories = new Set([...files.keys()].filter((path) => path.includes('/')).map(directoryOf));
+  const directories = new Set([...files.keys()].filter((path) => path.includes('/')).map(topDirectory));
   for (const directory of directories) {
-    const keeper = spared.get(directory);
+    const sparedNode = spared.get(directory);
     // Where nobody is known to have everything, nothing is to be taken from anybody.
-    if (keeper === undefined || keeper === nodeId || random() < 0.7) continue;
-    const inside = [...files.keys()].filter((path) => directoryOf(path) === directory);
-    const path = inside[Math.floor(random() * inside.length)] ?? '';
+    if (sparedNode === undefined || sparedNode === nodeId || random() < 0.7) continue;
+    const paths = [...files.keys()].filter((path) => topDirectory(path) === directory);
+    const path = paths[Math.floor(random() * paths.length)] ?? '';
     const bytes = files.get(path) ?? Buffer.alloc(0);
     const kind = random();
-    if (kind < 0.2) for (const each of inside) files.delete(each);
+    if (kind < 0.2) for (const lostPath of paths) files.delete(lostPath);
     else if (kind < 0.4) files.delete(path);
     else if (kind < 0.6) files.set(path, bytes.subarray(0, Math.floor(random() * bytes.length)));
-    else if (bytes.length > 0) files.set(path, flipped(bytes, random));
-    const what = kind < 0.2 ? 'is lost' : `is damaged: ${path.slice(directory.length + 1)}`;
-    note(`${directory} on ${nodeId} ${what}`);
+    else if (bytes.length > 0) files.set(path, flipRandomBit(bytes, random));
+    const damage = kind < 0.2 ? 'is lost' : `is damaged: ${path.slice(directory.length + 1)}`;
+    note(`${directory} on ${nodeId} ${damage}`);
   }
 }
 
-function flipped(bytes: Buffer, random: () => number): Buffer {
+function flipRandomBit(bytes: Buffer, random: () => number): Buffer {
   const copy = Buffer.from(bytes);
   const position = Math.floor(random() * copy.length);
   copy.writeUInt8(copy.readUInt8(position) ^ (1 << Math.floor(random() * 8)), position);
   return copy;
 }
 
-function directoryOf(path: string): string {
+function topDirectory(path: string): string {
   return path.slice(0, path.indexOf('/'));
 }
 
@@ -62,31 +62,31 @@ export type SparedCopies = ReadonlyMap<string, number>;
  * furthest. What only one log has, not yet committed, would leave a gap with it, or be there without what
  * came before.
  */
-export function sparedCopies({ cluster, image, random }: DamageHost): SparedCopies {
+export function chooseSparedCopies({ cluster, image, random }: DamageHost): SparedCopies {
   const spared = new Map<string, number>();
   for (const topic of image?.topicsByName.values() ?? []) {
     for (const [index, { isr, replicas }] of topic.partitions.entries()) {
       const logs = new Map(replicas.map((nodeId) => [nodeId, cluster.disk(nodeId).log(topic.id, index)]));
-      const whole = isr.filter((nodeId) =>
-        [...logs.values()].every((log) => hasAllOf(logs.get(nodeId), log)),
+      const completeReplicas = isr.filter((nodeId) =>
+        [...logs.values()].every((log) => containsLog(logs.get(nodeId), log)),
       );
-      const keeper = whole[Math.floor(random() * whole.length)];
-      if (keeper !== undefined) spared.set(`${topic.name}-${index}`, keeper);
+      const sparedNode = completeReplicas[Math.floor(random() * completeReplicas.length)];
+      if (sparedNode !== undefined) spared.set(`${topic.name}-${index}`, sparedNode);
     }
   }
-  const standing = (nodeId: number): readonly [number, number] => {
+  const metadataPosition = (nodeId: number): readonly [number, number] => {
     const { metadataLog, metadataSnapshots } = cluster.disk(nodeId);
     const epoch = metadataLog.epochs.latestEpoch ?? metadataSnapshots.latest?.epoch ?? 0;
     return [epoch, metadataLog.logEndOffset];
   };
-  const furthest = cluster.nodeIds.reduce((one, other) => {
-    const [a, b] = [standing(one), standing(other)];
-    return b[0] > a[0] || (b[0] === a[0] && b[1] > a[1]) ? other : one;
+  const furthest = cluster.nodeIds.reduce((best, other) => {
+    const [a, b] = [metadataPosition(best), metadataPosition(other)];
+    return b[0] > a[0] || (b[0] === a[0] && b[1] > a[1]) ? other : best;
   });
   return spared.set(metadataDirectory, furthest);
 }
 
-function hasAllOf(log: Log | undefined, other: Log | undefined): boolean {
+function containsLog(log: Log | undefined, other: Log | undefined): boolean {
   const epoch = other?.epochs.latestEpoch;
   if (log === undefined || other === undefined || epoch === undefined) return log !== undefined;
   const common = log.epochs.endOffsetFor(epoch, log.logEndOffset);

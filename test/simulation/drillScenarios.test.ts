@@ -19,52 +19,52 @@ const configs = {
 };
 const seeds = [1, 2, 3, 4, 5];
 const nodes = [1, 2, 3];
-const usualDelayMs = 200;
+const defaultDelayMs = 200;
 
 describe('drills on a node', () => {
   for (const seed of seeds) {
     it(`an isolated leader acknowledges nothing by all, and loses what it took alone (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs });
       const leader = test.controllerId === 1 ? 2 : 1;
-      const [heir, other] = nodes.filter((nodeId) => nodeId !== leader) as [number, number];
-      test.createTopic('t', [[leader, heir, other]]);
+      const [successor, other] = nodes.filter((nodeId) => nodeId !== leader) as [number, number];
+      test.createTopic('t', [[leader, successor, other]]);
       test.produce(leader, 't', ['by all']);
       test.network.injectFault(leader, { kind: 'isolated' });
       assert.deepEqual(test.produce(leader, 't', ['alone'], 1)?.baseOffset, 1);
       assertError(test.produce(leader, 't', ['never'])?.errorCode, 'REQUEST_TIMED_OUT');
-      test.until('another leader', () => test.replica(heir, 't').role === 'leader');
-      assert.deepEqual(leaderAndIsr(test, heir), [heir, [heir, other]]);
+      test.until('another leader', () => test.replica(successor, 't').role === 'leader');
+      assert.deepEqual(leaderAndIsr(test, successor), [successor, [successor, other]]);
       assert.deepEqual(
         leaderAndIsr(test, leader),
         [leader, nodes],
         'the isolated leader still has its old metadata',
       );
-      assert.equal(test.produce(heir, 't', ['by the others'])?.baseOffset, 1);
+      assert.equal(test.produce(successor, 't', ['by the others'])?.baseOffset, 1);
 
       test.network.clearFault(leader);
-      test.until('all (ISR)', () => leaderAndIsr(test, heir)[1].length === 3);
+      test.until('all (ISR)', () => leaderAndIsr(test, successor)[1].length === 3);
       assertError(test.produce(leader, 't', ['again'])?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
-      for (const nodeId of nodes) assert.deepEqual(valuesOf(test, nodeId), ['0:by all', '1:by the others']);
+      for (const nodeId of nodes) assert.deepEqual(readValues(test, nodeId), ['0:by all', '1:by the others']);
     });
 
     it(`an isolated controller resigns, and the others elect one (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs });
       const isolated = test.controllerId;
-      const [heir, other] = nodes.filter((nodeId) => nodeId !== isolated) as [number, number];
-      test.createTopic('t', [[isolated, heir, other]]);
+      const [successor, other] = nodes.filter((nodeId) => nodeId !== isolated) as [number, number];
+      test.createTopic('t', [[isolated, successor, other]]);
       test.produce(isolated, 't', ['by all']);
       test.network.injectFault(isolated, { kind: 'isolated' });
       test.until('another controller', () =>
-        [heir, other].some((nodeId) => test.cluster.broker(nodeId)?.controller !== undefined),
+        [successor, other].some((nodeId) => test.cluster.broker(nodeId)?.controller !== undefined),
       );
       test.until('it resigns', () => test.cluster.broker(isolated)?.controller === undefined);
-      test.until('another leader', () => test.replica(heir, 't').role === 'leader');
-      assert.equal(test.produce(heir, 't', ['by the others'])?.baseOffset, 1);
+      test.until('another leader', () => test.replica(successor, 't').role === 'leader');
+      assert.equal(test.produce(successor, 't', ['by the others'])?.baseOffset, 1);
 
       test.network.clearFault(isolated);
-      test.until('all (ISR)', () => leaderAndIsr(test, heir)[1].length === 3);
+      test.until('all (ISR)', () => leaderAndIsr(test, successor)[1].length === 3);
       assert.equal(test.running.filter(({ controller }) => controller !== undefined).length, 1);
-      assert.deepEqual(valuesOf(test, isolated), ['0:by all', '1:by the others']);
+      assert.deepEqual(readValues(test, isolated), ['0:by all', '1:by the others']);
     });
   }
 
@@ -74,14 +74,14 @@ describe('drills on a node', () => {
       const controller = test.controllerId;
       const [leader] = nodes.filter((nodeId) => nodeId !== slow) as [number, number];
       test.createTopic('t', [nodes.toSorted((a, b) => Number(b === leader) - Number(a === leader))]);
-      test.network.injectFault(slow, { kind: 'slow', delayMs: usualDelayMs });
+      test.network.injectFault(slow, { kind: 'slow', delayMs: defaultDelayMs });
       test.advance(60_000);
       const before = test.now;
       const pending = test
         .client(leader)
         .sendRequest(produceApi, produceBody('t', createBatch(['x'], test.now)), 12);
       test.until('an acknowledgement', () => pending.response !== undefined);
-      assert.ok(test.now - before >= usualDelayMs, `${test.now - before} ms`);
+      assert.ok(test.now - before >= defaultDelayMs, `${test.now - before} ms`);
       assert.equal(test.controllerId, controller);
       assert.deepEqual(leaderAndIsr(test, leader), [leader, nodes]);
       assert.equal(test.replica(leader, 't').leaderEpoch, 0);
@@ -103,6 +103,6 @@ function leaderAndIsr(test: TestCluster, nodeId: number): readonly [number, read
 }
 
 /** What a node has of the first partition, in its own log, whether it leads it or not. */
-function valuesOf(test: TestCluster, nodeId: number): readonly string[] {
+function readValues(test: TestCluster, nodeId: number): readonly string[] {
   return formatRecords([Buffer.concat(allBatches(test.replica(nodeId, 't').log))]);
 }

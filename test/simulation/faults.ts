@@ -9,8 +9,8 @@ import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts
 import type { Timers } from '../../src/broker/timers.ts';
 import type { PowerCutTracker } from './checkers/powerCutTracker.ts';
 import type { ClientNetwork } from './clients/clientNetwork.ts';
-import type { Climate } from './climates.ts';
-import { damageFiles, sparedCopies } from './diskDamage.ts';
+import type { FaultProfile } from './climates.ts';
+import { chooseSparedCopies, damageFiles } from './diskDamage.ts';
 import type { SimulatedDisks } from './simulatedDisks.ts';
 import type { SimulatedNetwork } from './simulatedNetwork.ts';
 
@@ -27,74 +27,76 @@ export interface FaultHost {
   random(): number;
   note(event: string): void;
   /** Of some partition, who leads it whenever that is asked; undefined when there is none. */
-  leader(): (() => number) | undefined;
+  pickPartitionLeader(): (() => number) | undefined;
   /** All clocks go forward at once, as after a laptop's sleep. */
-  jump(ms: number): void;
+  jumpClock(ms: number): void;
 }
 
-export class Faults {
+export class FaultInjector {
   readonly #host: FaultHost;
-  readonly #climate: Climate;
+  readonly #profile: FaultProfile;
   /** Before the faults begin, and after they have ended. */
-  #calm = true;
+  #isDisabled = true;
 
-  constructor(host: FaultHost, climate: Climate) {
+  constructor(host: FaultHost, profile: FaultProfile) {
     this.#host = host;
-    this.#climate = climate;
+    this.#profile = profile;
   }
 
   start(): void {
-    this.#calm = false;
-    this.#strikeLater();
+    this.#isDisabled = false;
+    this.#scheduleNextFault();
   }
 
   /** No more faults; the network heals and every node comes back. */
   end(): void {
-    this.#calm = true;
+    this.#isDisabled = true;
     this.#heal();
     for (const nodeId of this.#host.cluster.nodeIds) this.#startNode(nodeId);
   }
 
   /** A node that was in a controlled stop when the faults ended comes back too. */
-  stopped(nodeId: number): void {
+  onNodeStopped(nodeId: number): void {
     this.#host.clients.disconnectNode(nodeId);
     this.#host.note(`${nodeId} has stopped`);
-    if (this.#calm) this.#soon(100, () => this.#startNode(nodeId), true);
+    if (this.#isDisabled) this.#scheduleWithin(100, () => this.#startNode(nodeId), true);
     else this.#restartLater(nodeId);
   }
 
   /** A node has just become leader or controller. */
-  elected(nodeId: number): void {
-    if (this.#calm || !this.#chance(this.#climate.strikes)) return;
-    this.#soon(30, () => (this.#chance(0.5) ? this.#kill(nodeId) : this.#part([nodeId])));
+  onElected(nodeId: number): void {
+    if (this.#isDisabled || !this.#chance(this.#profile.electionFaultRate)) return;
+    this.#scheduleWithin(30, () =>
+      this.#chance(0.5) ? this.#kill(nodeId) : this.#partitionNetwork([nodeId]),
+    );
   }
 
   /** A node has just told the world that something is committed. */
-  committed(nodeId: number): void {
-    if (this.#calm || !this.#chance(this.#climate.commitStrikes)) return;
+  onCommitted(nodeId: number): void {
+    if (this.#isDisabled || !this.#chance(this.#profile.commitFaultRate)) return;
     if (this.#chance(0.5)) this.#kill(nodeId);
-    else this.#part([nodeId]);
+    else this.#partitionNetwork([nodeId]);
   }
 
   /** A follower has just given up what its leader does not have. */
-  truncated(leaderId: number): void {
-    if (this.#calm || leaderId < 0 || !this.#chance(this.#climate.strikes)) return;
+  onTruncated(leaderId: number): void {
+    if (this.#isDisabled || leaderId < 0 || !this.#chance(this.#profile.electionFaultRate)) return;
     if (this.#chance(0.5)) this.#kill(leaderId);
-    else this.#part([leaderId]);
+    else this.#partitionNetwork([leaderId]);
   }
 
-  #strikeLater(): void {
-    this.#soon(this.#climate.intervalMs, () => {
-      this.#strike();
-      const { healMs } = this.#climate;
-      if (healMs !== undefined) this.#soon(healMs, () => this.#heal());
-      this.#strikeLater();
+  #scheduleNextFault(): void {
+    this.#scheduleWithin(this.#profile.intervalMs, () => {
+      this.#injectRandomFault();
+      const { healMs } = this.#profile;
+      if (healMs !== undefined) this.#scheduleWithin(healMs, () => this.#heal());
+      this.#scheduleNextFault();
     });
   }
 
-  #strike(): void {
+  #injectRandomFault(): void {
     const { cluster, clients, timers } = this.#host;
-    const node = this.#any();
+    const node = this.#randomNode();
     if (this.#host.disks !== undefined && this.#chance(0.08) && this.#restartProcess(this.#host.disks))
       return;
     if (this.#host.disks !== undefined && this.#chance(0.3)) {
@@ -102,8 +104,8 @@ export class Faults {
       else this.#kill(node);
       return;
     }
-    if (this.#chance(this.#climate.turns)) {
-      this.#cutOffInTurn();
+    if (this.#chance(this.#profile.divergenceRate)) {
+      this.#isolateSuccessiveLeaders();
       return;
     }
     const kind = this.#host.random();
@@ -111,30 +113,30 @@ export class Faults {
     else if (kind < 0.32) this.#kill(this.#controller() ?? node);
     else if (kind < 0.4) this.#stop(node);
     else if (kind < 0.44) this.#stop(this.#controller() ?? node);
-    else if (kind < 0.56) this.#part(cluster.nodeIds.filter(() => this.#chance(0.5)));
+    else if (kind < 0.56) this.#partitionNetwork(cluster.nodeIds.filter(() => this.#chance(0.5)));
     else if (kind < 0.62) this.#cutOneWay();
-    else if (kind < 0.7) this.#weather();
+    else if (kind < 0.7) this.#degradeNetwork();
     else if (kind < 0.76) {
       this.#host.note(`connections to ${node} break`);
       clients.breakSome(node, 0.7);
     } else if (kind < 0.8) {
-      const until = timers.now + this.#below(4_000);
-      const share = this.#chance(0.5) ? 1 : 0.3;
-      this.#host.note(`${share === 1 ? '' : 'some '}connections to ${node} stall`);
-      clients.stall(node, until, share);
-    } else if (kind < 0.83) this.#jump();
-    else if (kind < 0.87) this.#slow(node);
+      const until = timers.now + this.#randomInt(4_000);
+      const fraction = this.#chance(0.5) ? 1 : 0.3;
+      this.#host.note(`${fraction === 1 ? '' : 'some '}connections to ${node} stall`);
+      clients.stall(node, until, fraction);
+    } else if (kind < 0.83) this.#jumpClock();
+    else if (kind < 0.87) this.#slowNode(node);
     else this.#heal();
   }
 
   #kill(nodeId: number): void {
     const { cluster, clients, disks, network, powerCuts } = this.#host;
     if (cluster.broker(nodeId) === undefined) return;
-    if (this.#isNeeded(nodeId)) return;
+    if (this.#mustStayUp(nodeId)) return;
     const cutsPower = disks !== undefined && powerCuts.canLosePower(nodeId) && this.#chance(0.8);
     if (!cutsPower) this.#host.note(`kill ${nodeId}`);
     cluster.killNode(nodeId);
-    if (this.#chance(0.5)) network.lose(nodeId);
+    if (this.#chance(0.5)) network.dropMessagesFrom(nodeId);
     clients.disconnectNode(nodeId);
     if (cutsPower) this.#losePower(nodeId, disks);
     this.#restartLater(nodeId);
@@ -144,7 +146,7 @@ export class Faults {
    * Replication survives that one node loses something, not that others crash while it may still lead; nor
    * that they stop: who is not answered when it registers again cannot prove that it had stopped.
    */
-  #isNeeded(nodeId: number): boolean {
+  #mustStayUp(nodeId: number): boolean {
     return (this.#host.powerCuts.atRiskNode ?? nodeId) !== nodeId;
   }
 
@@ -164,11 +166,11 @@ export class Faults {
     if (powerCuts.atRiskNode !== undefined || powerCuts.unregistered !== undefined) return false;
     const isCrash = this.#chance(0.5);
     this.#host.note(isCrash ? 'the process is killed' : 'the process shuts down cleanly');
-    const spared = sparedCopies(this.#host);
+    const spared = chooseSparedCopies(this.#host);
     if (!isCrash) cluster.close();
     for (const nodeId of cluster.nodeIds) {
       cluster.killNode(nodeId);
-      network.lose(nodeId);
+      network.dropMessagesFrom(nodeId);
       clients.disconnectNode(nodeId);
     }
     disks.reopenAll((nodeId, files) => {
@@ -180,23 +182,23 @@ export class Faults {
   }
 
   #slowDisk(nodeId: number, disks: SimulatedDisks): void {
-    const ms = this.#below(10_000);
+    const ms = this.#randomInt(10_000);
     this.#host.note(`the disk of ${nodeId} is slow for ${ms} ms`);
     disks.slow(nodeId, this.#host.timers.now + ms);
   }
 
   #stop(nodeId: number): void {
-    if (this.#host.cluster.nodeState(nodeId) !== 'running' || this.#isNeeded(nodeId)) return;
+    if (this.#host.cluster.nodeState(nodeId) !== 'running' || this.#mustStayUp(nodeId)) return;
     this.#host.note(`stop ${nodeId}`);
     this.#host.cluster.stopNode(nodeId);
   }
 
   /** Often so soon that messages to its former life are still under way. */
   #restartLater(nodeId: number): void {
-    const pause = this.#chance(0.4) ? 20 : this.#climate.downtimeMs;
-    this.#soon(pause, () => {
+    const maxDowntimeMs = this.#chance(0.4) ? 20 : this.#profile.downtimeMs;
+    this.#scheduleWithin(maxDowntimeMs, () => {
       // Sometimes it finds nobody, and knows only what it knew.
-      if (this.#chance(0.15)) this.#part([nodeId]);
+      if (this.#chance(0.15)) this.#partitionNetwork([nodeId]);
       this.#startNode(nodeId);
     });
   }
@@ -205,16 +207,16 @@ export class Faults {
    * A leader is cut off until another has taken over, then that one, while the first one comes back: both
    * have gone on writing what nobody else has, and neither has heard of the other.
    */
-  #cutOffInTurn(): void {
-    const leader = this.#host.leader();
+  #isolateSuccessiveLeaders(): void {
+    const leader = this.#host.pickPartitionLeader();
     const first = leader?.() ?? -1;
     if (leader === undefined || first < 0) return;
-    this.#part([first]);
-    this.#soonAfter(1_200, 600, () => {
+    this.#partitionNetwork([first]);
+    this.#scheduleAfter(1_200, 600, () => {
       const next = leader();
       this.#heal();
-      if (next >= 0) this.#part([next]);
-      this.#soonAfter(1_200, 600, () => this.#heal());
+      if (next >= 0) this.#partitionNetwork([next]);
+      this.#scheduleAfter(1_200, 600, () => this.#heal());
     });
   }
 
@@ -224,35 +226,35 @@ export class Faults {
     this.#host.cluster.startNode(nodeId);
   }
 
-  #part(side: readonly number[]): void {
+  #partitionNetwork(side: readonly number[]): void {
     this.#host.note(`partition [${side}] from the rest`);
-    this.#host.network.part(this.#host.cluster.nodeIds, side);
+    this.#host.network.partition(this.#host.cluster.nodeIds, side);
   }
 
   #cutOneWay(): void {
-    const [from, to] = [this.#any(), this.#any()];
+    const [from, to] = [this.#randomNode(), this.#randomNode()];
     this.#host.note(`cut ${from} to ${to}`);
     this.#host.network.cut(from, to);
   }
 
-  #weather(): void {
+  #degradeNetwork(): void {
     const loss = this.#chance(0.5) ? this.#host.random() * 0.3 : 0;
-    const maxDelay = this.#below(150);
+    const maxDelay = this.#randomInt(150);
     const stray = this.#chance(0.5) ? 0.02 : 0;
     this.#host.note(`loss ${loss.toFixed(2)}, delay up to ${maxDelay} ms, stray ${stray}`);
-    this.#host.network.weather = { loss, maxDelay, stray };
+    this.#host.network.conditions = { loss, maxDelay, stray };
   }
 
-  #slow(nodeId: number): void {
-    const ms = 20 + this.#below(200);
+  #slowNode(nodeId: number): void {
+    const ms = 20 + this.#randomInt(200);
     this.#host.note(`${nodeId} is slow: up to ${ms} ms more for each message`);
     this.#host.network.slow(nodeId, ms);
   }
 
-  #jump(): void {
-    const ms = this.#below(this.#chance(0.2) ? 60_000 : 3_000);
+  #jumpClock(): void {
+    const ms = this.#randomInt(this.#chance(0.2) ? 60_000 : 3_000);
     this.#host.note(`the clocks jump by ${ms} ms`);
-    this.#host.jump(ms);
+    this.#host.jumpClock(ms);
   }
 
   #heal(): void {
@@ -266,26 +268,26 @@ export class Faults {
     return cluster.nodeIds.find((nodeId) => cluster.broker(nodeId)?.controller !== undefined);
   }
 
-  #soon(limitMs: number, run: () => void, evenCalm = false): void {
+  #scheduleWithin(limitMs: number, run: () => void, evenIfDisabled = false): void {
     const { timers } = this.#host;
-    timers.schedule(timers.now + 1 + this.#below(limitMs), () => {
-      if (evenCalm || !this.#calm) run();
+    timers.schedule(timers.now + 1 + this.#randomInt(limitMs), () => {
+      if (evenIfDisabled || !this.#isDisabled) run();
     });
   }
 
-  #soonAfter(leastMs: number, limitMs: number, run: () => void): void {
+  #scheduleAfter(minMs: number, limitMs: number, run: () => void): void {
     const { timers } = this.#host;
-    timers.schedule(timers.now + leastMs + this.#below(limitMs), () => {
-      if (!this.#calm) run();
+    timers.schedule(timers.now + minMs + this.#randomInt(limitMs), () => {
+      if (!this.#isDisabled) run();
     });
   }
 
-  #any(): number {
+  #randomNode(): number {
     const { nodeIds } = this.#host.cluster;
-    return nodeIds[this.#below(nodeIds.length)] as number;
+    return nodeIds[this.#randomInt(nodeIds.length)] as number;
   }
 
-  #below(limit: number): number {
+  #randomInt(limit: number): number {
     return Math.floor(this.#host.random() * limit);
   }
 

@@ -39,26 +39,26 @@ export interface WorkerOptions {
 /**
  * Runs every history, `jobs` at a time.
  * @param histories in this order, also lazily made ones without end
- * @param finished is given the outcomes in that order; true ends the run
+ * @param onOutcome is given the outcomes in that order; true ends the run
  */
 export async function runHistories(
   histories: Iterable<History>,
   jobs: number,
-  finished: (outcome: HistoryOutcome) => boolean | undefined,
+  onOutcome: (outcome: HistoryOutcome) => boolean | undefined,
   options: WorkerOptions = {},
 ): Promise<void> {
   const source = histories[Symbol.iterator]();
   const outcomes = new Map<number, HistoryOutcome>();
-  let given = 0;
-  let told = 0;
+  let started = 0;
+  let reported = 0;
   let ended = false;
 
   /** What is ready and whose turn it is. */
-  const tell = (): void => {
-    for (let next = outcomes.get(told); next !== undefined && !ended; next = outcomes.get(told)) {
-      outcomes.delete(told);
-      told += 1;
-      ended = finished(next) === true;
+  const reportReadyOutcomes = (): void => {
+    for (let next = outcomes.get(reported); next !== undefined && !ended; next = outcomes.get(reported)) {
+      outcomes.delete(reported);
+      reported += 1;
+      ended = onOutcome(next) === true;
     }
   };
 
@@ -68,12 +68,12 @@ export async function runHistories(
       while (!ended) {
         const next = source.next();
         if (next.done === true) break;
-        const turn = given++;
+        const index = started++;
         worker.postMessage(next.value);
         // Rejects when the thread dies of an error that is none of the history's.
         const [outcome] = (await once(worker, 'message')) as [HistoryOutcome];
-        outcomes.set(turn, outcome);
-        tell();
+        outcomes.set(index, outcome);
+        reportReadyOutcomes();
       }
     } finally {
       await worker.terminate();

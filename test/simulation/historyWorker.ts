@@ -16,29 +16,30 @@ parentPort?.on('message', (history: History) =>
 );
 
 function run(history: History): HistoryOutcome {
-  const began = performance.now();
-  const tookMs = (): number => performance.now() - began;
-  const kept = (trace: readonly string[]): readonly string[] => (history.trace ? trace : trace.slice(-1));
+  const startMs = performance.now();
+  const tookMs = (): number => performance.now() - startMs;
+  const trimTrace = (trace: readonly string[]): readonly string[] =>
+    history.trace ? trace : trace.slice(-1);
   try {
     const { trace, ...result } = simulate(history);
-    return { history, result, trace: kept(trace), tookMs: tookMs() };
+    return { history, result, trace: trimTrace(trace), tookMs: tookMs() };
   } catch (error) {
     if (!(error instanceof SimulationFailure)) throw error;
     const { cause, message, trace } = error;
     const isViolation = cause instanceof Error && cause.name === 'SafetyViolation';
     const stack = !isViolation && cause instanceof Error ? cause.stack : undefined;
     const failure = { message, ...(stack === undefined ? {} : { stack }) };
-    return { history, failure, trace: kept(trace), tookMs: tookMs() };
+    return { history, failure, trace: trimTrace(trace), tookMs: tookMs() };
   }
 }
 
 function runQuorum(history: History): HistoryOutcome {
-  const began = performance.now();
+  const startMs = performance.now();
   try {
     const { trace } = simulateQuorum({ seed: history.seed, duration: history.durationMs });
-    return { history, trace: history.trace ? trace : [], tookMs: performance.now() - began };
+    return { history, trace: history.trace ? trace : [], tookMs: performance.now() - startMs };
   } catch (error) {
     const failure = { message: error instanceof Error ? error.message : String(error) };
-    return { history, failure, trace: [], tookMs: performance.now() - began };
+    return { history, failure, trace: [], tookMs: performance.now() - startMs };
   }
 }

@@ -13,15 +13,15 @@ const flags = {
 
 /**
  * Adds a test for each seed to the suite around it.
- * @param known the seeds that always run; a soak run adds as many extra seeds
+ * @param fixedSeeds the seeds that always run; a soak run adds as many extra seeds
  * @returns once they ran, the traces of the known ones
  */
-export function itKeepsEveryPromise(
-  known: readonly number[],
+export function itSatisfiesInvariants(
+  fixedSeeds: readonly number[],
   clients: keyof typeof flags,
 ): () => readonly (readonly string[])[] {
-  const extra = runsExtraSeeds ? known.map((_, index) => firstExtraSeed + index) : [];
-  const seeds = [...known, ...extra];
+  const extraSeeds = runsExtraSeeds ? fixedSeeds.map((_, index) => firstExtraSeed + index) : [];
+  const seeds = [...fixedSeeds, ...extraSeeds];
   const outcomes = new Map<number, HistoryOutcome>();
 
   before(async () => {
@@ -40,5 +40,5 @@ export function itKeepsEveryPromise(
     });
   }
 
-  return () => known.map((seed) => outcomes.get(seed)?.trace ?? []);
+  return () => fixedSeeds.map((seed) => outcomes.get(seed)?.trace ?? []);
 }

@@ -12,7 +12,7 @@ import { mutate } from './mutations/installMutation.ts';
 import { mutations } from './mutations/mutationList.ts';
 
 const root = join(import.meta.dirname, '..', '..', 'src');
-const caught = new Map(readCaught().map((each) => [each.name, each]));
+const caught = new Map(readCaught().map((entry) => [entry.name, entry]));
 /** Found within moments by most seeds: what they find does not hang on how a history happens to go. */
 const replayed = [
   'acknowledges before the in-sync replicas have the records',
@@ -31,11 +31,11 @@ describe('mutations', () => {
   for (const mutation of mutations) {
     it(`is caught: ${mutation.name}`, async function () {
       assert.notEqual(mutate(readFileSync(join(root, mutation.file), 'utf8'), mutation), '');
-      const known = caught.get(mutation.name);
-      if (known === undefined) this.skip();
+      const previous = caught.get(mutation.name);
+      if (previous === undefined) this.skip();
       if (!replayed.includes(mutation.name)) return;
       this.timeout(120_000);
-      assert.ok(await findCatchingSeed(mutation, seedsToTry, known));
+      assert.ok(await findCatchingSeed(mutation, seedsToTry, previous));
     });
   }
 

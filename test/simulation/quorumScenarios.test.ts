@@ -22,7 +22,7 @@ class Quorum {
   readonly nodes: readonly QuorumNode[];
   readonly logs: readonly Log[];
   /** Whoever is in here neither hears nor is heard. */
-  readonly silent = new Set<number>();
+  readonly isolated = new Set<number>();
   readonly #network = new FifoNetwork();
 
   constructor(size: number, seed: number) {
@@ -56,18 +56,18 @@ class Quorum {
   }
 
   get leader(): QuorumNode | undefined {
-    return this.nodes.find((node, id) => node.isLeader && !this.silent.has(id));
+    return this.nodes.find((node, id) => node.isLeader && !this.isolated.has(id));
   }
 
   /** @returns how many milliseconds passed until `done`, at most `limit` */
-  until(limit: number, done: () => boolean): number {
+  until(limitMs: number, done: () => boolean): number {
     const start = this.timers.now;
-    while (!done() && this.timers.now < start + limit) this.pass(1);
-    assert.ok(done(), `not within ${limit} ms`);
+    while (!done() && this.timers.now < start + limitMs) this.advance(1);
+    assert.ok(done(), `not within ${limitMs} ms`);
     return this.timers.now - start;
   }
 
-  pass(milliseconds: number): void {
+  advance(milliseconds: number): void {
     const end = this.timers.now + milliseconds;
     for (
       let next = this.timers.nextDeadline() ?? end;
@@ -98,7 +98,7 @@ class Quorum {
   }
 
   #deliver(from: number, to: number, message: () => void): void {
-    if (!this.silent.has(from) && !this.silent.has(to)) this.#network.deliver(from, to, message);
+    if (!this.isolated.has(from) && !this.isolated.has(to)) this.#network.deliver(from, to, message);
   }
 }
 
@@ -108,7 +108,7 @@ describe('a quorum of one process', () => {
       for (const seed of seeds) {
         const quorum = new Quorum(size, seed);
         quorum.until(2 * electionTimeout, () => quorum.leader !== undefined);
-        quorum.pass(0);
+        quorum.advance(0);
         assert.equal(new Set(quorum.nodes.map((node) => node.leaderId)).size, 1, 'all nodes know the leader');
       }
     });
@@ -118,7 +118,7 @@ describe('a quorum of one process', () => {
     const quorum = new Quorum(3, 1);
     quorum.elect();
     const result = quorum.append('a');
-    quorum.pass(0);
+    quorum.advance(0);
     assert.equal(result.outcome, true);
     assert.deepEqual(
       quorum.nodes.map((node) => node.highWatermark),
@@ -130,74 +130,74 @@ describe('a quorum of one process', () => {
     const waits = seeds.map((seed) => {
       const quorum = new Quorum(3, seed);
       const killed = quorum.elect();
-      quorum.pass(1000 + seed);
+      quorum.advance(1000 + seed);
       killed.close();
-      quorum.silent.add(quorum.nodes.indexOf(killed));
+      quorum.isolated.add(quorum.nodes.indexOf(killed));
       // A vote that splits costs one more election.
       const wait = quorum.until(
         fetchTimeout + fetchMaxWait + 2 * electionTimeout,
         () => quorum.leader !== undefined,
       );
       const result = quorum.append('after');
-      quorum.pass(0);
+      quorum.advance(0);
       assert.equal(result.outcome, true);
       return wait;
     });
-    const prompt = waits.filter((wait) => wait <= fetchTimeout + fetchMaxWait);
-    assert.ok(prompt.length >= 0.9 * waits.length, `${waits}`);
+    const fastWaits = waits.filter((wait) => wait <= fetchTimeout + fetchMaxWait);
+    assert.ok(fastWaits.length >= 0.9 * waits.length, `${waits}`);
   });
 
   it('replaces a leader that shuts down at once', () => {
     const quorum = new Quorum(3, 1);
     const leaving = quorum.elect();
     leaving.shutdown();
-    quorum.silent.add(quorum.nodes.indexOf(leaving));
+    quorum.isolated.add(quorum.nodes.indexOf(leaving));
     quorum.until(5, () => quorum.leader !== undefined);
   });
 
   it('is not disturbed by a follower that was cut off and comes back (KIP-996)', () => {
     const quorum = new Quorum(3, 1);
     const leader = quorum.elect();
-    const away = quorum.nodes.findIndex((node) => !node.isLeader);
+    const isolatedId = quorum.nodes.findIndex((node) => !node.isLeader);
     const { epoch } = leader;
-    quorum.silent.add(away);
-    quorum.pass(20 * electionTimeout);
+    quorum.isolated.add(isolatedId);
+    quorum.advance(20 * electionTimeout);
     const meanwhile = quorum.append('meanwhile');
-    quorum.pass(0);
+    quorum.advance(0);
     assert.equal(meanwhile.outcome, true);
-    quorum.silent.clear();
-    quorum.pass(3 * fetchTimeout);
+    quorum.isolated.clear();
+    quorum.advance(3 * fetchTimeout);
     assert.equal(quorum.leader, leader);
     assert.deepEqual(
       quorum.nodes.map((node) => node.epoch),
       [epoch, epoch, epoch],
     );
-    assert.equal(quorum.nodes[away]?.highWatermark, leader.highWatermark);
+    assert.equal(quorum.nodes[isolatedId]?.highWatermark, leader.highWatermark);
   });
 
   it('has one leader again after a leader was cut off with records that nobody else has', () => {
     const quorum = new Quorum(3, 1);
-    const old = quorum.elect();
-    const cut = quorum.nodes.indexOf(old);
-    quorum.pass(1000);
-    quorum.silent.add(cut);
-    const last = old.append([Buffer.from('lost')]) ?? -1;
+    const oldLeader = quorum.elect();
+    const isolatedId = quorum.nodes.indexOf(oldLeader);
+    quorum.advance(1000);
+    quorum.isolated.add(isolatedId);
+    const last = oldLeader.append([Buffer.from('lost')]) ?? -1;
     let outcome: boolean | undefined;
-    old.whenCommitted(last, (ok) => {
+    oldLeader.whenCommitted(last, (ok) => {
       outcome = ok;
     });
-    quorum.until(1.5 * fetchTimeout, () => !old.isLeader);
+    quorum.until(1.5 * fetchTimeout, () => !oldLeader.isLeader);
     assert.equal(outcome, false, 'the leader detects that it has lost the majority');
     quorum.until(fetchTimeout, () => quorum.leader !== undefined);
-    const kept = quorum.append('kept');
-    quorum.pass(0);
-    assert.equal(kept.outcome, true);
-    quorum.silent.clear();
-    quorum.pass(3 * fetchTimeout);
+    const retained = quorum.append('kept');
+    quorum.advance(0);
+    assert.equal(retained.outcome, true);
+    quorum.isolated.clear();
+    quorum.advance(3 * fetchTimeout);
     const bytes = quorum.logs.map((log) =>
       Buffer.concat([...log.read(0, 1e6, log.logEndOffset, true).records]),
     );
-    assert.ok(bytes.every((each) => each.equals(bytes[0] as Buffer)));
+    assert.ok(bytes.every((logBytes) => logBytes.equals(bytes[0] as Buffer)));
     assert.ok(bytes[0]?.includes('kept') && !bytes[0].includes('lost'));
   });
 });

@@ -11,8 +11,8 @@ import { decodeSnapshot } from '../../src/broker/quorum/snapshot.ts';
 import { SnapshotStore } from '../../src/broker/quorum/snapshotStore.ts';
 import { type QuorumTimeouts, quorumTimeouts } from '../../src/broker/quorum/timeouts.ts';
 import { Timers } from '../../src/broker/timers.ts';
-import { type Life, QuorumChecker } from './quorumChecker.ts';
-import { requestOverWire, responseOverWire } from './quorumWire.ts';
+import { type Incarnation, QuorumChecker } from './quorumChecker.ts';
+import { roundTripRequest, roundTripResponse } from './quorumWire.ts';
 import { seededRandom } from './seededRandom.ts';
 
 export interface QuorumSimulationOptions {
@@ -42,18 +42,18 @@ interface Machine {
   saved: ElectionState | undefined;
   /** Undefined while it is down. */
   node: QuorumNode | undefined;
-  life: Life;
+  incarnation: Incarnation;
   /** The last epoch that it was seen to lead. */
-  led: number;
+  lastLedEpoch: number;
 }
 
 /** How rough a history is; which one a seed gets is part of the seed. */
-interface Climate {
+interface QuorumFaultProfile {
   readonly timeouts: QuorumTimeouts;
   /** Longest time between two faults. */
-  readonly faultInterval: number;
+  readonly faultIntervalMs: number;
   /** How likely a new leader is struck in its first moments, which are the dangerous ones. */
-  readonly strikes: number;
+  readonly electionFaultRate: number;
   /**
    * Less than a batch: one batch a fetch, so that followers stop at every offset; and a snapshot in many
    * pieces.
@@ -61,15 +61,20 @@ interface Climate {
   readonly fetchMaxBytes: number;
 }
 
-const climates: readonly Climate[] = [
-  { timeouts: quorumTimeouts(300, 600), faultInterval: 1200, strikes: 0.3, fetchMaxBytes: 1024 * 1024 },
+const faultProfiles: readonly QuorumFaultProfile[] = [
+  {
+    timeouts: quorumTimeouts(300, 600),
+    faultIntervalMs: 1200,
+    electionFaultRate: 0.3,
+    fetchMaxBytes: 1024 * 1024,
+  },
   {
     timeouts: quorumTimeouts(100, 200),
-    faultInterval: 300,
-    strikes: 0.7,
+    faultIntervalMs: 300,
+    electionFaultRate: 0.7,
     fetchMaxBytes: 50,
   },
-  { timeouts: quorumTimeouts(40, 80), faultInterval: 100, strikes: 0.8, fetchMaxBytes: 200 },
+  { timeouts: quorumTimeouts(40, 80), faultIntervalMs: 100, electionFaultRate: 0.8, fetchMaxBytes: 200 },
 ];
 /** How often a node writes a snapshot of what it has just heard of. */
 const snapshotRate = 0.1;
@@ -80,7 +85,7 @@ const segmentBytes = 150;
  * After the last fault a quorum must have elected a leader, and then committed, within this many fetch
  * timeouts each.
  */
-const recovery = 16;
+const recoveryFetchTimeouts = 16;
 
 /** Runs one history. @throws SafetyViolation, InvariantError, or an Error when the quorum does not recover */
 export function simulateQuorum(options: QuorumSimulationOptions): QuorumSimulationResult {
@@ -91,17 +96,17 @@ class QuorumSimulator {
   readonly #options: QuorumSimulationOptions;
   readonly #trace: string[] = [];
   readonly #random: () => number;
-  readonly #climate: Climate;
+  readonly #profile: QuorumFaultProfile;
   readonly #timers = new Timers(0);
   readonly #checker = new QuorumChecker();
   readonly #machines: readonly Machine[];
   /** Some histories take every message through its bytes. */
-  readonly #overWire: boolean;
+  readonly #serializesMessages: boolean;
   /** Links that lose everything, as `from>to`. */
-  readonly #cut = new Set<string>();
+  readonly #cutLinks = new Set<string>();
   #lossRate = 0;
-  #maxDelay = 5;
-  #calm = false;
+  #maxDelayMs = 5;
+  #faultsEnded = false;
   #nextValue = 0;
   #snapshotsFetched = 0;
   #startsFromSnapshot = 0;
@@ -109,8 +114,8 @@ class QuorumSimulator {
   constructor(options: QuorumSimulationOptions) {
     this.#options = options;
     this.#random = seededRandom(options.seed);
-    this.#overWire = options.seed % 10 === 0;
-    this.#climate = climates[Math.floor(options.seed / 2) % climates.length] as Climate;
+    this.#serializesMessages = options.seed % 10 === 0;
+    this.#profile = faultProfiles[Math.floor(options.seed / 2) % faultProfiles.length] as QuorumFaultProfile;
     const count = options.seed % 2 === 0 ? 5 : 3;
     this.#machines = Array.from({ length: count }, (_, id) => ({
       id,
@@ -118,15 +123,15 @@ class QuorumSimulator {
       snapshots: new SnapshotStore(),
       saved: undefined,
       node: undefined,
-      life: this.#checker.begins(id),
+      life: this.#checker.onStart(id),
       led: -1,
     }));
   }
 
   run(): QuorumSimulationResult {
     for (const machine of this.#machines) this.#start(machine);
-    this.#every(60, () => this.#clientAppends());
-    this.#every(this.#climate.faultInterval, () => this.#fault());
+    this.#every(60, () => this.#appendRecords());
+    this.#every(this.#profile.faultIntervalMs, () => this.#injectRandomFault());
     this.#runFor(this.#options.duration);
     this.#recover();
     return {
@@ -145,87 +150,87 @@ class QuorumSimulator {
    * everything.
    */
   #recover(): void {
-    this.#calm = true;
+    this.#faultsEnded = true;
     this.#heal();
     const tolerated = Math.floor((this.#machines.length - 1) / 2);
     const down = this.#machines.filter(({ node }) => node === undefined);
     for (const machine of down.slice(tolerated)) this.#start(machine);
     const leader = this.#leader();
     if (down.length < tolerated && leader !== undefined) this.#crash(leader);
-    this.#commitSoon('a majority');
+    this.#expectCommit('a majority');
     for (const machine of this.#machines) if (machine.node === undefined) this.#start(machine);
-    const last = this.#commitSoon('everyone');
-    this.#runFor(this.#patience, () =>
+    const last = this.#expectCommit('everyone');
+    this.#runFor(this.#recoveryTimeoutMs, () =>
       this.#machines.every(({ node }) => (node?.highWatermark ?? -1) > last),
     );
-    this.#checker.endsWell(this.#machines.map(({ life }) => life));
+    this.#checker.checkFinalState(this.#machines.map(({ incarnation }) => incarnation));
     this.#compareBytes(last + 1);
   }
 
   /** @returns the offset of the record that was committed */
-  #commitSoon(who: string): number {
+  #expectCommit(participants: string): number {
     // A new leader commits its log with nobody appending to it.
     const settled = (): boolean => {
       const node = this.#leader()?.node;
       return node !== undefined && node.describe().highWatermark === node.logEndOffset;
     };
     // Elections that were under way may still end a leadership: whoever leads after a while is there to stay.
-    this.#runFor(this.#patience);
+    this.#runFor(this.#recoveryTimeoutMs);
     const node = this.#leader()?.node;
     if (node === undefined || !settled())
-      throw new Error(`${who} did not elect a leader when the faults stopped`);
-    const last = node.append([Buffer.from(`last of ${who}`)]) ?? -1;
+      throw new Error(`${participants} did not elect a leader when the faults stopped`);
+    const last = node.append([Buffer.from(`last of ${participants}`)]) ?? -1;
     let committed = false;
     node.whenCommitted(last, (ok) => {
       committed = ok;
     });
-    this.#runFor(this.#patience, () => committed);
-    if (!committed) throw new Error(`${who} did not commit when the faults stopped`);
+    this.#runFor(this.#recoveryTimeoutMs, () => committed);
+    if (!committed) throw new Error(`${participants} did not commit when the faults stopped`);
     return last;
   }
 
-  get #patience(): number {
-    return recovery * this.#climate.timeouts.fetchTimeout;
+  get #recoveryTimeoutMs(): number {
+    return recoveryFetchTimeouts * this.#profile.timeouts.fetchTimeout;
   }
 
   #start(machine: Machine): void {
     const { id, log, snapshots } = machine;
     let running = false;
-    const life = this.#checker.begins(id);
-    machine.life = life;
+    const incarnation = this.#checker.onStart(id);
+    machine.incarnation = incarnation;
     machine.node = new QuorumNode({
       nodeId: id,
-      voters: this.#machines.map((each) => each.id),
+      voters: this.#machines.map((voter) => voter.id),
       log,
       snapshots,
       retention,
       store: {
         load: () => machine.saved,
         save: (state) => {
-          this.#checker.saves(id, state);
+          this.#checker.onStateSaved(id, state);
           machine.saved = state;
-          if (this.#chance(0.1)) this.#later(id, () => this.#blink(machine));
+          if (this.#chance(0.1)) this.#runOnNodeLater(id, () => this.#bounce(machine));
         },
       },
       timers: this.#timers,
-      timeouts: this.#climate.timeouts,
-      fetchMaxBytes: this.#climate.fetchMaxBytes,
+      timeouts: this.#profile.timeouts,
+      fetchMaxBytes: this.#profile.fetchMaxBytes,
       random: this.#random,
       now: () => this.#timers.now,
       send: (to, request, reply) => this.#send(id, to, request, reply),
       listener: {
         handleCommit: (batches) => {
-          this.#delivered(life, batches);
-          if (this.#chance(snapshotRate)) this.#snapshot(machine, batches.at(-1));
+          this.#checkDelivered(incarnation, batches);
+          if (this.#chance(snapshotRate)) this.#writeSnapshot(machine, batches.at(-1));
         },
         handleLoadSnapshot: (snapshot) => {
           this.#note(`${id} loads the snapshot ${snapshot.offset}@${snapshot.epoch}`);
-          this.#checker.loads(life, snapshot, String(decodeSnapshot(snapshot).records[0]));
+          this.#checker.onSnapshotLoaded(incarnation, snapshot, String(decodeSnapshot(snapshot).records[0]));
           if (running) this.#snapshotsFetched += 1;
           else this.#startsFromSnapshot += 1;
         },
         handleLeaderChange: (leaderId, epoch) => {
-          if (leaderId === id) this.#checker.takesOver(life, epoch);
+          if (leaderId === id) this.#checker.onLeadershipStarted(incarnation, epoch);
           this.#note(`${id} learns that ${leaderId} leads epoch ${epoch}`);
         },
       },
@@ -235,21 +240,21 @@ class QuorumSimulator {
     running = true;
   }
 
-  #snapshot({ life, node }: Machine, last: CommittedBatch | undefined): void {
+  #writeSnapshot({ incarnation, node }: Machine, last: CommittedBatch | undefined): void {
     if (node === undefined || last === undefined) return;
     const id = {
       offset: last.baseOffset + last.records.length,
       epoch: last.epoch,
     };
-    this.#note(`${life.nodeId} writes the snapshot ${id.offset}@${id.epoch}`);
-    const records = [Buffer.from(this.#checker.stateOf(life))];
+    this.#note(`${incarnation.nodeId} writes the snapshot ${id.offset}@${id.epoch}`);
+    const records = [Buffer.from(this.#checker.snapshotState(incarnation))];
     node.createSnapshot(id, {
       lastContainedLogTimestamp: last.timestamp,
       records,
     });
   }
 
-  #delivered(life: Life, batches: readonly CommittedBatch[]): void {
+  #checkDelivered(incarnation: Incarnation, batches: readonly CommittedBatch[]): void {
     for (const batch of batches) {
       const { baseOffset, epoch } = batch;
       const holders = this.#machines.filter(
@@ -257,8 +262,8 @@ class QuorumSimulator {
           log.logEndOffset > baseOffset &&
           (log.logStartOffset > baseOffset || log.epochs.epochForOffset(baseOffset) === epoch),
       );
-      this.#checker.delivers(life, batch, holders.length, this.#machines.length);
-      this.#note(`${life.nodeId} delivers ${baseOffset}@${epoch}`);
+      this.#checker.onBatchDelivered(incarnation, batch, holders.length, this.#machines.length);
+      this.#note(`${incarnation.nodeId} delivers ${baseOffset}@${epoch}`);
     }
   }
 
@@ -268,15 +273,15 @@ class QuorumSimulator {
     request: QuorumRequest<Api>,
     reply: (response: QuorumResponse<Api> | undefined) => void,
   ): void {
-    const sent = this.#overWire ? requestOverWire(request) : request;
+    const sent = this.#serializesMessages ? roundTripRequest(request) : request;
     // A broken connection is noticed, a lost packet is not.
     const lost = (): void => {
-      if (this.#chance(0.5)) this.#later(from, () => reply(undefined));
+      if (this.#chance(0.5)) this.#runOnNodeLater(from, () => reply(undefined));
     };
     const arrives = (): void => {
       this.#machines[to]?.node?.handle(sent, (response) => {
-        const answer = this.#overWire ? responseOverWire(request.api, response) : response;
-        this.#deliver(to, from, () => reply(answer), lost);
+        const decoded = this.#serializesMessages ? roundTripResponse(request.api, response) : response;
+        this.#deliver(to, from, () => reply(decoded), lost);
       });
     };
     this.#deliver(from, to, arrives, lost);
@@ -284,70 +289,73 @@ class QuorumSimulator {
   }
 
   #deliver(from: number, to: number, message: () => void, lost: () => void): void {
-    if (this.#cut.has(`${from}>${to}`) || this.#chance(this.#lossRate)) lost();
-    else this.#later(to, message);
+    if (this.#cutLinks.has(`${from}>${to}`) || this.#chance(this.#lossRate)) lost();
+    else this.#runOnNodeLater(to, message);
   }
 
   /** Runs in the name of a node, when the network has brought it there. */
-  #later(id: number, run: () => void): void {
-    const delay = !this.#calm && this.#chance(0.01) ? this.#below(1000) : this.#below(this.#maxDelay + 1);
+  #runOnNodeLater(id: number, run: () => void): void {
+    const delay =
+      !this.#faultsEnded && this.#chance(0.01)
+        ? this.#randomInt(1000)
+        : this.#randomInt(this.#maxDelayMs + 1);
     this.#timers.schedule(this.#timers.now + delay, () => {
       run();
-      this.#look(id);
+      this.#checkNode(id);
     });
   }
 
   /** Judges what can be seen of a node from outside. */
-  #look(id: number): void {
+  #checkNode(id: number): void {
     const machine = this.#machines[id];
     const node = machine?.node;
     if (machine === undefined || node === undefined) return;
-    this.#checker.sees(machine.life, node.highWatermark, node.logEndOffset);
+    this.#checker.onHighWatermark(machine.incarnation, node.highWatermark, node.logEndOffset);
     if (!node.isLeader) return;
-    this.#checker.leads(id, node.epoch);
-    if (machine.led === node.epoch) return;
-    machine.led = node.epoch;
+    this.#checker.onLeader(id, node.epoch);
+    if (machine.lastLedEpoch === node.epoch) return;
+    machine.lastLedEpoch = node.epoch;
     this.#note(`${id} leads epoch ${node.epoch}`);
-    if (this.#calm || !this.#chance(this.#climate.strikes)) return;
-    this.#timers.schedule(this.#timers.now + this.#below(30), () => this.#strike(machine));
+    if (this.#faultsEnded || !this.#chance(this.#profile.electionFaultRate)) return;
+    this.#timers.schedule(this.#timers.now + this.#randomInt(30), () => this.#crashOrIsolate(machine));
   }
 
-  #clientAppends(): void {
+  #appendRecords(): void {
     for (const { id, node } of this.#machines) {
-      const values = Array.from({ length: 1 + this.#below(3) }, () => `r${this.#nextValue++}`);
+      const values = Array.from({ length: 1 + this.#randomInt(3) }, () => `r${this.#nextValue++}`);
       const last = node?.append(values.map((value) => Buffer.from(value)));
       if (node === undefined || last === undefined) continue;
       this.#note(`${id} appends ${values} up to ${last} in epoch ${node.epoch}`);
       node.whenCommitted(last, (ok) => {
         this.#note(`${id} ${ok ? 'acknowledges' : 'gives up'} ${last}`);
-        if (ok) this.#checker.acknowledges(last, values);
+        if (ok) this.#checker.onAcknowledged(last, values);
       });
-      this.#look(id);
+      this.#checkNode(id);
     }
   }
 
-  #fault(): void {
+  #injectRandomFault(): void {
     const kind = this.#random();
-    if (kind < 0.25) this.#crash(this.#any());
-    else if (kind < 0.35) this.#crash(this.#leader() ?? this.#any());
-    else if (kind < 0.4) this.#shutDown(this.#leader() ?? this.#any());
-    else if (kind < 0.55) this.#part(this.#machines.filter(() => this.#chance(0.5)));
+    if (kind < 0.25) this.#crash(this.#randomMachine());
+    else if (kind < 0.35) this.#crash(this.#leader() ?? this.#randomMachine());
+    else if (kind < 0.4) this.#shutDown(this.#leader() ?? this.#randomMachine());
+    else if (kind < 0.55) this.#partitionNetwork(this.#machines.filter(() => this.#chance(0.5)));
     else if (kind < 0.65) this.#cutOneWay();
-    else if (kind < 0.75) this.#weather();
+    else if (kind < 0.75) this.#degradeNetwork();
     else this.#heal();
   }
 
-  #strike(machine: Machine): void {
-    if (this.#calm) return;
+  #crashOrIsolate(machine: Machine): void {
+    if (this.#faultsEnded) return;
     if (this.#chance(0.5)) this.#crash(machine);
-    else this.#part([machine]);
+    else this.#partitionNetwork([machine]);
   }
 
   /**
    * Down and up at once, just after it voted or was elected: whatever it did not save, it may now do again.
    */
-  #blink(machine: Machine): void {
-    if (this.#calm || machine.node === undefined) return;
+  #bounce(machine: Machine): void {
+    if (this.#faultsEnded || machine.node === undefined) return;
     this.#note(`bounce ${machine.id}`);
     machine.node.close();
     this.#start(machine);
@@ -368,38 +376,40 @@ class QuorumSimulator {
   /** Often so soon that messages to its former life are still under way. */
   #restartLater(machine: Machine): void {
     machine.node = undefined;
-    const pause = this.#chance(0.5) ? this.#below(20) : this.#below(3 * this.#climate.faultInterval);
+    const pause = this.#chance(0.5)
+      ? this.#randomInt(20)
+      : this.#randomInt(3 * this.#profile.faultIntervalMs);
     this.#timers.schedule(this.#timers.now + pause, () => {
-      if (!this.#calm && machine.node === undefined) this.#start(machine);
+      if (!this.#faultsEnded && machine.node === undefined) this.#start(machine);
     });
   }
 
-  #part(side: readonly Machine[]): void {
+  #partitionNetwork(side: readonly Machine[]): void {
     this.#note(`partition [${side.map(({ id }) => id)}] from the rest`);
     for (const from of this.#machines) {
       for (const to of this.#machines) {
-        if (side.includes(from) !== side.includes(to)) this.#cut.add(`${from.id}>${to.id}`);
+        if (side.includes(from) !== side.includes(to)) this.#cutLinks.add(`${from.id}>${to.id}`);
       }
     }
   }
 
   #cutOneWay(): void {
-    const link = `${this.#any().id}>${this.#any().id}`;
+    const link = `${this.#randomMachine().id}>${this.#randomMachine().id}`;
     this.#note(`cut ${link}`);
-    this.#cut.add(link);
+    this.#cutLinks.add(link);
   }
 
-  #weather(): void {
+  #degradeNetwork(): void {
     this.#lossRate = this.#random() * 0.4;
-    this.#maxDelay = this.#below(200);
-    this.#note(`loss ${this.#lossRate.toFixed(2)}, delay up to ${this.#maxDelay} ms`);
+    this.#maxDelayMs = this.#randomInt(200);
+    this.#note(`loss ${this.#lossRate.toFixed(2)}, delay up to ${this.#maxDelayMs} ms`);
   }
 
   #heal(): void {
     this.#note('heal');
-    this.#cut.clear();
+    this.#cutLinks.clear();
     this.#lossRate = 0;
-    this.#maxDelay = 5;
+    this.#maxDelayMs = 5;
   }
 
   #compareBytes(end: number): void {
@@ -407,14 +417,14 @@ class QuorumSimulator {
     const all = this.#machines.map(({ log }) =>
       Buffer.concat([...log.read(start, 2 ** 30, end, true).records]),
     );
-    for (const [id, bytes] of all.entries()) this.#checker.sameBytes(id, bytes, all[0] ?? bytes);
+    for (const [id, bytes] of all.entries()) this.#checker.checkSameBytes(id, bytes, all[0] ?? bytes);
   }
 
-  #every(longest: number, run: () => void): void {
-    this.#timers.schedule(this.#timers.now + 5 + this.#below(longest), () => {
-      if (this.#calm) return;
+  #every(maxIntervalMs: number, run: () => void): void {
+    this.#timers.schedule(this.#timers.now + 5 + this.#randomInt(maxIntervalMs), () => {
+      if (this.#faultsEnded) return;
       run();
-      this.#every(longest, run);
+      this.#every(maxIntervalMs, run);
     });
   }
 
@@ -427,7 +437,7 @@ class QuorumSimulator {
         return;
       }
       this.#timers.advanceTo(next);
-      for (const { id } of this.#machines) this.#look(id);
+      for (const { id } of this.#machines) this.#checkNode(id);
     }
   }
 
@@ -439,11 +449,11 @@ class QuorumSimulator {
     return this.#machines.find(({ node }) => node?.isLeader === true);
   }
 
-  #any(): Machine {
-    return this.#machines[this.#below(this.#machines.length)] as Machine;
+  #randomMachine(): Machine {
+    return this.#machines[this.#randomInt(this.#machines.length)] as Machine;
   }
 
-  #below(limit: number): number {
+  #randomInt(limit: number): number {
     return Math.floor(this.#random() * limit);
   }
 

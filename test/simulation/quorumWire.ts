@@ -24,13 +24,13 @@ const apis: Readonly<Record<QuorumApi, Api>> = {
   FetchSnapshot: fetchSnapshotApi,
 };
 
-export function requestOverWire<Name extends QuorumApi>(request: QuorumRequest<Name>): QuorumRequest<Name> {
+export function roundTripRequest<Name extends QuorumApi>(request: QuorumRequest<Name>): QuorumRequest<Name> {
   const api = apis[request.api];
   const bytes = Buffer.concat(encodeRequest(api, api.maxVersion, request.body as never));
   return { api: request.api, body: decodeRequest(api, api.maxVersion, bytes) as never };
 }
 
-export function responseOverWire<Name extends QuorumApi>(
+export function roundTripResponse<Name extends QuorumApi>(
   name: Name,
   response: QuorumResponse<Name>,
 ): QuorumResponse<Name> {

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { developmentConfigs } from '../../src/server/startCluster.ts';
 import { TestCluster } from '../unit/broker/testCluster.ts';
 
-const noticedMs = 10_000;
+const rebalanceTimeoutMs = 10_000;
 
 describe('a restart of the whole cluster', () => {
   for (const seed of [1, 2, 3, 4, 5]) {
@@ -17,12 +17,16 @@ describe('a restart of the whole cluster', () => {
       test.cluster.close();
       for (const nodeId of test.cluster.nodeIds) test.cluster.startNode(nodeId);
       test.until('the cluster is ready', () => test.cluster.isReady);
-      test.until('the leaders are balanced', () => leadersOf(test).join() === '1,2,3,1,2,3', noticedMs);
+      test.until(
+        'the leaders are balanced',
+        () => getLeaders(test).join() === '1,2,3,1,2,3',
+        rebalanceTimeoutMs,
+      );
     });
   }
 });
 
-function leadersOf(test: TestCluster): readonly number[] {
+function getLeaders(test: TestCluster): readonly number[] {
   const image = test.cluster.broker(test.controllerId)?.image;
   assert.ok(image !== undefined);
   return image.topicsByName.get('orders')?.partitions.map(({ leader }) => leader) ?? [];

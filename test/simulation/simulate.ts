@@ -30,7 +30,7 @@ const seconds = Number(values.seconds);
 const count = values.seed === undefined ? Number(values.seeds) : 1;
 const first = Number(values.seed ?? values.first);
 const jobs = Math.min(count, Number(values.jobs));
-const began = performance.now();
+const startMs = performance.now();
 let simulatedMs = 0;
 let failures = 0;
 
@@ -40,7 +40,7 @@ await runHistories(histories(), jobs, (outcome) => {
   report(outcome);
   return undefined;
 });
-const speed = Math.round(simulatedMs / (performance.now() - began));
+const speed = Math.round(simulatedMs / (performance.now() - startMs));
 process.stdout.write(`${speed} simulated seconds per second, on ${jobs} threads\n`);
 process.stdout.write(`${count} seeds, ${failures} failures\n`);
 process.exitCode = failures === 0 ? 0 : 1;
@@ -51,8 +51,10 @@ function* histories(): Generator<History> {
     const consumerGroup = values['consumer-group'];
     const shareGroup = values['share-group'];
     const streamsGroup = values['streams-group'];
-    const isSaid = plain || transactions || consumerGroup || shareGroup || streamsGroup;
-    const extras = isSaid ? { transactions, consumerGroup, shareGroup, streamsGroup } : defaultExtras(seed);
+    const hasClientFlags = plain || transactions || consumerGroup || shareGroup || streamsGroup;
+    const extras = hasClientFlags
+      ? { transactions, consumerGroup, shareGroup, streamsGroup }
+      : defaultExtras(seed);
     yield { seed, durationMs: seconds * 1000, trace, ...extras };
   }
 }
@@ -61,22 +63,22 @@ function report(outcome: HistoryOutcome): void {
   if (values.trace) process.stdout.write(`${outcome.trace.join('\n')}\n`);
   if (outcome.failure !== undefined) reportFailure(outcome);
   else if (values.seed !== undefined || values.trace || values.verbose)
-    process.stdout.write(summary(outcome));
+    process.stdout.write(formatSummary(outcome));
 }
 
 function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): void {
-  const said = (['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group'] as const)
+  const clientFlags = (['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group'] as const)
     .filter((flag) => values[flag])
     .map((flag) => `--${flag} `)
     .join('');
   process.stdout.write(
     `seed ${seed}: ${failure?.message}\n  after ${trace.at(-1)}\n` +
-      `  replay: npm run simulate -- ${said}--seed ${seed} --seconds ${seconds} --trace\n`,
+      `  replay: npm run simulate -- ${clientFlags}--seed ${seed} --seconds ${seconds} --trace\n`,
   );
   if (failure?.stack !== undefined) process.stdout.write(`${failure.stack}\n`);
 }
 
-function summary({ history: { seed }, result, tookMs }: HistoryOutcome): string {
+function formatSummary({ history: { seed }, result, tookMs }: HistoryOutcome): string {
   if (result === undefined) return '';
   const { hash, acknowledgedRecords, elections, controllers, generations, recoveryMs } = result;
   const { replays, removedRecords, powerCuts } = result;

@@ -21,15 +21,15 @@ export interface SimulatedDiskOptions {
 
 interface Operation {
   /** What is in a lane stays in its order; a power cut may take more of one lane than of another. */
-  readonly lane: string;
+  readonly orderingKey: string;
   readonly at: number;
   /** Bytes of an append, of which a power cut may leave a part; 0 for what happens in one step. */
   readonly size: number;
-  readonly perform: Perform;
+  readonly apply: ApplyOperation;
 }
 
 /** @param tear what becomes of the bytes of an append */
-type Perform = (files: Files, at: number, tear?: (bytes: Buffer) => Buffer) => void;
+type ApplyOperation = (files: Files, at: number, tear?: (bytes: Buffer) => Buffer) => void;
 
 /** Contents in pieces: files grow by many small appends. */
 type Files = Map<string, { readonly parts: readonly Buffer[]; readonly modified: number }>;
@@ -46,7 +46,7 @@ export class SimulatedDisk {
   #unsynced: Operation[] = [];
   #nextSync: number;
   #slowUntil = 0;
-  #openings = 0;
+  #generation = 0;
 
   constructor(options: SimulatedDiskOptions) {
     this.#options = options;
@@ -60,12 +60,12 @@ export class SimulatedDisk {
 
   /** A process begins to use the disk. @returns what it finds, and where it writes to */
   open(): { readonly files: StoredFiles; readonly storage: Storage } {
-    this.#openings += 1;
+    this.#generation += 1;
     const files = new Map(this.#synced);
-    for (const operation of this.#unsynced) operation.perform(files, operation.at);
+    for (const operation of this.#unsynced) operation.apply(files, operation.at);
     return {
-      files: new Map([...files].map(([path, { parts, modified }]) => [path, storedFile(parts, modified)])),
-      storage: this.#storage(this.#openings),
+      files: new Map([...files].map(([path, { parts, modified }]) => [path, toStoredFile(parts, modified)])),
+      storage: this.#storage(this.#generation),
     };
   }
 
@@ -75,23 +75,24 @@ export class SimulatedDisk {
    * @returns how many operations were lost
    */
   cutPower(): number {
-    this.#sync();
+    this.#runDueSyncs();
     // Whoever still has the storage of before writes to a machine that is off.
-    this.#openings += 1;
-    const lanes = new Map<string, Operation[]>();
+    this.#generation += 1;
+    const operationsByKey = new Map<string, Operation[]>();
     for (const operation of this.#unsynced) {
-      const before = lanes.get(operation.lane);
-      if (before === undefined) lanes.set(operation.lane, [operation]);
+      const before = operationsByKey.get(operation.orderingKey);
+      if (before === undefined) operationsByKey.set(operation.orderingKey, [operation]);
       else before.push(operation);
     }
     let lost = 0;
-    for (const operations of lanes.values()) {
-      const kept = this.#below(operations.length + 1);
-      lost += operations.length - kept;
-      for (const operation of operations.slice(0, kept)) operation.perform(this.#synced, operation.at);
-      const torn = operations[kept];
+    for (const operations of operationsByKey.values()) {
+      const survivingCount = this.#randomInt(operations.length + 1);
+      lost += operations.length - survivingCount;
+      for (const operation of operations.slice(0, survivingCount))
+        operation.apply(this.#synced, operation.at);
+      const torn = operations[survivingCount];
       if (torn !== undefined && torn.size > 0)
-        torn.perform(this.#synced, torn.at, (bytes) => this.#tear(bytes));
+        torn.apply(this.#synced, torn.at, (bytes) => this.#tear(bytes));
     }
     this.#unsynced = [];
     return lost;
@@ -101,30 +102,30 @@ export class SimulatedDisk {
    * Something happens to the files while no process uses them. What a dead one has written is there, synced
    * or not.
    */
-  damage(harm: (files: Map<string, Buffer>) => void): void {
-    this.#openings += 1;
+  damage(applyDamage: (files: Map<string, Buffer>) => void): void {
+    this.#generation += 1;
     this.#syncAll();
     const files = new Map([...this.#synced].map(([path, { parts }]) => [path, Buffer.concat(parts)]));
-    harm(files);
+    applyDamage(files);
     const modified = this.#options.now();
     this.#synced = new Map([...files].map(([path, bytes]) => [path, { parts: [bytes], modified }]));
   }
 
-  #storage(opening: number): Storage {
-    const add = (path: string, perform: Perform, size = 0): void => {
-      if (opening === this.#openings) this.#add(path, perform, size);
+  #storage(generation: number): Storage {
+    const add = (path: string, apply: ApplyOperation, size = 0): void => {
+      if (generation === this.#generation) this.#add(path, apply, size);
     };
     return {
       append: (path, bytes) => {
-        const append: Perform = (files, modified, tear) => {
-          const parts = [...partsOf(files, path), tear?.(bytes) ?? bytes];
+        const append: ApplyOperation = (files, modified, tear) => {
+          const parts = [...getParts(files, path), tear?.(bytes) ?? bytes];
           files.set(path, { parts, modified });
         };
         add(path, append, bytes.length);
       },
       truncate: (path, size) =>
         add(path, (files, modified) => {
-          const parts = [Buffer.concat(partsOf(files, path)).subarray(0, size)];
+          const parts = [Buffer.concat(getParts(files, path)).subarray(0, size)];
           files.set(path, { parts, modified });
         }),
       replace: (path, bytes) => add(path, (files, modified) => files.set(path, { parts: [bytes], modified })),
@@ -141,21 +142,21 @@ export class SimulatedDisk {
           }
         }),
       sync: () => {
-        if (opening === this.#openings) this.#syncAll();
+        if (generation === this.#generation) this.#syncAll();
       },
     };
   }
 
-  #add(path: string, perform: Perform, size: number): void {
-    this.#sync();
-    const [lane = ''] = path.split('/');
-    const operation = { lane, at: this.#options.now(), size, perform };
-    if (isForced(lane)) perform(this.#synced, operation.at);
+  #add(path: string, apply: ApplyOperation, size: number): void {
+    this.#runDueSyncs();
+    const [orderingKey = ''] = path.split('/');
+    const operation = { lane: orderingKey, at: this.#options.now(), size, perform: apply };
+    if (isSyncedImmediately(orderingKey)) apply(this.#synced, operation.at);
     else this.#unsynced.push(operation);
   }
 
   /** The syncs that were due by now. */
-  #sync(): void {
+  #runDueSyncs(): void {
     const now = this.#options.now();
     if (now < this.#nextSync) return;
     let last = this.#nextSync;
@@ -165,16 +166,16 @@ export class SimulatedDisk {
     }
     const first = this.#unsynced.findIndex(({ at }) => at > last);
     const due = this.#unsynced.splice(0, first === -1 ? this.#unsynced.length : first);
-    for (const operation of due) operation.perform(this.#synced, operation.at);
+    for (const operation of due) operation.apply(this.#synced, operation.at);
   }
 
   #intervalFrom(sync: number): number {
-    const longest = sync < this.#slowUntil ? slowSyncMs : fastSyncMs;
-    return this.#options.syncIntervalMs ?? 1 + this.#below(longest);
+    const maxIntervalMs = sync < this.#slowUntil ? slowSyncMs : fastSyncMs;
+    return this.#options.syncIntervalMs ?? 1 + this.#randomInt(maxIntervalMs);
   }
 
   #syncAll(): void {
-    for (const operation of this.#unsynced.splice(0)) operation.perform(this.#synced, operation.at);
+    for (const operation of this.#unsynced.splice(0)) operation.apply(this.#synced, operation.at);
   }
 
   /**
@@ -182,22 +183,26 @@ export class SimulatedDisk {
    * written.
    */
   #tear(bytes: Buffer): Buffer {
-    const kept = this.#below(bytes.length);
-    if (this.#below(2) === 0) return bytes.subarray(0, kept);
-    return Buffer.concat([bytes.subarray(0, kept)], bytes.length);
+    const survivingCount = this.#randomInt(bytes.length);
+    if (this.#randomInt(2) === 0) return bytes.subarray(0, survivingCount);
+    return Buffer.concat([bytes.subarray(0, survivingCount)], bytes.length);
   }
 
-  #below(limit: number): number {
+  #randomInt(limit: number): number {
     return Math.floor(this.#options.random() * limit);
   }
 }
 
-function partsOf(files: Files, path: string): readonly Buffer[] {
+function getParts(files: Files, path: string): readonly Buffer[] {
   return files.get(path)?.parts ?? [];
 }
 
-function isForced(lane: string): boolean {
-  return lane === metadataDirectory || lane === metaPropertiesName || lane === cleanShutdownName;
+function isSyncedImmediately(orderingKey: string): boolean {
+  return (
+    orderingKey === metadataDirectory ||
+    orderingKey === metaPropertiesName ||
+    orderingKey === cleanShutdownName
+  );
 }
 
 function isWithin(name: string, path: string): boolean {
@@ -205,7 +210,7 @@ function isWithin(name: string, path: string): boolean {
 }
 
 /** Memory of its own: what logs hold is counted by whole buffers, and must not be a pool of many. */
-function storedFile(parts: readonly Buffer[], modified: number): StoredFile {
+function toStoredFile(parts: readonly Buffer[], modified: number): StoredFile {
   const bytes = Buffer.alloc(parts.reduce((size, part) => size + part.length, 0));
   let position = 0;
   for (const part of parts) position += part.copy(bytes, position);

@@ -40,15 +40,17 @@ export class SimulatedDisks {
   /**
    * The process that has all nodes is down. They start together, each from what its files are after `harm`.
    */
-  reopenAll(harm: (nodeId: number, files: Map<string, Buffer>) => void): void {
-    for (const [nodeId, { files }] of this.#disks) files.damage((found) => harm(nodeId, found));
-    this.#recovered = new Map(recoverDisks([...this.#disks.keys()].map((nodeId) => this.#recovery(nodeId))));
+  reopenAll(applyDamage: (nodeId: number, files: Map<string, Buffer>) => void): void {
+    for (const [nodeId, { files }] of this.#disks) files.damage((contents) => applyDamage(nodeId, contents));
+    this.#recovered = new Map(
+      recoverDisks([...this.#disks.keys()].map((nodeId) => this.#recoveryOptions(nodeId))),
+    );
   }
 
   /** What a node starts from. */
   open(nodeId: number): Disk {
-    const node = this.#of(nodeId);
-    const disk = this.#recovered.get(nodeId) ?? recoverDisk(this.#recovery(nodeId));
+    const node = this.#getNode(nodeId);
+    const disk = this.#recovered.get(nodeId) ?? recoverDisk(this.#recoveryOptions(nodeId));
     this.#recovered.delete(nodeId);
     if (node.disk !== undefined) {
       this.#options.reopened(nodeId, node.disk, disk);
@@ -59,28 +61,28 @@ export class SimulatedDisks {
   }
 
   slow(nodeId: number, until: number): void {
-    this.#of(nodeId).files.slow(until);
+    this.#getNode(nodeId).files.slow(until);
   }
 
   /** The node must be down. @returns how many operations on its files were lost */
   cutPower(nodeId: number): number {
-    return this.#of(nodeId).files.cutPower();
+    return this.#getNode(nodeId).files.cutPower();
   }
 
-  #recovery(nodeId: number): NodeRecoveryOptions {
+  #recoveryOptions(nodeId: number): NodeRecoveryOptions {
     return {
       nodeId,
       clusterId: 'simulated',
       directoryId: `directory-${nodeId}`,
       path: `/node-${nodeId}`,
       voters: [...this.#disks.keys()],
-      ...this.#of(nodeId).files.open(),
+      ...this.#getNode(nodeId).files.open(),
       options: { memory: this.memory, random: this.#options.random },
       report: () => {},
     };
   }
 
-  #of(nodeId: number): NodeDisk {
+  #getNode(nodeId: number): NodeDisk {
     const node = this.#disks.get(nodeId);
     if (node === undefined) throw new RangeError(`There is no node ${nodeId}`);
     return node;

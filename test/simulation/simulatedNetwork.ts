@@ -12,7 +12,7 @@ interface Message {
 }
 
 /** How messages fare while nothing is parted. */
-export interface Weather {
+export interface NetworkConditions {
   /** Probability that a message is lost. */
   readonly loss: number;
   /** Longest delay in milliseconds; each message draws its own, so a longer one is also a wilder order. */
@@ -21,23 +21,23 @@ export interface Weather {
   readonly stray: number;
 }
 
-export const fairWeather: Weather = { loss: 0, maxDelay: 3, stray: 0 };
+export const normalConditions: NetworkConditions = { loss: 0, maxDelay: 3, stray: 0 };
 
 /**
  * Below the time limits of requests between nodes (2 s): a connection that has failed brings nothing any
  * more.
  */
-const longestStray = 1_500;
+const maxStrayDelayMs = 1_500;
 /** More messages than this in one millisecond is a conversation that never ends. */
-const tooManyAtOnce = 100_000;
+const maxMessagesPerMs = 100_000;
 
 export class SimulatedNetwork implements Network {
-  weather: Weather = fairWeather;
+  conditions: NetworkConditions = normalConditions;
   readonly #random: () => number;
   /** Links that lose everything, as `from>to`. */
-  readonly #cut = new Set<string>();
+  readonly #cutLinks = new Set<string>();
   /** By node: how many milliseconds longer what comes from it or goes to it may take. */
-  readonly #slow = new Map<number, number>();
+  readonly #extraDelaysMs = new Map<number, number>();
   /** Sorted by time, ties by order of sending; the last one is the next to arrive. */
   #messages: Message[] = [];
   #now: number;
@@ -50,7 +50,7 @@ export class SimulatedNetwork implements Network {
   }
 
   /** Nodes of `side` and the others no longer hear each other. */
-  part(nodes: readonly number[], side: readonly number[]): void {
+  partition(nodes: readonly number[], side: readonly number[]): void {
     for (const from of nodes) {
       for (const to of nodes) if (side.includes(from) !== side.includes(to)) this.cut(from, to);
     }
@@ -58,23 +58,23 @@ export class SimulatedNetwork implements Network {
 
   /** One direction only. What is under way there is lost as well. */
   cut(from: number, to: number): void {
-    this.#cut.add(`${from}>${to}`);
+    this.#cutLinks.add(`${from}>${to}`);
   }
 
   /** Every message to or from a node takes up to `ms` longer. */
   slow(nodeId: number, ms: number): void {
-    this.#slow.set(nodeId, ms);
+    this.#extraDelaysMs.set(nodeId, ms);
   }
 
   /** A machine that loses its power takes what it has sent, and what has not arrived, with it. */
-  lose(nodeId: number): void {
+  dropMessagesFrom(nodeId: number): void {
     this.#messages = this.#messages.filter(({ from }) => from !== nodeId);
   }
 
   heal(): void {
-    this.#cut.clear();
-    this.#slow.clear();
-    this.weather = fairWeather;
+    this.#cutLinks.clear();
+    this.#extraDelaysMs.clear();
+    this.conditions = normalConditions;
   }
 
   deliver(from: number, to: number, message: () => void): void {
@@ -82,16 +82,16 @@ export class SimulatedNetwork implements Network {
       this.#insert(from, this.#now, message);
       return;
     }
-    const { loss, maxDelay, stray } = this.weather;
+    const { loss, maxDelay, stray } = this.conditions;
     // Draws do not depend on what is cut, so that histories with and without a partition stay comparable.
     const lost = this.#random() < loss;
-    const strays = this.#random() < stray;
-    const slowness = Math.max(this.#slow.get(from) ?? 0, this.#slow.get(to) ?? 0);
-    const delay = Math.floor(this.#random() * ((strays ? longestStray : maxDelay + slowness) + 1));
+    const isStray = this.#random() < stray;
+    const extraDelayMs = Math.max(this.#extraDelaysMs.get(from) ?? 0, this.#extraDelaysMs.get(to) ?? 0);
+    const delay = Math.floor(this.#random() * ((isStray ? maxStrayDelayMs : maxDelay + extraDelayMs) + 1));
     const link = `${from}>${to}`;
-    if (lost || this.#cut.has(link)) return;
+    if (lost || this.#cutLinks.has(link)) return;
     this.#insert(from, this.#now + delay, () => {
-      if (!this.#cut.has(link)) message();
+      if (!this.#cutLinks.has(link)) message();
     });
   }
 
@@ -108,7 +108,7 @@ export class SimulatedNetwork implements Network {
       if (next.at > this.#now) return;
       this.#messages.pop();
       this.#deliveredNow += 1;
-      if (this.#deliveredNow > tooManyAtOnce) throw new Error('the nodes are in an endless message loop');
+      if (this.#deliveredNow > maxMessagesPerMs) throw new Error('the nodes are in an endless message loop');
       next.deliver();
     }
   }

@@ -3,16 +3,16 @@
  * left out.
  */
 import assert from 'node:assert/strict';
-import { itKeepsEveryPromise } from './keptPromises.ts';
+import { itSatisfiesInvariants } from './keptPromises.ts';
 
 describe('simulation of a streams group', function () {
   this.timeout(300_000);
-  const traces = itKeepsEveryPromise([1, 7, 10], 'streamsGroup');
+  const traces = itSatisfiesInvariants([1, 7, 10], 'streamsGroup');
 
   it('has moved tasks', () => {
-    const told = traces().flat();
+    const lines = traces().flat();
     const epochs = new Set(
-      told.flatMap((line) => /of counting has \[\d.* in epoch (\d+)/.exec(line)?.[1] ?? []),
+      lines.flatMap((line) => /of counting has \[\d.* in epoch (\d+)/.exec(line)?.[1] ?? []),
     );
     assert.ok(epochs.size > 5);
   });

@@ -3,34 +3,34 @@
  * its offsets count with it. A chain that reads, processes and writes gives every message exactly one result.
  */
 import assert from 'node:assert/strict';
-import { itKeepsEveryPromise } from './keptPromises.ts';
+import { itSatisfiesInvariants } from './keptPromises.ts';
 
 describe('simulation of transactions', function () {
   this.timeout(300_000);
-  const traces = itKeepsEveryPromise([1, 3, 5, 9], 'transactions');
+  const traces = itSatisfiesInvariants([1, 3, 5, 9], 'transactions');
 
   it('has committed some', () => {
-    const told = traces().flat();
-    const committed = told.map((line) => Number(/ (\d+) transactions of /.exec(line)?.[1] ?? 0));
+    const lines = traces().flat();
+    const committed = lines.map((line) => Number(/ (\d+) transactions of /.exec(line)?.[1] ?? 0));
     assert.ok(committed.reduce((sum, count) => sum + count, 0) > 10);
   });
 
   it('has processed messages between the faults, and refused who was replaced', () => {
-    const told = traces();
-    const troubled = told.flatMap((trace) =>
+    const lines = traces();
+    const duringFaults = lines.flatMap((trace) =>
       trace.slice(
         0,
         trace.findIndex((line) => line.endsWith('the faults end')),
       ),
     );
-    assert.ok(troubled.filter((line) => / processor\d+ commits /.test(line)).length > 10);
-    assert.ok(told.flat().some((line) => / processor\d+ is rejected/.test(line)));
+    assert.ok(duringFaults.filter((line) => / processor\d+ commits /.test(line)).length > 10);
+    assert.ok(lines.flat().some((line) => / processor\d+ is rejected/.test(line)));
   });
 
   it('has refused members that had lost their partitions', () => {
-    const refused = traces()
+    const rejected = traces()
       .flat()
       .filter((line) => / member \d+\S* cannot commit .*: (ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID)/.test(line));
-    assert.ok(refused.length > 0);
+    assert.ok(rejected.length > 0);
   });
 });

@@ -6,7 +6,7 @@
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { TransactionChecker } from '../checkers/transactionChecker.ts';
-import type { Climate } from '../climates.ts';
+import type { FaultProfile } from '../climates.ts';
 import type { Admin, NewTopic } from './admin.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { ConsumerGroup, type GroupProtocol } from './consumerGroup.ts';
@@ -45,7 +45,7 @@ export class TransactionWorkload {
   #finishing = false;
 
   /** @param withStreams Whether the processing group is a Kafka Streams application. */
-  constructor(host: ClientHost, inspector: ClusterInspector, { nodes }: Climate, withStreams = false) {
+  constructor(host: ClientHost, inspector: ClusterInspector, { nodes }: FaultProfile, withStreams = false) {
     this.#host = host;
     this.#inspector = inspector;
     const replicas = Math.min(3, nodes);

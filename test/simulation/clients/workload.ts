@@ -5,7 +5,7 @@
  */
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { check } from '../checkers/safetyViolation.ts';
-import type { Climate } from '../climates.ts';
+import type { FaultProfile } from '../climates.ts';
 import { Admin, type NewTopic } from './admin.ts';
 import { ClassicMember } from './classicMember.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
@@ -27,7 +27,12 @@ const maxMembers = 4;
 const maxChurnIntervalMs = 4_000;
 
 /** Returns the topics of a fault profile. Replica counts are capped at the number of nodes. */
-function createTopicSpecs({ nodes, replicas: requestedReplicas, minInsyncReplicas, powerCuts }: Climate) {
+function createTopicSpecs({
+  nodes,
+  replicas: requestedReplicas,
+  minInsyncReplicas,
+  powerCuts,
+}: FaultProfile) {
   const replicas = Math.min(requestedReplicas, nodes);
   const orders: NewTopic = {
     name: 'orders',
@@ -90,13 +95,13 @@ export class Workload {
   #nextClientNumber = 0;
   #finishing = false;
 
-  constructor(host: ClientHost, inspector: ClusterInspector, profile: Climate, extras: WorkloadExtras) {
+  constructor(host: ClientHost, inspector: ClusterInspector, profile: FaultProfile, extras: WorkloadExtras) {
     this.#transactions = extras.transactions
       ? new TransactionWorkload(host, inspector, profile, extras.streamsGroup)
       : undefined;
     this.#host = host;
     this.#inspector = inspector;
-    this.#batchRecords = profile.batchRecords;
+    this.#batchRecords = profile.maxBatchRecords;
     this.#intervalFactor = extras.transactions ? 8 : 1;
     const { orders, payments, accounts } = createTopicSpecs(profile);
     this.#orders = orders;

@@ -7,7 +7,7 @@ export interface CaughtMutation {
   readonly name: string;
   readonly seed: number;
   /** What the checkers said. */
-  readonly how: string;
+  readonly failure: string;
 }
 
 export const caughtPath = join(import.meta.dirname, 'caught.txt');
@@ -18,7 +18,7 @@ const header = `# The seed and failure that catch each mutation in mutationList.
 
 export function formatCaught(caught: readonly CaughtMutation[]): string {
   const entries = caught.map(
-    ({ name, seed, how }) => `${name}\n  seed ${seed}: ${how.replaceAll('\n', ' ')}\n`,
+    ({ name, seed, failure }) => `${name}\n  seed ${seed}: ${failure.replaceAll('\n', ' ')}\n`,
   );
   return `${header}\n${entries.join('\n')}`;
 }
@@ -26,9 +26,9 @@ export function formatCaught(caught: readonly CaughtMutation[]): string {
 /** @returns nothing while there is no table */
 export function readCaught(): readonly CaughtMutation[] {
   const text = existsSync(caughtPath) ? readFileSync(caughtPath, 'utf8') : '';
-  return [...text.matchAll(/^(\S.*)\n {2}seed (\d+): (.*)$/gm)].map(([, name = '', seed, how = '']) => ({
+  return [...text.matchAll(/^(\S.*)\n {2}seed (\d+): (.*)$/gm)].map(([, name = '', seed, failure = '']) => ({
     name,
     seed: Number(seed),
-    how,
+    how: failure,
   }));
 }

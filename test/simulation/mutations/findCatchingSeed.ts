@@ -6,23 +6,23 @@ import type { Mutation } from './installMutation.ts';
 /** Simulated time of each history: short, because many seeds find more than much time does. */
 const durationMs = 6_000;
 /** A history of a quorum alone costs so much less. */
-const quorumSeedsForOne = 20;
+const quorumSeedFactor = 20;
 
 /**
  * Tries the seed that caught it before, then 1, 2, … up to `seeds`.
- * @param before what is known; which seed it is changes with every change of what a history does
+ * @param previous what is known; which seed it is changes with every change of what a history does
  */
 export async function findCatchingSeed(
   mutation: Mutation,
   seeds: number,
-  before?: CaughtMutation,
+  previous?: CaughtMutation,
 ): Promise<CaughtMutation | undefined> {
   let caught: CaughtMutation | undefined;
   await runHistories(
-    histories(mutation, seeds, before?.seed),
+    histories(mutation, seeds, previous?.seed),
     1,
     ({ history: { seed }, failure }) => {
-      if (failure !== undefined) caught = { name: mutation.name, seed, how: failure.message };
+      if (failure !== undefined) caught = { name: mutation.name, seed, failure: failure.message };
       return caught !== undefined;
     },
     { mutation },
@@ -32,14 +32,14 @@ export async function findCatchingSeed(
 
 function* histories(mutation: Mutation, seeds: number, first: number | undefined): Generator<History> {
   const quorumOnly = mutation.file.startsWith('broker/quorum/');
-  const historyOf = (seed: number): History => ({
+  const createHistory = (seed: number): History => ({
     seed,
     durationMs,
     trace: false,
     quorumOnly,
     ...mutation.extras,
   });
-  if (first !== undefined) yield historyOf(first);
-  const count = quorumOnly ? seeds * quorumSeedsForOne : seeds;
-  for (let seed = 1; seed <= count; seed += 1) yield historyOf(seed);
+  if (first !== undefined) yield createHistory(first);
+  const count = quorumOnly ? seeds * quorumSeedFactor : seeds;
+  for (let seed = 1; seed <= count; seed += 1) yield createHistory(seed);
 }

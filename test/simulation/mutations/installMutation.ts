@@ -18,11 +18,11 @@ export interface Mutation {
 
 /** For modules that are imported from now on. */
 export function installMutation(mutation: Mutation): void {
-  const end = `/src/${mutation.file}`;
+  const pathSuffix = `/src/${mutation.file}`;
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context);
-      if (!new URL(url).pathname.endsWith(end)) return loaded;
+      if (!new URL(url).pathname.endsWith(pathSuffix)) return loaded;
       return { ...loaded, source: mutate(String(loaded.source), mutation) };
     },
   });

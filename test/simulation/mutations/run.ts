@@ -21,9 +21,9 @@ const { values } = parseArgs({
   },
 });
 
-const found = new Map(readCaught().map((caught) => [caught.name, caught]));
-const waiting = mutations.filter(
-  ({ name }) => name.includes(values.only) && !(values.missing && found.has(name)),
+const caughtByName = new Map(readCaught().map((caught) => [caught.name, caught]));
+const queue = mutations.filter(
+  ({ name }) => name.includes(values.only) && !(values.missing && caughtByName.has(name)),
 );
 const missed: string[] = [];
 await Promise.all(Array.from({ length: Number(values.jobs) }, work));
@@ -31,23 +31,23 @@ process.stdout.write(`${missed.length} mutations not caught\n`);
 process.exitCode = missed.length === 0 ? 0 : 1;
 
 async function work(): Promise<void> {
-  for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await look(next);
+  for (let next = queue.shift(); next !== undefined; next = queue.shift()) await runMutation(next);
 }
 
-async function look(mutation: Mutation): Promise<void> {
+async function runMutation(mutation: Mutation): Promise<void> {
   const { name } = mutation;
-  const caught = await findCatchingSeed(mutation, Number(values.seeds), found.get(name));
+  const caught = await findCatchingSeed(mutation, Number(values.seeds), caughtByName.get(name));
   if (caught === undefined) {
     missed.push(name);
-    found.delete(name);
+    caughtByName.delete(name);
     process.stdout.write(`NOT CAUGHT: ${name}\n`);
   } else {
-    found.set(name, caught);
-    process.stdout.write(`seed ${caught.seed} catches: ${name}\n  ${caught.how}\n`);
+    caughtByName.set(name, caught);
+    process.stdout.write(`seed ${caught.seed} catches: ${name}\n  ${caught.failure}\n`);
   }
-  if (values.rewrite) writeFileSync(caughtPath, formatCaught(inOrder()));
+  if (values.rewrite) writeFileSync(caughtPath, formatCaught(caughtInListOrder()));
 }
 
-function inOrder(): readonly CaughtMutation[] {
-  return mutations.map(({ name }) => found.get(name)).filter((caught) => caught !== undefined);
+function caughtInListOrder(): readonly CaughtMutation[] {
+  return mutations.map(({ name }) => caughtByName.get(name)).filter((caught) => caught !== undefined);
 }

@@ -2,15 +2,15 @@
 import { errorByCode } from '../../../src/protocol/errors.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
 import { describeQuorumApi } from '../../../src/protocol/messages/describeQuorum.ts';
-import { leaderOf, standingOf } from './narrator.ts';
+import { formatIsr, formatLeader } from './narrator.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
-import { type Command, parseDuration, parsePartition } from './transcript.ts';
+import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
 
 /**
  * `create orders replicas=1,2,3 [partitions=2] [config=value]`: every partition on these nodes, the first one
  * leads.
  */
-function create({ cluster }: Scenario, { words, options }: Command): readonly string[] {
+function create({ cluster }: Scenario, { words, options }: ScenarioCommand): readonly string[] {
   const [name = ''] = words;
   const brokerIds = (options.get('replicas') ?? '1').split(',').map(Number);
   const partitions = Number(options.get('partitions') ?? 1);
@@ -25,26 +25,26 @@ function create({ cluster }: Scenario, { words, options }: Command): readonly st
     .filter(([option]) => option.includes('.'))
     .map(([config, value]) => ({ name: config, value }));
   const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }];
-  const response = cluster.ask(anyNode(cluster), createTopicsApi, { topics });
+  const response = cluster.request(anyNode(cluster), createTopicsApi, { topics });
   const { name: error } = errorByCode(response?.topics[0]?.errorCode ?? -1);
   return error === 'NONE' ? [] : [error];
 }
 
 /** `kill 1`: its process dies. `kill controller`: whoever that is. */
 const kill: RunCommand = ({ cluster }, command) => {
-  cluster.kill(nodeOf(cluster, command));
+  cluster.kill(parseNodeId(cluster, command));
   return [];
 };
 
 /** `cut-power 1`: its machine goes off, and what its disk has not synced is lost. */
 const cutPower: RunCommand = ({ cluster }, command) => {
-  cluster.cutPower(nodeOf(cluster, command));
+  cluster.cutPower(parseNodeId(cluster, command));
   return [];
 };
 
 /** `stop 1`: a controlled shutdown, until it has ended. */
 const stop: RunCommand = ({ cluster }, command) => {
-  const nodeId = nodeOf(cluster, command);
+  const nodeId = parseNodeId(cluster, command);
   cluster.cluster.stopNode(nodeId);
   cluster.waitFor(`${nodeId} has stopped`, () => cluster.cluster.nodeState(nodeId) === 'stopped');
   return [];
@@ -63,13 +63,13 @@ const start: RunCommand = ({ cluster }, command) => {
     cluster.waitFor('every node serves', () => cluster.cluster.isReady);
     return [];
   }
-  const nodeId = nodeOf(cluster, command);
+  const nodeId = parseNodeId(cluster, command);
   cluster.cluster.startNode(nodeId);
   const isActive = (): boolean => {
     const broker = cluster.cluster.broker(nodeId);
     // In the metadata that it finds in its log it may be active as well: that was its former life.
-    const isPresent = broker?.image.brokers.get(nodeId)?.epoch === broker?.brokerEpoch;
-    return isPresent && broker?.image.isActive(nodeId) === true;
+    const isCurrentIncarnation = broker?.image.brokers.get(nodeId)?.epoch === broker?.brokerEpoch;
+    return isCurrentIncarnation && broker?.image.isActive(nodeId) === true;
   };
   cluster.waitFor(`${nodeId} is active`, isActive);
   return [];
@@ -77,7 +77,7 @@ const start: RunCommand = ({ cluster }, command) => {
 
 /** `isolate 1`: it and the other nodes do not hear each other. Clients still reach it. */
 const isolate: RunCommand = ({ cluster }, command) => {
-  cluster.isolate(nodeOf(cluster, command));
+  cluster.isolate(parseNodeId(cluster, command));
   return [];
 };
 
@@ -116,18 +116,18 @@ const until: RunCommand = ({ cluster }, { words, options }) => {
   const isr = options.get('isr');
   const end = options.get('end');
   cluster.waitFor([...words, ...options].join(' '), () => {
-    const now = cluster.eye.registration(topic, partition);
-    const inSync = [...(now?.isr ?? [])].sort().join() || 'none';
-    const leads =
+    const registration = cluster.inspector.registration(topic, partition);
+    const inSync = [...(registration?.isr ?? [])].sort().join() || 'none';
+    const hasLeader =
       leader === undefined ||
-      (now?.leader === Number(leader) &&
+      (registration?.leader === Number(leader) &&
         cluster.replica(Number(leader), topic, partition)?.role === 'leader');
-    const at = cluster.replica(Number(options.get('at') ?? 1), topic, partition);
+    const replica = cluster.replica(Number(options.get('at') ?? 1), topic, partition);
     return (
-      now !== undefined &&
-      leads &&
+      registration !== undefined &&
+      hasLeader &&
       (isr === undefined || inSync === isr) &&
-      (end === undefined || at?.log.logEndOffset === Number(end))
+      (end === undefined || replica?.log.logEndOffset === Number(end))
     );
   });
   return [];
@@ -136,12 +136,12 @@ const until: RunCommand = ({ cluster }, { words, options }) => {
 /** `describe orders`: each partition as the newest metadata has it, and each replica as it is. */
 const describe: RunCommand = ({ cluster }, { words }) => {
   const [topic = ''] = words;
-  const partitions = cluster.eye.image?.topicsByName.get(topic)?.partitions ?? [];
+  const partitions = cluster.inspector.image?.topicsByName.get(topic)?.partitions ?? [];
   return partitions.flatMap((registration, index) => {
     const { leaderEpoch, replicas } = registration;
-    const head = `${topic}-${index}: ${leaderOf(registration)}, leader epoch ${leaderEpoch}`;
+    const head = `${topic}-${index}: ${formatLeader(registration)}, leader epoch ${leaderEpoch}`;
     return [
-      `${head}, replicas [${replicas}], ${standingOf(registration)}`,
+      `${head}, replicas [${replicas}], ${formatIsr(registration)}`,
       ...replicas.map((nodeId) => `  ${describeReplica(cluster, nodeId, topic, index)}`),
     ];
   });
@@ -150,11 +150,11 @@ const describe: RunCommand = ({ cluster }, { words }) => {
 /** `quorum [at=2]`: what a node answers to DescribeQuorum; each node's own view when none is named. */
 const quorum: RunCommand = ({ cluster }, { options }) => {
   const at = options.get('at');
-  if (at === undefined) return cluster.cluster.nodeIds.map((nodeId) => quorumViewOf(cluster, nodeId));
+  if (at === undefined) return cluster.cluster.nodeIds.map((nodeId) => describeQuorumState(cluster, nodeId));
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  const answer = cluster.ask(Number(at), describeQuorumApi, { topics })?.topics[0]?.partitions[0];
-  if (answer === undefined) return ['no response'];
-  const { errorCode, leaderId, leaderEpoch, highWatermark } = answer;
+  const result = cluster.request(Number(at), describeQuorumApi, { topics })?.topics[0]?.partitions[0];
+  if (result === undefined) return ['no response'];
+  const { errorCode, leaderId, leaderEpoch, highWatermark } = result;
   if (errorCode !== 0) return [errorByCode(errorCode).name];
   return [`leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`];
 };
@@ -180,14 +180,14 @@ type Cluster = Scenario['cluster'];
 
 function describeReplica(cluster: Cluster, nodeId: number, topic: string, index: number): string {
   const partition = cluster.replica(nodeId, topic, index);
-  const log = cluster.eye.log(nodeId, topic, index);
+  const log = cluster.inspector.log(nodeId, topic, index);
   if (partition === undefined) return `${nodeId} is down, log end ${log?.logEndOffset ?? 0}`;
   const { role, leaderEpoch, highWatermark } = partition;
   const ends = `log end ${partition.log.logEndOffset}, high watermark ${highWatermark}`;
   return `${nodeId} is ${role === 'none' ? 'without a leader' : role} in epoch ${leaderEpoch}, ${ends}`;
 }
 
-function quorumViewOf(cluster: Cluster, nodeId: number): string {
+function describeQuorumState(cluster: Cluster, nodeId: number): string {
   const broker = cluster.cluster.broker(nodeId);
   if (broker === undefined) return `${nodeId} is down`;
   const { epoch, role, leaderId } = broker.quorum;
@@ -199,7 +199,7 @@ function anyNode(cluster: Cluster): number {
   return cluster.controllerId ?? nodeIds.find((nodeId) => cluster.cluster.broker(nodeId) !== undefined) ?? 1;
 }
 
-function nodeOf(cluster: Cluster, { words }: Command): number {
+function parseNodeId(cluster: Cluster, { words }: ScenarioCommand): number {
   const nodeId = words[0] === 'controller' ? cluster.controllerId : Number(words[0]);
   if (nodeId === undefined || !cluster.cluster.nodeIds.includes(nodeId))
     throw new Error(`no node ${words[0]}`);

@@ -15,7 +15,7 @@ import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition } from './transcript.ts';
 
 const retryMs = 100;
-const mostTries = 600;
+const maxAttempts = 600;
 
 /**
  * `join billing orders alice bob [session=30s]`: they join together; the first one deals out the partitions.
@@ -23,7 +23,7 @@ const mostTries = 600;
 const join: RunCommand = (scenario, { words, options }) => {
   const [group = '', topic = '', ...names] = words;
   const { cluster } = scenario;
-  const coordinator = coordinatorOf(scenario, group);
+  const coordinator = findCoordinator(scenario, group);
   const body = {
     groupId: group,
     sessionTimeoutMs: parseDuration(options.get('session') ?? '30s'),
@@ -31,22 +31,24 @@ const join: RunCommand = (scenario, { words, options }) => {
     protocolType: 'consumer',
     protocols: [{ name: 'range', metadata: encodeSubscription(topic) }],
   };
-  const ask = (idOf: (name: string) => string) =>
-    cluster.askAll(
+  const sendJoins = (getMemberId: (name: string) => string) =>
+    cluster.requestAll(
       joinGroupApi,
-      names.map((name) => ({ nodeId: coordinator, name, body: { ...body, memberId: idOf(name) } })),
+      names.map((name) => ({ nodeId: coordinator, name, body: { ...body, memberId: getMemberId(name) } })),
     );
   // The first answer is the id under which a member joins (KIP-394).
-  const ids = new Map(ask(() => '').map((answer, index) => [names[index] ?? '', answer?.memberId ?? '']));
-  const joined = ask((name) => ids.get(name) ?? '');
-  const partitions = cluster.eye.image?.topicsByName.get(topic)?.partitions.length ?? 0;
+  const ids = new Map(
+    sendJoins(() => '').map((result, index) => [names[index] ?? '', result?.memberId ?? '']),
+  );
+  const joined = sendJoins((name) => ids.get(name) ?? '');
+  const partitions = cluster.inspector.image?.topicsByName.get(topic)?.partitions.length ?? 0;
   const assignments = names.map((name, index) => {
-    const own = Array.from({ length: partitions }, (_, each) => each).filter(
-      (each) => each % names.length === index,
+    const assigned = Array.from({ length: partitions }, (_, partition) => partition).filter(
+      (partition) => partition % names.length === index,
     );
-    return { memberId: ids.get(name) ?? '', assignment: encodeAssignment(topic, own) };
+    return { memberId: ids.get(name) ?? '', assignment: encodeAssignment(topic, assigned) };
   });
-  const synced = cluster.askAll(
+  const synced = cluster.requestAll(
     syncGroupApi,
     names.map((name, index) => ({
       nodeId: coordinator,
@@ -63,65 +65,67 @@ const join: RunCommand = (scenario, { words, options }) => {
   );
   return names.map((name, index) => {
     const generation = joined[index]?.generationId ?? -1;
-    const answer = synced[index];
+    const result = synced[index];
     scenario.members.set(`${group} ${name}`, { memberId: ids.get(name) ?? '', generation });
-    if (answer?.errorCode !== errorCodes.NONE) return `${name}: ${nameOf(answer?.errorCode)}`;
-    const own = decodeAssignment(answer.assignment).map((each) => `${topic}-${each}`);
-    return `${name} has [${own}] in generation ${generation}`;
+    if (result?.errorCode !== errorCodes.NONE) return `${name}: ${errorName(result?.errorCode)}`;
+    const assigned = decodeAssignment(result.assignment).map((partition) => `${topic}-${partition}`);
+    return `${name} has [${assigned}] in generation ${generation}`;
   });
 };
 
 /** `heartbeat billing alice`: of the generation that she joined. */
 const heartbeat: RunCommand = (scenario, { words }) => {
   const [groupId = '', name = ''] = words;
-  const { memberId, generation } = memberOf(scenario, groupId, name);
+  const { memberId, generation } = getMember(scenario, groupId, name);
   const body = { groupId, generationId: generation, memberId };
-  const nodeId = coordinatorOf(scenario, groupId);
-  return [`${nodeId} responds: ${nameOf(scenario.cluster.ask(nodeId, heartbeatApi, body)?.errorCode)}`];
+  const nodeId = findCoordinator(scenario, groupId);
+  return [
+    `${nodeId} responds: ${errorName(scenario.cluster.request(nodeId, heartbeatApi, body)?.errorCode)}`,
+  ];
 };
 
 /** `commit billing alice orders-0 2` */
 const commit: RunCommand = (scenario, { words }) => {
-  const [groupId = '', name = '', where, offset] = words;
-  const { topic, partition } = parsePartition(where);
-  const { memberId, generation } = memberOf(scenario, groupId, name);
-  const topicId = scenario.cluster.eye.image?.topicsByName.get(topic)?.id ?? '';
+  const [groupId = '', name = '', partitionName, offset] = words;
+  const { topic, partition } = parsePartition(partitionName);
+  const { memberId, generation } = getMember(scenario, groupId, name);
+  const topicId = scenario.cluster.inspector.image?.topicsByName.get(topic)?.id ?? '';
   const partitions = [
     { partitionIndex: partition, committedOffset: Number(offset), committedMetadata: null },
   ];
   const topics = [{ name: topic, topicId, partitions }];
   const body = { groupId, generationIdOrMemberEpoch: generation, memberId, topics };
-  const nodeId = coordinatorOf(scenario, groupId);
-  const response = scenario.cluster.ask(nodeId, offsetCommitApi, body);
-  return [`${nodeId} responds: ${nameOf(response?.topics[0]?.partitions[0]?.errorCode)}`];
+  const nodeId = findCoordinator(scenario, groupId);
+  const response = scenario.cluster.request(nodeId, offsetCommitApi, body);
+  return [`${nodeId} responds: ${errorName(response?.topics[0]?.partitions[0]?.errorCode)}`];
 };
 
 /** `committed billing orders-0` */
 const committed: RunCommand = (scenario, { words }) => {
-  const [groupId = '', where] = words;
-  const { topic, partition } = parsePartition(where);
-  const topicId = scenario.cluster.eye.image?.topicsByName.get(topic)?.id ?? '';
+  const [groupId = '', partitionName] = words;
+  const { topic, partition } = parsePartition(partitionName);
+  const topicId = scenario.cluster.inspector.image?.topicsByName.get(topic)?.id ?? '';
   const topics = [{ name: topic, topicId, partitionIndexes: [partition] }];
-  const nodeId = coordinatorOf(scenario, groupId);
-  const response = scenario.cluster.ask(nodeId, offsetFetchApi, {
+  const nodeId = findCoordinator(scenario, groupId);
+  const response = scenario.cluster.request(nodeId, offsetFetchApi, {
     groups: [{ groupId, topics }],
     requireStable: true,
   });
-  const answer = response?.groups[0];
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
-  return [`${nodeId} responds: ${answer.topics[0]?.partitions[0]?.committedOffset}`];
+  const result = response?.groups[0];
+  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(result?.errorCode)}`];
+  return [`${nodeId} responds: ${result.topics[0]?.partitions[0]?.committedOffset}`];
 };
 
 /** `group billing`: its state and members, as its coordinator describes it. */
 const group: RunCommand = (scenario, { words }) => {
   const [groupId = ''] = words;
-  const nodeId = coordinatorOf(scenario, groupId);
-  const answer = scenario.cluster.ask(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
-  const members = answer.members.map(({ clientId, memberAssignment }) => {
+  const nodeId = findCoordinator(scenario, groupId);
+  const result = scenario.cluster.request(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
+  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(result?.errorCode)}`];
+  const members = result.members.map(({ clientId, memberAssignment }) => {
     return `${clientId} [${decodeAssignment(memberAssignment)}]`;
   });
-  return [`${groupId} at ${nodeId}: ${answer.groupState}, ${members.sort().join(', ') || 'no members'}`];
+  return [`${groupId} at ${nodeId}: ${result.groupState}, ${members.sort().join(', ') || 'no members'}`];
 };
 
 export const groupCommands: ReadonlyMap<string, RunCommand> = new Map([
@@ -133,12 +137,14 @@ export const groupCommands: ReadonlyMap<string, RunCommand> = new Map([
 ]);
 
 /** Asks around until the group has a coordinator, as clients do. */
-export function coordinatorOf({ cluster }: Scenario, groupId: string): number {
-  for (let tries = 0; tries < mostTries; tries += 1) {
+export function findCoordinator({ cluster }: Scenario, groupId: string): number {
+  for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
     const running = cluster.cluster.nodeIds.filter((nodeId) => cluster.cluster.broker(nodeId) !== undefined);
-    const nodeId = running[tries % running.length] ?? 1;
-    const found = cluster.ask(nodeId, findCoordinatorApi, { coordinatorKeys: [groupId] })?.coordinators[0];
-    if (found?.errorCode === errorCodes.NONE && isReady(cluster, found.nodeId, groupId)) return found.nodeId;
+    const nodeId = running[attempt % running.length] ?? 1;
+    const coordinator = cluster.request(nodeId, findCoordinatorApi, { coordinatorKeys: [groupId] })
+      ?.coordinators[0];
+    if (coordinator?.errorCode === errorCodes.NONE && isReady(cluster, coordinator.nodeId, groupId))
+      return coordinator.nodeId;
     cluster.advance(retryMs);
   }
   throw new Error(`${groupId} has no coordinator`);
@@ -146,16 +152,16 @@ export function coordinatorOf({ cluster }: Scenario, groupId: string): number {
 
 /** A coordinator may be named before it has loaded the group's partition. */
 function isReady(cluster: Scenario['cluster'], nodeId: number, groupId: string): boolean {
-  const answer = cluster.ask(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
-  return answer?.errorCode === errorCodes.NONE || answer?.errorCode === errorCodes.GROUP_ID_NOT_FOUND;
+  const result = cluster.request(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
+  return result?.errorCode === errorCodes.NONE || result?.errorCode === errorCodes.GROUP_ID_NOT_FOUND;
 }
 
-function memberOf({ members }: Scenario, groupId: string, name: string) {
+function getMember({ members }: Scenario, groupId: string, name: string) {
   const member = members.get(`${groupId} ${name}`);
   if (member === undefined) throw new Error(`${name} has not joined ${groupId}`);
   return member;
 }
 
-function nameOf(error: number | undefined): string {
+function errorName(error: number | undefined): string {
   return error === undefined ? 'no response' : errorByCode(error).name;
 }

@@ -10,8 +10,8 @@ import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import type { ReplicaObserver, ReplicaState } from '../checkers/replicaWatcher.ts';
 
-export class Narrator implements ReplicaObserver {
-  readonly #eye: ClusterInspector;
+export class EventRecorder implements ReplicaObserver {
+  readonly #inspector: ClusterInspector;
   readonly #now: () => number;
   readonly #controllers = new Map<number, number>();
   readonly #brokers = new Map<number, BrokerRegistration>();
@@ -20,8 +20,8 @@ export class Narrator implements ReplicaObserver {
   #since = 0;
   #imageOffset = -1;
 
-  constructor(eye: ClusterInspector, now: () => number) {
-    this.#eye = eye;
+  constructor(inspector: ClusterInspector, now: () => number) {
+    this.#inspector = inspector;
     this.#now = now;
   }
 
@@ -32,22 +32,22 @@ export class Narrator implements ReplicaObserver {
   }
 
   /** Everything since the last call; times count from there. */
-  take(): readonly string[] {
+  drain(): readonly string[] {
     const events = this.#events;
     this.#events = [];
     this.#since = this.#now();
     return events;
   }
 
-  look(): void {
-    for (const nodeId of this.#eye.cluster.nodeIds) this.#lookAtController(nodeId);
-    const { image } = this.#eye;
+  poll(): void {
+    for (const nodeId of this.#inspector.cluster.nodeIds) this.#pollController(nodeId);
+    const { image } = this.#inspector;
     if (image === undefined || image.offset === this.#imageOffset) return;
     this.#imageOffset = image.offset;
-    for (const broker of image.brokers.values()) this.#lookAtBroker(broker);
+    for (const broker of image.brokers.values()) this.#pollBroker(broker);
     for (const topic of image.topicsById.values()) {
       topic.partitions.forEach((registration, index) => {
-        this.#lookAtPartition(`${topic.name}-${index}`, registration);
+        this.#pollPartition(`${topic.name}-${index}`, registration);
       });
     }
   }
@@ -64,11 +64,11 @@ export class Narrator implements ReplicaObserver {
     }
   }
 
-  #lookAtController(nodeId: number): void {
-    const broker = this.#eye.cluster.broker(nodeId);
-    const known = this.#controllers.get(nodeId);
+  #pollController(nodeId: number): void {
+    const broker = this.#inspector.cluster.broker(nodeId);
+    const previousEpoch = this.#controllers.get(nodeId);
     const epoch = broker?.controller === undefined ? undefined : broker.quorum.epoch;
-    if (epoch === known) return;
+    if (epoch === previousEpoch) return;
     if (epoch === undefined) {
       this.#controllers.delete(nodeId);
       if (broker !== undefined) this.note(`${nodeId} is no longer the controller`);
@@ -78,32 +78,35 @@ export class Narrator implements ReplicaObserver {
     }
   }
 
-  #lookAtBroker(broker: BrokerRegistration): void {
+  #pollBroker(broker: BrokerRegistration): void {
     const before = this.#brokers.get(broker.id);
     this.#brokers.set(broker.id, broker);
-    const leaves = broker.inControlledShutdown && !broker.fenced;
+    const isShuttingDown = broker.inControlledShutdown && !broker.fenced;
     if (before === undefined || before.epoch !== broker.epoch) {
       this.note(`broker ${broker.id} registers, broker epoch ${broker.epoch}`);
     } else if (before.fenced !== broker.fenced) {
       this.note(`broker ${broker.id} is ${broker.fenced ? 'fenced' : 'unfenced'}`);
-    } else if (leaves && !before.inControlledShutdown) this.note(`broker ${broker.id} is about to stop`);
+    } else if (isShuttingDown && !before.inControlledShutdown)
+      this.note(`broker ${broker.id} is about to stop`);
   }
 
-  #lookAtPartition(name: string, now: PartitionRegistration): void {
+  #pollPartition(name: string, current: PartitionRegistration): void {
     const before = this.#partitions.get(name);
-    if (before === now) return;
-    this.#partitions.set(name, now);
-    this.note(`${name}: ${leaderOf(now)}, leader epoch ${now.leaderEpoch}, ${standingOf(now)}`);
+    if (before === current) return;
+    this.#partitions.set(name, current);
+    this.note(
+      `${name}: ${formatLeader(current)}, leader epoch ${current.leaderEpoch}, ${formatIsr(current)}`,
+    );
   }
 }
 
 /** Who leads; when nobody does, who led last (`lastKnownElr`), if that is remembered. */
-export function leaderOf({ leader, lastKnownElr: [last] }: PartitionRegistration): string {
+export function formatLeader({ leader, lastKnownElr: [last] }: PartitionRegistration): string {
   if (leader !== -1) return `leader ${leader}`;
   return last === undefined ? 'no leader' : `no leader, the last one was ${last}`;
 }
 
 /** Who is in sync, and who is not and may lead all the same (KIP-966). */
-export function standingOf({ isr, elr }: PartitionRegistration): string {
+export function formatIsr({ isr, elr }: PartitionRegistration): string {
   return `ISR [${isr}]${elr.length > 0 ? `, eligible [${elr}]` : ''}`;
 }

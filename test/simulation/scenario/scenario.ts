@@ -8,7 +8,13 @@ import { recordCommands } from './recordCommands.ts';
 import { ScenarioCluster } from './scenarioCluster.ts';
 import { type ShareSession, shareCommands } from './shareCommands.ts';
 import { type ScenarioThread, streamsCommands } from './streamsCommands.ts';
-import { type Command, parseCommand, parseDuration, parseTranscript, writeTranscript } from './transcript.ts';
+import {
+  parseCommand,
+  parseDuration,
+  parseTranscript,
+  type ScenarioCommand,
+  writeTranscript,
+} from './transcript.ts';
 
 /** What a member of a group knows of itself. */
 export interface ScenarioMember {
@@ -29,7 +35,7 @@ export interface Scenario {
 }
 
 /** @returns the answer, one line each; what happened meanwhile is told by the cluster */
-export type RunCommand = (scenario: Scenario, command: Command) => readonly string[];
+export type RunCommand = (scenario: Scenario, command: ScenarioCommand) => readonly string[];
 
 const commands: ReadonlyMap<string, RunCommand> = new Map([
   ...clusterCommands,
@@ -38,7 +44,7 @@ const commands: ReadonlyMap<string, RunCommand> = new Map([
   ...shareCommands,
   ...streamsCommands,
 ]);
-const mostSeeds = 100;
+const maxSeeds = 100;
 
 /** The transcript again, as it is now. */
 export function playTranscript(source: string): string {
@@ -46,14 +52,14 @@ export function playTranscript(source: string): string {
   return writeTranscript(parseTranscript(source), (text) => {
     const command = parseCommand(text);
     if (command.verb === 'cluster') {
-      scenario = begin(command);
+      scenario = startScenario(command);
       return scenario.cluster.takeEvents().filter((event) => event.includes('controller'));
     }
     const run = commands.get(command.verb);
     if (run === undefined) throw new Error(`"${text}" is not a scenario command`);
     if (scenario === undefined) throw new Error('a scenario must start with a line such as: cluster 3');
-    const answer = run(scenario, command);
-    return [...scenario.cluster.takeEvents(), ...answer];
+    const output = run(scenario, command);
+    return [...scenario.cluster.takeEvents(), ...output];
   });
 }
 
@@ -61,18 +67,18 @@ export function playTranscript(source: string): string {
  * `cluster 3 [controller=1] [syncs=20s] [config=value]`: the first seed that elects the controller that is
  * wanted. With `syncs`, power can be cut: disks sync that often.
  */
-function begin({ words, options }: Command): Scenario {
+function startScenario({ words, options }: ScenarioCommand): Scenario {
   const nodes = Number(words[0]);
   const configs = Object.fromEntries([...options].filter(([name]) => name.includes('.')));
   const syncs = options.get('syncs');
   const syncIntervalMs = syncs === undefined ? undefined : parseDuration(syncs);
-  const wanted = Number(options.get('controller') ?? 1);
-  for (let seed = 1; seed <= mostSeeds; seed += 1) {
+  const controllerId = Number(options.get('controller') ?? 1);
+  for (let seed = 1; seed <= maxSeeds; seed += 1) {
     const unclean = words.includes('unclean');
     const cluster = new ScenarioCluster({ nodes, configs, seed, unclean, syncIntervalMs });
     cluster.waitFor('the cluster is ready', () => cluster.cluster.isReady);
-    if (cluster.controllerId === wanted)
+    if (cluster.controllerId === controllerId)
       return { cluster, members: new Map(), threads: new Map(), sessions: new Map() };
   }
-  throw new Error(`no seed up to ${mostSeeds} makes ${wanted} the controller`);
+  throw new Error(`no seed up to ${maxSeeds} makes ${controllerId} the controller`);
 }

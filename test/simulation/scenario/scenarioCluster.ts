@@ -13,17 +13,17 @@ import { ReplicaChecker } from '../checkers/replicaChecker.ts';
 import { ReplicaWatcher } from '../checkers/replicaWatcher.ts';
 import { ClientNetwork } from '../clients/clientNetwork.ts';
 import { WireClient } from '../clients/wireClient.ts';
-import { overWire } from '../overWire.ts';
+import { serializingCarrier } from '../overWire.ts';
 import { seededRandom } from '../seededRandom.ts';
 import { SimulatedDisks } from '../simulatedDisks.ts';
 import { SimulatedNetwork } from '../simulatedNetwork.ts';
-import { Narrator } from './narrator.ts';
+import { EventRecorder } from './narrator.ts';
 
-const epoch = 1_700_000_000_000;
+const startMs = 1_700_000_000_000;
 /** Longer than any scenario has to wait for one thing. */
-const patienceMs = 120_000;
+const waitTimeoutMs = 120_000;
 const noEvents = { elected: () => {}, controller: () => {}, committed: () => {}, truncated: () => {} };
-const noChance = (): number => 0.999;
+const fixedRandom = (): number => 0.999;
 
 export interface ScenarioClusterOptions {
   readonly nodes: number;
@@ -40,47 +40,47 @@ export interface ScenarioClusterOptions {
 
 export class ScenarioCluster {
   readonly cluster: Cluster;
-  readonly eye: ClusterInspector;
+  readonly inspector: ClusterInspector;
   readonly network: SimulatedNetwork;
   readonly clients: ClientNetwork;
-  readonly #timers = new Timers(epoch);
+  readonly #timers = new Timers(startMs);
   readonly #disks: SimulatedDisks | undefined;
-  readonly #narrator: Narrator;
+  readonly #recorder: EventRecorder;
   readonly #leadership: LeadershipChecker;
-  readonly #watch: ReplicaWatcher;
+  readonly #watcher: ReplicaWatcher;
   readonly #client: WireClient;
 
   constructor({ nodes, configs, seed, unclean, syncIntervalMs }: ScenarioClusterOptions) {
-    this.network = new SimulatedNetwork(epoch, noChance);
-    this.#fair();
-    if (syncIntervalMs !== undefined) this.#disks = this.#makeDisks(nodes, syncIntervalMs);
+    this.network = new SimulatedNetwork(startMs, fixedRandom);
+    this.#resetNetworkConditions();
+    if (syncIntervalMs !== undefined) this.#disks = this.#createDisks(nodes, syncIntervalMs);
     const disks = this.#disks;
     this.cluster = new Cluster({
       endpoints: Array.from({ length: nodes }, (_, index) => ({ host: '127.0.0.1', port: 9092 + index })),
       configs: new BrokerConfigs({ 'offsets.topic.num.partitions': '1', ...configs }),
-      now: epoch,
+      now: startMs,
       random: seededRandom(seed),
       network: this.network,
-      carrier: overWire,
+      carrier: serializingCarrier,
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
-    this.clients = new ClientNetwork({ cluster: this.cluster, timers: this.#timers, random: noChance });
+    this.clients = new ClientNetwork({ cluster: this.cluster, timers: this.#timers, random: fixedRandom });
     this.#client = new WireClient(this.clients, 'scenario');
-    this.eye = new ClusterInspector(this.cluster);
-    this.#narrator = new Narrator(this.eye, () => this.now);
-    this.#leadership = new LeadershipChecker(this.eye, noEvents);
-    const checkers = unclean ? [] : [this.#leadership, new ReplicaChecker(this.eye)];
-    this.#watch = new ReplicaWatcher(this.eye, [...checkers, this.#narrator]);
+    this.inspector = new ClusterInspector(this.cluster);
+    this.#recorder = new EventRecorder(this.inspector, () => this.now);
+    this.#leadership = new LeadershipChecker(this.inspector, noEvents);
+    const checkers = unclean ? [] : [this.#leadership, new ReplicaChecker(this.inspector)];
+    this.#watcher = new ReplicaWatcher(this.inspector, [...checkers, this.#recorder]);
     this.cluster.onNodeStopped = (nodeId) => {
       this.clients.disconnectNode(nodeId);
-      this.#narrator.note(`${nodeId} has stopped`);
+      this.#recorder.note(`${nodeId} has stopped`);
     };
     for (const nodeId of this.cluster.nodeIds) this.cluster.startNode(nodeId);
   }
 
   /** Milliseconds since the cluster began. */
   get now(): number {
-    return this.#timers.now - epoch;
+    return this.#timers.now - startMs;
   }
 
   get controllerId(): number | undefined {
@@ -89,13 +89,13 @@ export class ScenarioCluster {
 
   /** A running node's replica. */
   replica(nodeId: number, topic: string, partition: number): Partition | undefined {
-    const id = this.eye.image?.topicsByName.get(topic)?.id ?? '';
+    const id = this.inspector.image?.topicsByName.get(topic)?.id ?? '';
     return this.cluster.broker(nodeId)?.replicas.find(id, partition);
   }
 
   /** What happened since the last call, one event a line, after how long. */
   takeEvents(): readonly string[] {
-    return this.#narrator.take();
+    return this.#recorder.drain();
   }
 
   advance(ms: number): void {
@@ -110,56 +110,56 @@ export class ScenarioCluster {
   }
 
   /** @throws when it does not come true */
-  waitFor(what: string, done: () => boolean): void {
-    this.#runUntil(this.#timers.now + patienceMs, done);
-    if (!done()) throw new Error(`${what}: not within ${patienceMs / 1000} s`);
+  waitFor(description: string, done: () => boolean): void {
+    this.#runUntil(this.#timers.now + waitTimeoutMs, done);
+    if (!done()) throw new Error(`${description}: not within ${waitTimeoutMs / 1000} s`);
   }
 
   /**
    * Asks a node as a client does, and lets time pass until it answers. Undefined when the connection is lost.
    */
-  ask<A extends Api>(
+  request<A extends Api>(
     nodeId: number,
     api: A,
     body: Encodable<A['request']>,
-    timeoutMs = patienceMs / 2,
+    timeoutMs = waitTimeoutMs / 2,
   ): Decoded<A['response']> | undefined {
-    const [response] = this.askAll(api, [{ nodeId, body }], timeoutMs);
+    const [response] = this.requestAll(api, [{ nodeId, body }], timeoutMs);
     return response;
   }
 
   /** Asks and goes on; the answer is told among the events. */
-  askLater<A extends Api>(
+  requestInBackground<A extends Api>(
     nodeId: number,
     api: A,
     body: Encodable<A['request']>,
-    tell: (response: Decoded<A['response']> | undefined) => string,
+    format: (response: Decoded<A['response']> | undefined) => string,
   ): void {
-    this.#client.request(nodeId, api, body, patienceMs / 2, (response) =>
-      this.#narrator.note(tell(response)),
+    this.#client.request(nodeId, api, body, waitTimeoutMs / 2, (response) =>
+      this.#recorder.note(format(response)),
     );
   }
 
   /** Asks several at once, each on a connection of its own, and waits for all of them. */
-  askAll<A extends Api>(
+  requestAll<A extends Api>(
     api: A,
-    questions: readonly {
+    requests: readonly {
       readonly nodeId: number;
       readonly body: Encodable<A['request']>;
       readonly name?: string;
     }[],
-    timeoutMs = patienceMs / 2,
+    timeoutMs = waitTimeoutMs / 2,
   ): readonly (Decoded<A['response']> | undefined)[] {
-    const answers = new Map<number, Decoded<A['response']> | undefined>();
-    const own: WireClient[] = [];
-    questions.forEach(({ nodeId, body, name }, index) => {
+    const responses = new Map<number, Decoded<A['response']> | undefined>();
+    const temporaryClients: WireClient[] = [];
+    requests.forEach(({ nodeId, body, name }, index) => {
       const client = name === undefined ? this.#client : new WireClient(this.clients, name);
-      if (name !== undefined) own.push(client);
-      client.request(nodeId, api, body, timeoutMs, (response) => answers.set(index, response));
+      if (name !== undefined) temporaryClients.push(client);
+      client.request(nodeId, api, body, timeoutMs, (response) => responses.set(index, response));
     });
-    this.waitFor('all responses', () => answers.size === questions.length);
-    for (const client of own) client.close();
-    return questions.map((_, index) => answers.get(index));
+    this.waitFor('all responses', () => responses.size === requests.length);
+    for (const client of temporaryClients) client.close();
+    return requests.map((_, index) => responses.get(index));
   }
 
   kill(nodeId: number): void {
@@ -178,32 +178,32 @@ export class ScenarioCluster {
     if (this.#disks === undefined)
       throw new Error('cut-power needs a sync interval, such as: cluster 3 syncs=20s');
     this.kill(nodeId);
-    this.eye.powerCuts.onPowerCut(nodeId);
+    this.inspector.powerCuts.onPowerCut(nodeId);
     this.#disks.cutPower(nodeId);
   }
 
   /** The other nodes and this one no longer hear each other; clients still reach it. */
   isolate(nodeId: number): void {
-    this.network.part(this.cluster.nodeIds, [nodeId]);
+    this.network.partition(this.cluster.nodeIds, [nodeId]);
   }
 
   heal(): void {
     this.network.heal();
-    this.#fair();
+    this.#resetNetworkConditions();
   }
 
-  #makeDisks(nodes: number, syncIntervalMs: number): SimulatedDisks {
+  #createDisks(nodes: number, syncIntervalMs: number): SimulatedDisks {
     return new SimulatedDisks({
       nodes,
       now: () => this.#timers.now,
       random: () => 0,
       syncIntervalMs,
-      reopened: (nodeId, before, after) => this.eye.powerCuts.onReopened(nodeId, before, after),
+      reopened: (nodeId, before, after) => this.inspector.powerCuts.onReopened(nodeId, before, after),
     });
   }
 
-  #fair(): void {
-    this.network.weather = { loss: 0, maxDelay: 1, stray: 0 };
+  #resetNetworkConditions(): void {
+    this.network.conditions = { loss: 0, maxDelay: 1, stray: 0 };
   }
 
   #runUntil(end: number, done: () => boolean): void {
@@ -213,8 +213,8 @@ export class ScenarioCluster {
       this.cluster.advanceTo(now);
       this.#timers.advanceTo(now);
       this.#leadership.poll();
-      this.#watch.poll();
-      this.#narrator.look();
+      this.#watcher.poll();
+      this.#recorder.poll();
       if (now >= end) return;
     }
   }

@@ -6,16 +6,16 @@ import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsGroupDescribe.ts';
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../src/protocol/schema.ts';
-import { coordinatorOf } from './groupCommands.ts';
+import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 
-type Heartbeat = Encodable<(typeof streamsGroupHeartbeatApi)['request']>;
-type Answer = Decoded<(typeof streamsGroupHeartbeatApi)['response']>;
+type HeartbeatRequest = Encodable<(typeof streamsGroupHeartbeatApi)['request']>;
+type HeartbeatResponse = Decoded<(typeof streamsGroupHeartbeatApi)['response']>;
 
 /** What a thread knows of itself. */
 export interface ScenarioThread {
   readonly epoch: number;
-  readonly tasks: Pick<Answer, 'activeTasks' | 'standbyTasks' | 'warmupTasks'>;
+  readonly tasks: Pick<HeartbeatResponse, 'activeTasks' | 'standbyTasks' | 'warmupTasks'>;
 }
 
 const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
@@ -27,7 +27,7 @@ const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 const thread: RunCommand = (scenario, { words }) => {
   const [groupId = '', source = '', name = ''] = words;
   scenario.threads.set(`${groupId} ${name}`, { epoch: 0, tasks: noTasks });
-  const topology = countWords(source, groupId);
+  const topology = createWordCountTopology(source, groupId);
   const joining = { rebalanceTimeoutMs: 60_000, processId: name, clientTags: [], topology };
   return heartbeat(scenario, groupId, name, joining);
 };
@@ -42,12 +42,12 @@ const leave: RunCommand = (scenario, { words: [groupId = '', name = ''] }) =>
 
 /** `application counting`: its state and members, as its coordinator describes it. */
 const application: RunCommand = (scenario, { words: [groupId = ''] }) => {
-  const nodeId = coordinatorOf(scenario, groupId);
+  const nodeId = findCoordinator(scenario, groupId);
   const request = { groupIds: [groupId], includeAuthorizedOperations: false };
-  const group = scenario.cluster.ask(nodeId, streamsGroupDescribeApi, request)?.groups[0];
-  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(group?.errorCode)}`];
+  const group = scenario.cluster.request(nodeId, streamsGroupDescribeApi, request)?.groups[0];
+  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(group?.errorCode)}`];
   const members = group.members.map(
-    ({ memberId, assignment }) => `${memberId} [${tasksOf(assignment.activeTasks)}]`,
+    ({ memberId, assignment }) => `${memberId} [${formatTasks(assignment.activeTasks)}]`,
   );
   return [`${groupId} at ${nodeId}: ${group.groupState}, ${members.sort().join(', ') || 'no members'}`];
 };
@@ -63,29 +63,33 @@ function heartbeat(
   scenario: Scenario,
   groupId: string,
   name: string,
-  more: Partial<Heartbeat>,
+  fields: Partial<HeartbeatRequest>,
 ): readonly string[] {
-  const known = scenario.threads.get(`${groupId} ${name}`);
-  if (known === undefined) throw new Error(`${name} is not a thread of ${groupId}`);
-  const nodeId = coordinatorOf(scenario, groupId);
-  const answer = scenario.cluster.ask(nodeId, streamsGroupHeartbeatApi, {
+  const state = scenario.threads.get(`${groupId} ${name}`);
+  if (state === undefined) throw new Error(`${name} is not a thread of ${groupId}`);
+  const nodeId = findCoordinator(scenario, groupId);
+  const response = scenario.cluster.request(nodeId, streamsGroupHeartbeatApi, {
     groupId,
     memberId: name,
-    memberEpoch: known.epoch,
+    memberEpoch: state.epoch,
     endpointInformationEpoch: -1,
-    ...known.tasks,
-    ...more,
+    ...state.tasks,
+    ...fields,
   });
-  if (answer?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${nameOf(answer?.errorCode)}`];
-  if (answer.memberEpoch < 0) return [`${name} has left`];
-  const tasks = answer.activeTasks === null ? known.tasks : answer;
-  scenario.threads.set(`${groupId} ${name}`, { epoch: answer.memberEpoch, tasks });
-  const status = (answer.status ?? []).map(({ statusDetail }) => `${nodeId} reports: ${statusDetail}`);
-  return [...status, `${name} has [${tasksOf(tasks.activeTasks)}] in epoch ${answer.memberEpoch}`];
+  if (response?.errorCode !== errorCodes.NONE)
+    return [`${nodeId} responds: ${errorName(response?.errorCode)}`];
+  if (response.memberEpoch < 0) return [`${name} has left`];
+  const tasks = response.activeTasks === null ? state.tasks : response;
+  scenario.threads.set(`${groupId} ${name}`, { epoch: response.memberEpoch, tasks });
+  const status = (response.status ?? []).map(({ statusDetail }) => `${nodeId} reports: ${statusDetail}`);
+  return [...status, `${name} has [${formatTasks(tasks.activeTasks)}] in epoch ${response.memberEpoch}`];
 }
 
-function countWords(source: string, application: string): NonNullable<Heartbeat['topology']> {
-  const nothing = {
+function createWordCountTopology(
+  source: string,
+  application: string,
+): NonNullable<HeartbeatRequest['topology']> {
+  const emptySubtopology = {
     sourceTopics: [],
     sourceTopicRegex: [],
     stateChangelogTopics: [],
@@ -98,9 +102,9 @@ function countWords(source: string, application: string): NonNullable<Heartbeat[
   return {
     epoch: 0,
     subtopologies: [
-      { ...nothing, subtopologyId: '0', sourceTopics: [source], repartitionSinkTopics: [byWord] },
+      { ...emptySubtopology, subtopologyId: '0', sourceTopics: [source], repartitionSinkTopics: [byWord] },
       {
-        ...nothing,
+        ...emptySubtopology,
         subtopologyId: '1',
         repartitionSourceTopics: [internal(byWord)],
         stateChangelogTopics: [internal(`${application}-counts`)],
@@ -109,12 +113,12 @@ function countWords(source: string, application: string): NonNullable<Heartbeat[
   };
 }
 
-function tasksOf(tasks: Answer['activeTasks']): readonly string[] {
+function formatTasks(tasks: HeartbeatResponse['activeTasks']): readonly string[] {
   return (tasks ?? []).flatMap(({ subtopologyId, partitions }) =>
     partitions.map((partition) => `${subtopologyId}_${partition}`),
   );
 }
 
-function nameOf(error: number | undefined): string {
+function errorName(error: number | undefined): string {
   return error === undefined ? 'no response' : errorByCode(error).name;
 }

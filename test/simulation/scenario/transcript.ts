@@ -3,14 +3,14 @@
  * knows the shape of a transcript, not what commands do.
  */
 
-export type Line =
+export type TranscriptLine =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'command'; readonly text: string };
 
 const indent = '    ';
 
 /** Comments, blank lines and commands; what stood under the commands is left out. */
-export function parseTranscript(source: string): readonly Line[] {
+export function parseTranscript(source: string): readonly TranscriptLine[] {
   return source
     .split('\n')
     .filter((line) => !line.startsWith(indent))
@@ -18,7 +18,10 @@ export function parseTranscript(source: string): readonly Line[] {
 }
 
 /** The transcript with what each command now answers. @param run gives the lines under a command */
-export function writeTranscript(lines: readonly Line[], run: (command: string) => readonly string[]): string {
+export function writeTranscript(
+  lines: readonly TranscriptLine[],
+  run: (command: string) => readonly string[],
+): string {
   return lines
     .flatMap(({ kind, text }) =>
       kind === 'text' ? [text] : [text, ...run(text).map((line) => `${indent}${line}`)],
@@ -27,21 +30,21 @@ export function writeTranscript(lines: readonly Line[], run: (command: string) =
 }
 
 /** A command's words, and its `name=value` options. */
-export interface Command {
+export interface ScenarioCommand {
   readonly verb: string;
   readonly words: readonly string[];
   readonly options: ReadonlyMap<string, string>;
 }
 
-export function parseCommand(text: string): Command {
+export function parseCommand(text: string): ScenarioCommand {
   const [verb = '', ...rest] = text.trim().split(/\s+/);
   const options = rest.filter((word) => word.includes('=')).map((word) => splitOption(word));
   return { verb, words: rest.filter((word) => !word.includes('=')), options: new Map(options) };
 }
 
 function splitOption(word: string): [string, string] {
-  const at = word.indexOf('=');
-  return [word.slice(0, at), word.slice(at + 1)];
+  const separator = word.indexOf('=');
+  return [word.slice(0, separator), word.slice(separator + 1)];
 }
 
 /** `500ms`, `2s`; in milliseconds. */
