@@ -1,33 +1,38 @@
-/** What a history is like as a whole, by its seed: how many nodes, how rough, how much there is to do. */
+/**
+ * The fault profiles of the cluster simulation. The seed selects one, which sets the cluster size, the fault
+ * rates and the load.
+ */
 
 export interface FaultProfile {
   readonly name: string;
   readonly nodes: number;
-  /** Longest time between two faults. */
+  /** The maximum time between two faults. */
   readonly intervalMs: number;
-  /** Longest time a node stays down. */
+  /** The maximum time that a node stays down. */
   readonly downtimeMs: number;
-  /** How likely a new leader or controller is struck in its first moments, which are the dangerous ones. */
+  /**
+   * The probability of a fault on a new leader or controller right after its election, when it is most
+   * dangerous.
+   */
   readonly electionFaultRate: number;
-  /** How likely a leader is struck at the very moment at which it has committed something. */
+  /** The probability of a fault on a leader at the moment of a commit. */
   readonly commitFaultRate: number;
   /**
-   * How likely a fault is two leaders of a partition cut off in turn, so that each writes what the other
-   * never sees.
+   * The probability that a fault isolates two successive leaders of a partition, so that their logs diverge.
    */
   readonly divergenceRate: number;
-  /** Replicas of a topic, as far as there are nodes. */
+  /** The replication factor, capped at the number of nodes. */
   readonly replicas: number;
-  /** Most records in a batch of an idempotent producer. */
+  /** The maximum number of records in an idempotent producer's batch. */
   readonly maxBatchRecords: number;
-  /** `min.insync.replicas` of the topic whose records must survive; of the other one it is 1. */
+  /** The `min.insync.replicas` of the `orders` topic. The other topics have fixed values. */
   readonly minInsyncReplicas: number;
   /**
-   * Whether nodes lose what their disks have not synced. Kafka promises then what at least two in-sync
-   * replicas must have, so that no topic has a `min.insync.replicas` of 1 in such a climate.
+   * Whether nodes lose unsynced data. Kafka then guarantees only records on at least two in-sync replicas, so
+   * the workload's topics need a `min.insync.replicas` of 2 or more.
    */
   readonly powerCuts: boolean;
-  /** Longest time until the network heals after a fault; when left out, that is left to chance. */
+  /** The maximum time until the network heals after a fault. If omitted, it heals at a random later time. */
   readonly healMs?: number;
 }
 
@@ -45,7 +50,7 @@ const baseProfile: FaultProfile = {
   powerCuts: false,
 };
 
-/** Seeds take them in turn; what a climate has by itself stands there, the rest is as with three nodes. */
+/** Consecutive seeds cycle through these profiles. */
 const faultProfiles: readonly FaultProfile[] = [
   {
     ...baseProfile,
@@ -83,7 +88,9 @@ const faultProfiles: readonly FaultProfile[] = [
   { ...baseProfile, name: 'one node', nodes: 1, minInsyncReplicas: 1 },
 ];
 
-/** Every third round of seeds has power cuts, where there are nodes that can cover each other. */
+/**
+ * Returns the profile of a seed. Every third cycle adds power cuts to the profiles with more than one node.
+ */
 export function selectFaultProfile(seed: number): FaultProfile {
   const profile = faultProfiles[seed % faultProfiles.length] ?? baseProfile;
   const powerCuts = profile.nodes > 1 && Math.floor(seed / faultProfiles.length) % 3 === 1;
@@ -93,8 +100,8 @@ export function selectFaultProfile(seed: number): FaultProfile {
 }
 
 /**
- * For histories with transactions, which take many steps in many places: without a pause between faults
- * hardly one would end. Every fourth keeps its weather all the same.
+ * Returns a profile with fewer faults, for histories with transactions. A transaction has many steps and
+ * would rarely complete otherwise. Every fourth seed keeps its regular profile.
  */
 export function selectMilderFaultProfile(seed: number): FaultProfile {
   const profile = selectFaultProfile(seed);

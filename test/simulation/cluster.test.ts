@@ -1,7 +1,7 @@
 /**
- * Whole clusters under loss, delay, partitions, crashes and restarts, each history a function of its seed.
- * The checkers fail a history that loses an acknowledged record; this file runs one seed of each climate,
- * some seeds with power cuts, and some with little memory. A soak run adds as many extra seeds.
+ * Simulates whole clusters under message loss, delays, network partitions, crashes and restarts. It runs one
+ * seed per fault profile, some seeds with power cuts, and some with a memory limit. A soak run adds the same
+ * number of extra seeds.
  */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
@@ -16,18 +16,21 @@ import {
 } from './histories.ts';
 
 const durationMs = 6_000;
-/** So little that records must go all the time; what nobody may drop, such as metadata, still fits. */
+/**
+ * Low enough that records are dropped constantly, but data that cannot be dropped, such as metadata, still
+ * fits.
+ */
 const memoryLimitBytes = 260_000;
 const fixedHistories = seedsFrom(1).map(createHistory);
 const extraHistories = runsExtraSeeds ? seedsFrom(firstExtraSeed).map(createHistory) : [];
-/** In which nodes lose what their disks have not synced. */
+/** Histories in which nodes lose unsynced data. */
 const powerCutHistories = [12, 14, 16].map(createHistory);
 const extraPowerCutHistories = runsExtraSeeds ? firstWithPowerCuts(firstExtraSeed, 3).map(createHistory) : [];
 const cappedHistories = [41, 46, 58].map((seed) => ({ ...createHistory(seed), memoryLimitBytes }));
 const extraCappedHistories = extraHistories.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
 
-describe('simulation of the cluster', function () {
-  // The histories only compute, so the limit guards against a hang and not against a busy machine.
+describe('cluster simulation', function () {
+  // The histories are CPU-bound. The timeout only catches hangs, and allows for a busy machine.
   this.timeout(900_000);
   const outcomes = new Map<History, HistoryOutcome>();
 
@@ -53,7 +56,7 @@ describe('simulation of the cluster', function () {
     ...powerCutHistories,
     ...extraPowerCutHistories,
   ]) {
-    it(`seed ${history.seed} keeps every promise`, () => {
+    it(`satisfies all invariants with seed ${history.seed}`, () => {
       const { failure } = outcomes.get(history) ?? {};
       const replay = `npm run simulate -- --plain --seed ${history.seed} --seconds ${durationMs / 1000} --trace`;
       assert.ok(failure === undefined, `${failure?.stack ?? failure?.message}\nreplay with: ${replay}`);
@@ -61,7 +64,7 @@ describe('simulation of the cluster', function () {
   }
 
   for (const history of [...cappedHistories, ...extraCappedHistories]) {
-    it(`seed ${history.seed} keeps every promise but for what a cap on memory removes`, () => {
+    it(`satisfies all invariants under a memory limit with seed ${history.seed}`, () => {
       const { failure, result } = outcomes.get(history) ?? {};
       assert.ok(failure === undefined, failure?.stack ?? failure?.message);
       if (cappedHistories.includes(history))
@@ -69,7 +72,7 @@ describe('simulation of the cluster', function () {
     });
   }
 
-  it('the same seed makes the same history, on however many threads', async () => {
+  it('produces the same history for a seed, regardless of the number of threads', async () => {
     const hashes: (string | undefined)[] = [];
     const repeated = [
       ...fixedHistories.slice(0, 2),
@@ -87,7 +90,7 @@ describe('simulation of the cluster', function () {
     assert.equal(new Set(hashes).size, repeated.length);
   });
 
-  it('the histories are not idle: records, elections, controllers, generations, snapshots', () => {
+  it('exercises records, deletions, elections, compaction, rebalances, snapshots and power cuts', () => {
     const sum = (field: keyof SimulationResult): number =>
       fixedHistories.reduce(
         (total, history) => total + Number(outcomes.get(history)?.result?.[field as 'elections']),
@@ -121,7 +124,7 @@ function firstWithPowerCuts(from: number, count: number): readonly number[] {
   return seeds;
 }
 
-/** One of each climate. */
+/** Returns one seed per fault profile. */
 function seedsFrom(first: number): readonly number[] {
   return Array.from({ length: faultProfileCount }, (_, index) => first + index);
 }

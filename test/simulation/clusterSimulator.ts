@@ -1,6 +1,6 @@
 /**
- * A whole cluster with its clients in simulated time: nodes with disks that survive, a network that fails,
- * clients that speak the wire, faults, and checkers that look on. The same seed gives the same history.
+ * Runs a whole cluster in simulated time, with persistent disks, an unreliable network, wire protocol
+ * clients, faults and checkers. One run is called a history. The same seed always produces the same history.
  */
 import { createHash } from 'node:crypto';
 import { Cluster } from '../../src/broker/cluster.ts';
@@ -33,45 +33,46 @@ import { SimulatedNetwork } from './simulatedNetwork.ts';
 
 export interface SimulationOptions extends WorkloadExtras {
   readonly seed: number;
-  /** Simulated milliseconds with faults; time to recover comes on top. */
+  /** The simulated time with faults. The recovery time is additional. */
   readonly durationMs: number;
   /**
-   * What all logs may hold together; no limit when left out. Segments are small then, so that there is
-   * something to drop.
+   * The memory limit for all logs together, or unlimited if omitted. With a limit, segments roll sooner so
+   * that some can be dropped.
    */
   readonly memoryLimitBytes?: number;
 }
 
 export interface SimulationResult {
-  /** Of the whole history. */
+  /** The hash of the trace. */
   readonly hash: string;
-  /** One event a line. */
+  /** One event per line. */
   readonly trace: readonly string[];
   readonly acknowledgedRecords: number;
-  /** Bytes of records that went because of the limit on memory. */
+  /** The bytes of records that the memory limit removed. */
   readonly droppedBytes: number;
-  /** Partitions from which records were deleted, by request. */
+  /** The number of partitions with an acknowledged DeleteRecords request. */
   readonly deletions: number;
-  /** Nodes that lost what their disks had not synced. */
+  /** How often a node lost power. */
   readonly powerCuts: number;
   readonly elections: number;
   readonly controllers: number;
   readonly generations: number;
   /**
-   * How many pieces of snapshots nodes asked for, because the metadata log no longer had what they needed.
+   * The number of FetchSnapshot requests, which nodes send when the metadata log no longer has the records
+   * they need.
    */
   readonly snapshotFetches: number;
-  /** How often a compacted partition was read from its start to its end. */
+  /** How often a compacted partition was read from start to end. */
   readonly replays: number;
-  /** Records that compaction has removed. */
+  /** The number of records that compaction removed. */
   readonly removedRecords: number;
-  /** From the start of the cluster to the end, faults and recovery together. */
+  /** The total simulated time, including the recovery. */
   readonly simulatedMs: number;
-  /** How long it took, once the faults had stopped, until everything was well. */
+  /** The time from the end of the faults until the cluster had fully recovered. */
   readonly recoveryMs: number;
 }
 
-/** A history that failed, with all that happened before. */
+/** The error of a failed history, with the trace up to the failure. */
 export class SimulationFailure extends Error {
   override readonly name = 'SimulationFailure';
   readonly trace: readonly string[];
@@ -83,12 +84,12 @@ export class SimulationFailure extends Error {
 }
 
 const startMs = 1_700_000_000_000;
-/** Once faults have stopped, all must be well within this time. */
+/** The time limit for each step of the startup and the recovery. */
 const recoveryTimeoutMs = 60_000;
 /** Longer than any request may wait. */
 const drainMs = 3_000;
 
-/** Shorter than anybody would set them, so that a minute holds many elections. */
+/** Timeouts are far shorter than in production, so that a simulated minute contains many elections. */
 const configs = {
   'broker.heartbeat.interval.ms': '100',
   'broker.session.timeout.ms': '700',
@@ -112,21 +113,24 @@ const configs = {
   'group.share.session.timeout.ms': '900',
   'group.share.min.record.lock.duration.ms': '1000',
   'group.share.record.lock.duration.ms': '1000',
-  // So many that no record is given up.
+  // High enough that no record reaches the delivery limit.
   'group.share.max.delivery.count.limit': '25',
   'group.share.delivery.count.limit': '25',
   'share.coordinator.state.topic.num.partitions': '2',
-  // So little that a node which was down, or cut off, for a while needs a snapshot.
+  // Low enough that a node needs a snapshot after it was down or isolated for a while.
   'metadata.log.max.record.bytes.between.snapshots': '500',
   'metadata.log.segment.bytes': '300',
   'metadata.max.retention.bytes': '1',
   'log.cleaner.backoff.ms': '200',
   'log.cleaner.min.cleanable.ratio': '0.1',
-  // Many segments, so that there are closed ones to clean.
+  // Roll often, so that the cleaner has closed segments to compact.
   'log.roll.ms': '700',
 };
 
-/** Runs one history. @throws SimulationFailure */
+/**
+ * Runs one history.
+ * @throws SimulationFailure
+ */
 export function simulate(options: SimulationOptions): SimulationResult {
   const simulator = new ClusterSimulator(options);
   try {
@@ -164,7 +168,8 @@ class ClusterSimulator {
     const { seed, memoryLimitBytes } = options;
     const isCapped = memoryLimitBytes !== undefined;
     this.#profile = options.transactions ? selectMilderFaultProfile(seed) : selectFaultProfile(seed);
-    // Streams of their own, so that a client more does not change every other draw.
+    // Each component has its own random stream, so that adding a client does not change the draws of the
+    // others.
     const stream = (salt: number): (() => number) => seededRandom(seed * 7919 + salt);
     this.#network = new SimulatedNetwork(startMs, stream(1));
     this.#disks = this.#profile.powerCuts ? this.#createDisks(stream(6)) : undefined;
@@ -235,12 +240,14 @@ class ClusterSimulator {
     };
   }
 
-  /** Faults stop: everything becomes well, and then what there is must be right. */
+  /**
+   * Stops the faults, waits for the cluster to recover, and runs the final checks. Returns the recovery time.
+   */
   #recover(): number {
     const from = this.#timers.now;
     this.#note('the faults end');
     this.#faults.end();
-    // Longer than any message is under way: what strays from before the end is still a fault.
+    // Wait longer than any message delay, because a delayed message from before still counts as a fault.
     this.#runUntil(from + 2_000, () => false);
     const stableSinceMs = this.#timers.now;
     this.#clients.onRequestTimeout = (description, since) =>
@@ -250,9 +257,9 @@ class ClusterSimulator {
     this.#waitFor('every record is acknowledged', () => this.#workload.isDelivered);
     this.#waitFor('everything is consumed', () => this.#workload.isConsumed);
     this.#checkSurvivesOneCrash();
-    // Somebody may have moved a partition since, by a request that took its time.
+    // A delayed request may have started another reassignment in the meantime.
     this.#waitFor('all high watermarks reach the log end', () => this.#allInSync() && this.#allCommitted());
-    // That may have been more than consumers could be shown before.
+    // The high watermarks may have advanced since the consumers caught up.
     this.#waitFor('everything is consumed again', () => this.#workload.isConsumed);
     this.#records.checkFinalState();
     this.#offsets.checkFinalState();
@@ -263,7 +270,10 @@ class ClusterSimulator {
     return recoveryMs;
   }
 
-  /** With all else well a node dies: the others take over from it, and take it back. */
+  /**
+   * Kills one node of the healthy cluster. The others must take over, and the node must rejoin the ISR after
+   * its restart.
+   */
   #checkSurvivesOneCrash(): void {
     const { nodeIds } = this.#cluster;
     const nodeId = nodeIds[this.#options.seed % nodeIds.length];
@@ -286,7 +296,7 @@ class ClusterSimulator {
     );
   }
 
-  /** Nobody asks anything any more: after a while nothing waits but a fetch of each follower. */
+  /** Closes all clients, then checks that only one fetch per follower still waits in the purgatory. */
   #checkNoPendingRequests(): void {
     this.#workload.close();
     this.#runUntil(this.#timers.now + drainMs, () => false);
@@ -310,7 +320,7 @@ class ClusterSimulator {
     while (!done()) {
       const next = Math.min(this.#cluster.nextDeadline() ?? end, this.#timers.nextDeadline() ?? end);
       if (next > end) return;
-      // Clocks tell whole milliseconds.
+      // Clocks have a resolution of one millisecond.
       this.#step(Math.max(this.#timers.now, Math.ceil(next)) + this.#clockJumpMs);
       if (this.#timers.now >= end) return;
     }

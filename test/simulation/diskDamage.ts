@@ -1,14 +1,14 @@
 /**
- * What happens to files while the process that has all nodes is down: bits flip, files are cut off or gone,
- * whole directories are lost. Of each partition, and of the metadata, one copy that has everything stays
- * whole: what it has must never be lost.
+ * Damages files while the process with all nodes is down: flips bits, truncates or deletes files, and deletes
+ * directories. One complete copy of each partition and of the metadata log is spared, and its records must
+ * survive.
  */
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
 import type { Log } from '../../src/broker/log/log.ts';
 import { metadataDirectory } from '../../src/broker/storage/nodeDirectory.ts';
 
-/** Contents by path. */
+/** File contents by path. */
 export type NodeFiles = Map<string, Buffer>;
 
 export interface DamageHost {
@@ -18,7 +18,7 @@ export interface DamageHost {
   note(event: string): void;
 }
 
-/** Damages some of a node's files. */
+/** Damages a random selection of a node's files. */
 export function damageFiles(
   { random, note }: DamageHost,
   spared: SparedCopies,
@@ -28,7 +28,7 @@ export function damageFiles(
   const directories = new Set([...files.keys()].filter((path) => path.includes('/')).map(topDirectory));
   for (const directory of directories) {
     const sparedNode = spared.get(directory);
-    // Where nobody is known to have everything, nothing is to be taken from anybody.
+    // If no replica is known to be complete, none is damaged.
     if (sparedNode === undefined || sparedNode === nodeId || random() < 0.7) continue;
     const paths = [...files.keys()].filter((path) => topDirectory(path) === directory);
     const path = paths[Math.floor(random() * paths.length)] ?? '';
@@ -54,13 +54,13 @@ function topDirectory(path: string): string {
   return path.slice(0, path.indexOf('/'));
 }
 
-/** By directory, the node whose copy stays whole. */
+/** The node whose copy stays intact, by directory. */
 export type SparedCopies = ReadonlyMap<string, number>;
 
 /**
- * For each partition one in sync that has all that any other replica has, and whose metadata log goes
- * furthest. What only one log has, not yet committed, would leave a gap with it, or be there without what
- * came before.
+ * Chooses the copies to spare: for each partition an in-sync replica that contains all the others, and the
+ * most advanced metadata log. Otherwise, uncommitted records that only a damaged log has could survive
+ * without the records before them.
  */
 export function chooseSparedCopies({ cluster, image, random }: DamageHost): SparedCopies {
   const spared = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * What a person sees who isolates a broker or slows it down, in simulated time and with the timeouts of the
- * embedded cluster: what is acknowledged by all survives, what an isolated leader took alone does not.
+ * Tests isolated and slow brokers in simulated time, with the timeouts of the embedded cluster. Records
+ * acknowledged with acks=all survive, and records that only an isolated leader has are lost.
  */
 import assert from 'node:assert/strict';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
@@ -9,7 +9,7 @@ import { zeroUuid } from '../../src/protocol/schema.ts';
 import { allBatches, formatRecords } from '../unit/broker/log/batches.ts';
 import { assertError, createBatch, produceBody, TestCluster } from '../unit/broker/testCluster.ts';
 
-/** Those of `hosting.ts`. */
+/** The timeouts of the embedded cluster. */
 const configs = {
   'broker.heartbeat.interval.ms': '200',
   'broker.session.timeout.ms': '1000',
@@ -21,9 +21,9 @@ const seeds = [1, 2, 3, 4, 5];
 const nodes = [1, 2, 3];
 const defaultDelayMs = 200;
 
-describe('drills on a node', () => {
+describe('broker faults', () => {
   for (const seed of seeds) {
-    it(`an isolated leader acknowledges nothing by all, and loses what it took alone (seed ${seed})`, () => {
+    it(`times out acks=all on an isolated leader, and discards its unreplicated records (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs });
       const leader = test.controllerId === 1 ? 2 : 1;
       const [successor, other] = nodes.filter((nodeId) => nodeId !== leader) as [number, number];
@@ -47,7 +47,7 @@ describe('drills on a node', () => {
       for (const nodeId of nodes) assert.deepEqual(readValues(test, nodeId), ['0:by all', '1:by the others']);
     });
 
-    it(`an isolated controller resigns, and the others elect one (seed ${seed})`, () => {
+    it(`replaces an isolated controller, which resigns (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs });
       const isolated = test.controllerId;
       const [successor, other] = nodes.filter((nodeId) => nodeId !== isolated) as [number, number];
@@ -69,7 +69,7 @@ describe('drills on a node', () => {
   }
 
   for (const slow of nodes) {
-    it(`by the usual delay broker ${slow} is slow, and nobody takes it for dead`, () => {
+    it(`keeps broker ${slow} in the ISR when it is slowed by the default delay`, () => {
       const test = TestCluster.started({ configs });
       const controller = test.controllerId;
       const [leader] = nodes.filter((nodeId) => nodeId !== slow) as [number, number];
@@ -95,14 +95,14 @@ describe('drills on a node', () => {
   }
 });
 
-/** As a node tells its clients. */
+/** Returns the leader and ISR from a node's Metadata response. */
 function leaderAndIsr(test: TestCluster, nodeId: number): readonly [number, readonly number[]] {
   const request = { topics: [{ name: 't', topicId: zeroUuid }], allowAutoTopicCreation: false };
   const partition = test.request(nodeId, metadataApi, request, 12).topics[0]?.partitions[0];
   return [partition?.leaderId ?? -1, (partition?.isrNodes ?? []).toSorted()];
 }
 
-/** What a node has of the first partition, in its own log, whether it leads it or not. */
+/** Returns the records of partition 0 in a node's own log, whether or not it is the leader. */
 function readValues(test: TestCluster, nodeId: number): readonly string[] {
   return formatRecords([Buffer.concat(allBatches(test.replica(nodeId, 't').log))]);
 }

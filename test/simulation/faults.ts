@@ -1,8 +1,7 @@
 /**
- * What goes wrong in a simulation, and when, by the seed: crashes, power cuts, controlled stops, restarts,
- * partitions of the network, bad weather, slow nodes and disks, broken and stalled client connections, jumps
- * of the clock. The nodes have one clock, that of their process, and it never goes back: neither is it made
- * to here.
+ * Injects the faults of a history, as determined by the seed: crashes, power cuts, controlled shutdowns,
+ * restarts, network partitions, message loss and delay, slow nodes and disks, broken and stalled client
+ * connections, and clock jumps. All nodes share their process's monotonic clock, so it only jumps forward.
  */
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
@@ -19,23 +18,26 @@ export interface FaultHost {
   readonly timers: Timers;
   readonly network: SimulatedNetwork;
   readonly clients: ClientNetwork;
-  /** Where disks can lose something, they and what is known of it. */
+  /** Undefined unless the fault profile has power cuts. */
   readonly disks: SimulatedDisks | undefined;
   readonly powerCuts: PowerCutTracker;
-  /** The newest metadata that any node has. */
+  /** The latest metadata of any node. */
   readonly image: MetadataImage | undefined;
   random(): number;
   note(event: string): void;
-  /** Of some partition, who leads it whenever that is asked; undefined when there is none. */
+  /**
+   * Picks a random partition and returns a function that gives its current leader. Returns undefined if there
+   * are no topics.
+   */
   pickPartitionLeader(): (() => number) | undefined;
-  /** All clocks go forward at once, as after a laptop's sleep. */
+  /** Moves all clocks forward, as when a laptop wakes from sleep. */
   jumpClock(ms: number): void;
 }
 
 export class FaultInjector {
   readonly #host: FaultHost;
   readonly #profile: FaultProfile;
-  /** Before the faults begin, and after they have ended. */
+  /** True before `start` and after `end`. */
   #isDisabled = true;
 
   constructor(host: FaultHost, profile: FaultProfile) {
@@ -48,14 +50,14 @@ export class FaultInjector {
     this.#scheduleNextFault();
   }
 
-  /** No more faults; the network heals and every node comes back. */
+  /** Stops the faults, heals the network and restarts all nodes. */
   end(): void {
     this.#isDisabled = true;
     this.#heal();
     for (const nodeId of this.#host.cluster.nodeIds) this.#startNode(nodeId);
   }
 
-  /** A node that was in a controlled stop when the faults ended comes back too. */
+  /** Restarts a node after its controlled shutdown, even if the faults have ended in the meantime. */
   onNodeStopped(nodeId: number): void {
     this.#host.clients.disconnectNode(nodeId);
     this.#host.note(`${nodeId} has stopped`);
@@ -63,7 +65,7 @@ export class FaultInjector {
     else this.#restartLater(nodeId);
   }
 
-  /** A node has just become leader or controller. */
+  /** May inject a fault on a node that has just become leader or controller. */
   onElected(nodeId: number): void {
     if (this.#isDisabled || !this.#chance(this.#profile.electionFaultRate)) return;
     this.#scheduleWithin(30, () =>
@@ -71,14 +73,14 @@ export class FaultInjector {
     );
   }
 
-  /** A node has just told the world that something is committed. */
+  /** May inject a fault on a leader that has just advanced its high watermark. */
   onCommitted(nodeId: number): void {
     if (this.#isDisabled || !this.#chance(this.#profile.commitFaultRate)) return;
     if (this.#chance(0.5)) this.#kill(nodeId);
     else this.#partitionNetwork([nodeId]);
   }
 
-  /** A follower has just given up what its leader does not have. */
+  /** May inject a fault on a leader whose follower has just truncated its log. */
   onTruncated(leaderId: number): void {
     if (this.#isDisabled || leaderId < 0 || !this.#chance(this.#profile.electionFaultRate)) return;
     if (this.#chance(0.5)) this.#kill(leaderId);
@@ -143,8 +145,9 @@ export class FaultInjector {
   }
 
   /**
-   * Replication survives that one node loses something, not that others crash while it may still lead; nor
-   * that they stop: who is not answered when it registers again cannot prove that it had stopped.
+   * Returns true while another node has lost data and could still become leader. Replication does not survive
+   * a second crash then. A controlled shutdown is unsafe too: a node that misses the response to its next
+   * registration can no longer prove that it stopped cleanly.
    */
   #mustStayUp(nodeId: number): boolean {
     return (this.#host.powerCuts.atRiskNode ?? nodeId) !== nodeId;
@@ -157,9 +160,9 @@ export class FaultInjector {
   }
 
   /**
-   * All nodes live in one process: it ends, in order or not, files are damaged, and it starts again.
-   * @returns false while a replica is believed that has lost something: who leads next hangs on who else is
-   * there
+   * Ends the process that hosts all nodes, cleanly or by a crash, then damages files and starts it again.
+   * @returns False, without a restart, while a replica that lost data is still trusted. The next leader would
+   * depend on which nodes are up.
    */
   #restartProcess(disks: SimulatedDisks): boolean {
     const { cluster, clients, network, powerCuts } = this.#host;
@@ -193,19 +196,19 @@ export class FaultInjector {
     this.#host.cluster.stopNode(nodeId);
   }
 
-  /** Often so soon that messages to its former life are still under way. */
+  /** Schedules a restart, often so soon that messages to the previous incarnation are still in flight. */
   #restartLater(nodeId: number): void {
     const maxDowntimeMs = this.#chance(0.4) ? 20 : this.#profile.downtimeMs;
     this.#scheduleWithin(maxDowntimeMs, () => {
-      // Sometimes it finds nobody, and knows only what it knew.
+      // Sometimes the node starts isolated, with only its stale metadata.
       if (this.#chance(0.15)) this.#partitionNetwork([nodeId]);
       this.#startNode(nodeId);
     });
   }
 
   /**
-   * A leader is cut off until another has taken over, then that one, while the first one comes back: both
-   * have gone on writing what nobody else has, and neither has heard of the other.
+   * Isolates a leader until another takes over, then isolates the new leader and reconnects the first. Each
+   * has then written records that no other replica has.
    */
   #isolateSuccessiveLeaders(): void {
     const leader = this.#host.pickPartitionLeader();

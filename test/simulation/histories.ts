@@ -1,6 +1,6 @@
 /**
- * Runs many histories over the cores of this machine. A history is a function of its seed alone: how many
- * threads there are, and which of them runs it, changes nothing but the time.
+ * Runs histories in parallel on worker threads. A history depends only on its seed, so the number of threads
+ * affects only the run time.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -8,38 +8,41 @@ import type { SimulationOptions, SimulationResult } from './clusterSimulator.ts'
 import type { Mutation } from './mutations/installMutation.ts';
 
 /**
- * The first of the extra seeds, which run in addition to the seeds that a test lists. They run only in
- * `npm run test:soak`, which always uses the same ones, and with `EDDY_SEED=N`.
+ * The first of the extra seeds, which run in addition to a test's own. They run only with `EDDY_SEED=N`, or
+ * in `npm run test:soak`, which always uses the same ones.
  */
 export const firstExtraSeed = Number(process.env.EDDY_SEED ?? 1_000);
 export const runsExtraSeeds = process.env.EDDY_SOAK === '1' || process.env.EDDY_SEED !== undefined;
 
 export interface History extends SimulationOptions {
-  /** Whether the whole trace is wanted, or its last line only. */
+  /** True to return the whole trace, false for its last line only. */
   readonly trace: boolean;
-  /** Of a quorum alone, without brokers: a hundred times as many elections in the same time. */
+  /**
+   * Simulates only the quorum, without brokers. This yields about a hundred times as many elections in the
+   * same time.
+   */
   readonly quorumOnly?: boolean;
 }
 
 export interface HistoryOutcome {
   readonly history: History;
-  /** Undefined as well for a quorum alone. */
+  /** Undefined after a failure, and for quorum-only histories. */
   readonly result?: Omit<SimulationResult, 'trace'>;
-  /** Instead of a result. The stack is of an error that no checker raised. */
+  /** Set if the history failed. The stack is included only for errors other than a `SafetyViolation`. */
   readonly failure?: { readonly message: string; readonly stack?: string };
   readonly trace: readonly string[];
   readonly tookMs: number;
 }
 
 export interface WorkerOptions {
-  /** A mistake to make in the sources first. */
+  /** A bug to inject before the sources are loaded. */
   readonly mutation?: Mutation;
 }
 
 /**
- * Runs every history, `jobs` at a time.
- * @param histories in this order, also lazily made ones without end
- * @param onOutcome is given the outcomes in that order; true ends the run
+ * Runs the histories, `jobs` at a time.
+ * @param histories May be lazy and infinite.
+ * @param onOutcome Receives the outcomes in the order of `histories`, and returns true to end the run.
  */
 export async function runHistories(
   histories: Iterable<History>,
@@ -53,7 +56,7 @@ export async function runHistories(
   let reported = 0;
   let ended = false;
 
-  /** What is ready and whose turn it is. */
+  /** Reports completed outcomes in order, up to the first that is still running. */
   const reportReadyOutcomes = (): void => {
     for (let next = outcomes.get(reported); next !== undefined && !ended; next = outcomes.get(reported)) {
       outcomes.delete(reported);
@@ -70,7 +73,7 @@ export async function runHistories(
         if (next.done === true) break;
         const index = started++;
         worker.postMessage(next.value);
-        // Rejects when the thread dies of an error that is none of the history's.
+        // Rejects if the worker fails outside a history.
         const [outcome] = (await once(worker, 'message')) as [HistoryOutcome];
         outcomes.set(index, outcome);
         reportReadyOutcomes();

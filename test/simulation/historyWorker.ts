@@ -1,6 +1,6 @@
 /**
- * A thread that runs histories one after the other, as it is asked. With a mutation it runs them on sources
- * that have that mistake in them, so the simulator must be imported only after the mistake has been made.
+ * A worker thread that runs histories on request, one at a time. The simulators are imported dynamically,
+ * because a mutation must be installed before the sources are loaded.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { History, HistoryOutcome, WorkerOptions } from './histories.ts';

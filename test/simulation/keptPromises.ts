@@ -1,4 +1,4 @@
-/** Tests of histories in which one more kind of client takes part: each seed keeps every promise. */
+/** Defines the tests for histories that include one optional kind of client. */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
 import { firstExtraSeed, type HistoryOutcome, runHistories, runsExtraSeeds } from './histories.ts';
@@ -12,9 +12,9 @@ const flags = {
 } as const;
 
 /**
- * Adds a test for each seed to the suite around it.
- * @param fixedSeeds the seeds that always run; a soak run adds as many extra seeds
- * @returns once they ran, the traces of the known ones
+ * Adds one test per seed to the enclosing suite.
+ * @param fixedSeeds The seeds that always run. A soak run adds the same number of extra seeds.
+ * @returns A function that returns the traces of the fixed seeds after they have run.
  */
 export function itSatisfiesInvariants(
   fixedSeeds: readonly number[],
@@ -33,7 +33,7 @@ export function itSatisfiesInvariants(
   });
 
   for (const seed of seeds) {
-    it(`seed ${seed} keeps every promise`, () => {
+    it(`satisfies all invariants with seed ${seed}`, () => {
       const { failure } = outcomes.get(seed) ?? {};
       const replay = `npm run simulate -- ${flags[clients]} --seed ${seed} --seconds ${durationMs / 1000} --trace`;
       assert.ok(failure === undefined, `${failure?.stack ?? failure?.message}\nreplay with: ${replay}`);

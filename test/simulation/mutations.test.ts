@@ -1,7 +1,7 @@
 /**
- * The simulation can fail: deliberate mistakes in the sources are found. Every mutation must apply; one that
- * no seed was found for yet is shown as pending. Some are made again here, `npm run simulate:mutations` makes
- * them all.
+ * Verifies that the simulation detects injected bugs. Every mutation must apply to the sources, and one
+ * without a known catching seed is reported as pending. Only a few are simulated here.
+ * `npm run simulate:mutations` runs them all.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { mutations } from './mutations/mutationList.ts';
 
 const root = join(import.meta.dirname, '..', '..', 'src');
 const caught = new Map(readCaught().map((entry) => [entry.name, entry]));
-/** Found within moments by most seeds: what they find does not hang on how a history happens to go. */
+/** Mutations that most seeds catch quickly, so that the test does not depend on one particular history. */
 const replayed = [
   'acknowledges before the in-sync replicas have the records',
   'shows consumers what is not committed',
@@ -24,7 +24,7 @@ const replayed = [
   'keeps the offsets of aborted transactions',
   'gives a partition to a member before another has given it up',
 ];
-/** Which seed it is changes with every change of what a history does. */
+/** The catching seed can change whenever the histories change. */
 const seedsToTry = 12;
 
 describe('mutations', () => {
@@ -39,9 +39,10 @@ describe('mutations', () => {
     });
   }
 
-  it('four of five are caught', () => assert.ok(caught.size >= mutations.length * 0.8));
+  it('has a catching seed for at least 80% of the mutations', () =>
+    assert.ok(caught.size >= mutations.length * 0.8));
 
-  it('those that are made again are in the list', () => {
+  it('replays only mutations that exist', () => {
     const names = mutations.map(({ name }) => name);
     assert.deepEqual(
       replayed.filter((name) => !names.includes(name)),

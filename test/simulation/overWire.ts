@@ -1,7 +1,4 @@
-/**
- * Takes messages between nodes through their bytes, so that no node gets at the objects or the records of
- * another.
- */
+/** Encodes and decodes every message between nodes, so that nodes never share objects or record buffers. */
 import type { MessageCarrier } from '../../src/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../src/protocol/schema.ts';
 
@@ -12,7 +9,10 @@ export const serializingCarrier: MessageCarrier = {
     decodeResponse(api, version, concatUnpooled(encodeResponse(api, version, response as never))) as never,
 };
 
-/** In memory of its own: pieces of Node's shared pool would make what logs hold depend on what ran before. */
+/**
+ * Concatenates into a new allocation. With Node's shared buffer pool, the memory usage of logs would depend
+ * on earlier runs.
+ */
 function concatUnpooled(parts: readonly Buffer[]): Buffer {
   const bytes = Buffer.alloc(parts.reduce((sum, { length }) => sum + length, 0));
   let position = 0;

@@ -1,5 +1,5 @@
 /**
- * Many seeded histories of quorums of three and five nodes under faults. A failure names the command that
+ * Runs seeded histories of three-node and five-node quorums under faults. A failure prints the command that
  * replays it.
  */
 import assert from 'node:assert/strict';
@@ -9,7 +9,7 @@ const duration = Number(process.env.QUORUM_DURATION ?? 20_000);
 const seeds = chosenSeeds();
 
 describe('quorum under faults', () => {
-  it(`keeps Raft's promises in ${seeds.length} histories of ${duration / 1000} s`, function () {
+  it(`satisfies Raft's invariants in ${seeds.length} histories of ${duration / 1000} s`, function () {
     this.timeout(0);
     let committed = 0;
     let fetched = 0;
@@ -28,7 +28,7 @@ describe('quorum under faults', () => {
     assert.ok(starts >= seeds.length, `only ${starts} times did a node start from a snapshot`);
   });
 
-  it('has one history per seed', () => {
+  it('produces the same history for the same seed', () => {
     const seed = seeds[0] ?? 1;
     assert.deepEqual(replay(seed).trace, replay(seed).trace);
   });
@@ -45,7 +45,9 @@ function replay(seed: number): QuorumSimulationResult {
   }
 }
 
-/** QUORUM_SEED replays one history; QUORUM_SEEDS runs as many, from QUORUM_FIRST_SEED on. */
+/**
+ * QUORUM_SEED replays one history. QUORUM_SEEDS sets the number of histories, starting at QUORUM_FIRST_SEED.
+ */
 function chosenSeeds(): readonly number[] {
   const { QUORUM_SEED, QUORUM_SEEDS = '20', QUORUM_FIRST_SEED = '1' } = process.env;
   if (QUORUM_SEED !== undefined) return [Number(QUORUM_SEED)];

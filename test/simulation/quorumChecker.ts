@@ -1,6 +1,6 @@
 /**
- * What must hold of a quorum whatever happens to it, judged from outside: from what nodes save, deliver and
- * acknowledge. It shares no code with the quorum and throws at the first history that Raft does not allow.
+ * Checks Raft's safety properties against what nodes persist, deliver and acknowledge. It shares no code with
+ * the quorum, and throws at the first violation.
  */
 import { createHash } from 'node:crypto';
 import type { CommittedBatch } from '../../src/broker/quorum/metadataLog.ts';
@@ -15,27 +15,29 @@ interface DeliveredBatch {
   readonly baseOffset: number;
   readonly epoch: number;
   readonly values: readonly string[];
-  /** Of everything up to here. */
+  /** The digest of all batches up to and including this one. */
   readonly digest: string;
 }
 
-/** One life of one node, from start to crash. */
+/** One run of a node, from its start to its crash. */
 export interface Incarnation {
   readonly nodeId: number;
-  /** How many of the committed batches it has delivered, or loaded with a snapshot. */
+  /** The number of committed batches that it has delivered or loaded from a snapshot. */
   delivered: number;
-  /** What they come to. */
+  /** The digest of those batches. */
   digest: string;
   highWatermark: number;
 }
 
 export class QuorumChecker {
-  /** What any node has delivered as committed, in order. Every node must deliver exactly this. */
+  /**
+   * The batches that any node has delivered as committed, in order. Every node must deliver exactly these.
+   */
   readonly #committed: DeliveredBatch[] = [];
   readonly #leaders = new Map<number, number>();
   readonly #saved = new Map<number, ElectionState>();
   readonly #acknowledged = new Map<number, string>();
-  /** By the offset that they end with: the same everywhere. */
+  /** Snapshot bytes by end offset. They must be identical on all nodes. */
   readonly #snapshots = new Map<number, Buffer>();
 
   get committedBatches(): number {
@@ -54,14 +56,14 @@ export class QuorumChecker {
     return { nodeId, delivered: 0, digest: '', highWatermark: -1 };
   }
 
-  /** At most one leader per epoch. */
+  /** Checks that an epoch has at most one leader. */
   onLeader(nodeId: number, epoch: number): void {
     const other = this.#leaders.get(epoch);
     check(other === undefined || other === nodeId, `epoch ${epoch} is led by ${other} and by ${nodeId}`);
     this.#leaders.set(epoch, nodeId);
   }
 
-  /** Epochs only grow, over restarts too. */
+  /** Checks that a node's epoch never decreases, even across restarts. */
   onStateSaved(nodeId: number, state: ElectionState): void {
     const before = this.#saved.get(nodeId);
     const isMonotonic = before === undefined || state.epoch >= before.epoch;
@@ -69,7 +71,10 @@ export class QuorumChecker {
     this.#saved.set(nodeId, state);
   }
 
-  /** What is known to be committed never becomes less in one life, nor more than what the log holds. */
+  /**
+   * Checks that the high watermark never decreases within an incarnation and never exceeds the log end
+   * offset.
+   */
   onHighWatermark(incarnation: Incarnation, highWatermark: number, logEndOffset: number): void {
     check(
       highWatermark >= incarnation.highWatermark,
@@ -83,8 +88,8 @@ export class QuorumChecker {
   }
 
   /**
-   * All nodes deliver the same batches in the same order: what one has delivered is never replaced elsewhere.
-   * @param holders how many nodes have this batch in their logs, crashed ones included
+   * Checks that all nodes deliver the same batches in the same order.
+   * @param holders The number of nodes with this batch in their log, including crashed ones.
    */
   onBatchDelivered(incarnation: Incarnation, batch: CommittedBatch, holders: number, nodes: number): void {
     const values = batch.records.map((record) => Buffer.from(record).toString());
@@ -120,14 +125,14 @@ export class QuorumChecker {
     }
   }
 
-  /** What a node puts into its snapshots: everything that it has delivered so far, in short. */
+  /** Returns the state that a node stores in a snapshot: the count and digest of its delivered batches. */
   snapshotState(incarnation: Incarnation): string {
     return `${incarnation.delivered} ${incarnation.digest}`;
   }
 
   /**
-   * A snapshot holds exactly what others have delivered up to its end, is of that epoch, and takes nobody
-   * back.
+   * Checks that a snapshot matches the committed batches up to its end offset and epoch, and does not move
+   * the node backwards.
    */
   onSnapshotLoaded(incarnation: Incarnation, { offset, epoch, bytes }: Snapshot, state: string): void {
     const [delivered, digest = ''] = state.split(' ');
@@ -149,7 +154,10 @@ export class QuorumChecker {
     incarnation.digest = digest;
   }
 
-  /** A leader that hears of its leadership has delivered all that was committed before its epoch. */
+  /**
+   * Checks that a new leader has delivered all batches of earlier epochs before it is notified of its
+   * leadership.
+   */
   onLeadershipStarted(incarnation: Incarnation, epoch: number): void {
     const missing = this.#committed.slice(incarnation.delivered).find((batch) => batch.epoch < epoch);
     check(
@@ -158,14 +166,17 @@ export class QuorumChecker {
     );
   }
 
-  /** A leader said that these records are committed, the last of them at `lastOffset`. */
+  /** Records values that a leader reported as committed. The last one is at `lastOffset`. */
   onAcknowledged(lastOffset: number, values: readonly string[]): void {
     for (const [index, value] of values.entries()) {
       this.#acknowledged.set(lastOffset - values.length + 1 + index, value);
     }
   }
 
-  /** Nothing that was acknowledged is missing, and nothing is there twice. */
+  /**
+   * Checks that no acknowledged record is missing, none is duplicated, and all nodes have delivered
+   * everything.
+   */
   checkFinalState(incarnations: readonly Incarnation[]): void {
     const byOffset = new Map<number, string>();
     for (const { baseOffset, values } of this.#committed) {
@@ -187,7 +198,7 @@ export class QuorumChecker {
     }
   }
 
-  /** Replicas are byte-identical below the high watermark. */
+  /** Checks that two replicas are byte-identical below the high watermark. */
   checkSameBytes(nodeId: number, bytes: Buffer, other: Buffer): void {
     check(bytes.equals(other), `the committed log of node ${nodeId} differs from another's`);
   }

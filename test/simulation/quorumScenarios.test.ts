@@ -1,7 +1,6 @@
 /**
- * What a person would watch a quorum do, over the production network that takes no time: a cold start, a
- * killed or departing leader, a node or a leader cut off and coming back. Every bound is a multiple of a
- * Kafka timeout.
+ * Tests typical quorum events on the production network, which has no latency: a cold start, a killed or
+ * stopped leader, and an isolated node that returns. Every time limit is a multiple of a Kafka timeout.
  */
 import assert from 'node:assert/strict';
 import { Log } from '../../src/broker/log/log.ts';
@@ -21,7 +20,7 @@ class Quorum {
   readonly timers = new Timers(0);
   readonly nodes: readonly QuorumNode[];
   readonly logs: readonly Log[];
-  /** Whoever is in here neither hears nor is heard. */
+  /** Nodes that can neither send nor receive messages. */
   readonly isolated = new Set<number>();
   readonly #network = new FifoNetwork();
 
@@ -59,7 +58,7 @@ class Quorum {
     return this.nodes.find((node, id) => node.isLeader && !this.isolated.has(id));
   }
 
-  /** @returns how many milliseconds passed until `done`, at most `limit` */
+  /** Advances time until `done` returns true, and returns the elapsed milliseconds. Fails after `limitMs`. */
   until(limitMs: number, done: () => boolean): number {
     const start = this.timers.now;
     while (!done() && this.timers.now < start + limitMs) this.advance(1);
@@ -102,9 +101,9 @@ class Quorum {
   }
 }
 
-describe('a quorum of one process', () => {
+describe('in-process quorum', () => {
   for (const size of [1, 2, 3, 4, 5, 9]) {
-    it(`of ${size} that starts cold has a leader after one election timeout, which is at most twice its setting`, () => {
+    it(`elects a leader among ${size} nodes within twice the election timeout after a cold start`, () => {
       for (const seed of seeds) {
         const quorum = new Quorum(size, seed);
         quorum.until(2 * electionTimeout, () => quorum.leader !== undefined);
@@ -114,7 +113,7 @@ describe('a quorum of one process', () => {
     });
   }
 
-  it('commits without waiting: what is appended is everywhere within the same millisecond', () => {
+  it('commits an append on all nodes within the same millisecond', () => {
     const quorum = new Quorum(3, 1);
     quorum.elect();
     const result = quorum.append('a');
@@ -126,14 +125,14 @@ describe('a quorum of one process', () => {
     );
   });
 
-  it('replaces a killed leader once its followers have missed it for a fetch timeout, seldom later', () => {
+  it('replaces a killed leader, usually within one fetch timeout', () => {
     const waits = seeds.map((seed) => {
       const quorum = new Quorum(3, seed);
       const killed = quorum.elect();
       quorum.advance(1000 + seed);
       killed.close();
       quorum.isolated.add(quorum.nodes.indexOf(killed));
-      // A vote that splits costs one more election.
+      // A split vote costs one more election.
       const wait = quorum.until(
         fetchTimeout + fetchMaxWait + 2 * electionTimeout,
         () => quorum.leader !== undefined,
@@ -147,7 +146,7 @@ describe('a quorum of one process', () => {
     assert.ok(fastWaits.length >= 0.9 * waits.length, `${waits}`);
   });
 
-  it('replaces a leader that shuts down at once', () => {
+  it('replaces a leader immediately when it shuts down', () => {
     const quorum = new Quorum(3, 1);
     const leaving = quorum.elect();
     leaving.shutdown();
@@ -155,7 +154,7 @@ describe('a quorum of one process', () => {
     quorum.until(5, () => quorum.leader !== undefined);
   });
 
-  it('is not disturbed by a follower that was cut off and comes back (KIP-996)', () => {
+  it('keeps its leader and epoch when an isolated follower returns (KIP-996)', () => {
     const quorum = new Quorum(3, 1);
     const leader = quorum.elect();
     const isolatedId = quorum.nodes.findIndex((node) => !node.isLeader);
@@ -175,7 +174,7 @@ describe('a quorum of one process', () => {
     assert.equal(quorum.nodes[isolatedId]?.highWatermark, leader.highWatermark);
   });
 
-  it('has one leader again after a leader was cut off with records that nobody else has', () => {
+  it('replaces an isolated leader and discards its unreplicated records', () => {
     const quorum = new Quorum(3, 1);
     const oldLeader = quorum.elect();
     const isolatedId = quorum.nodes.indexOf(oldLeader);

@@ -1,6 +1,7 @@
 /**
- * A whole quorum in simulated time: nodes with disks that survive, a network that loses, delays, reorders,
- * repeats and parts, a client that appends, and faults from a seed. The same seed gives the same history.
+ * Runs a quorum without brokers in simulated time. Nodes have persistent disks, a client appends records, and
+ * the network loses, delays, reorders, duplicates and partitions messages. The same seed always produces the
+ * same history.
  */
 import { Log } from '../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../src/broker/log/logConfig.ts';
@@ -17,7 +18,7 @@ import { seededRandom } from './seededRandom.ts';
 
 export interface QuorumSimulationOptions {
   readonly seed: number;
-  /** Simulated milliseconds with faults; time to recover comes on top. */
+  /** The simulated milliseconds with faults. The recovery time is additional. */
   readonly duration: number;
 }
 
@@ -26,37 +27,37 @@ export interface QuorumSimulationResult {
   readonly committedBatches: number;
   readonly acknowledgedRecords: number;
   readonly epochsWithLeader: number;
-  /** How often a follower got a snapshot instead of the log. */
+  /** How often a follower fetched a snapshot instead of the log. */
   readonly snapshotsFetched: number;
   /** How often a node started from a snapshot. */
   readonly startsFromSnapshot: number;
-  /** The whole history, one event a line. */
+  /** The whole history, one event per line. */
   readonly trace: readonly string[];
 }
 
-/** A node and what a crash leaves of it. */
+/** A node and the state that survives its crashes. */
 interface Machine {
   readonly id: number;
   readonly log: Log;
   readonly snapshots: SnapshotStore;
   saved: ElectionState | undefined;
-  /** Undefined while it is down. */
+  /** Undefined while the node is down. */
   node: QuorumNode | undefined;
   incarnation: Incarnation;
-  /** The last epoch that it was seen to lead. */
+  /** The last epoch in which the node was seen as leader. */
   lastLedEpoch: number;
 }
 
-/** How rough a history is; which one a seed gets is part of the seed. */
+/** The timeouts and fault rates of a history. The seed selects the profile. */
 interface QuorumFaultProfile {
   readonly timeouts: QuorumTimeouts;
-  /** Longest time between two faults. */
+  /** The maximum time between two faults. */
   readonly faultIntervalMs: number;
-  /** How likely a new leader is struck in its first moments, which are the dangerous ones. */
+  /** The probability of a fault on a new leader right after its election, when it is most dangerous. */
   readonly electionFaultRate: number;
   /**
-   * Less than a batch: one batch a fetch, so that followers stop at every offset; and a snapshot in many
-   * pieces.
+   * A value below the batch size gives one batch per fetch, so that followers stop at every offset. It also
+   * splits snapshots into many chunks.
    */
   readonly fetchMaxBytes: number;
 }
@@ -76,18 +77,21 @@ const faultProfiles: readonly QuorumFaultProfile[] = [
   },
   { timeouts: quorumTimeouts(40, 80), faultIntervalMs: 100, electionFaultRate: 0.8, fetchMaxBytes: 200 },
 ];
-/** How often a node writes a snapshot of what it has just heard of. */
+/** The probability that a node writes a snapshot after a commit. */
 const snapshotRate = 0.1;
-/** So little that followers which were away for a while need the snapshot. */
+/** Low enough that a follower needs a snapshot after it was down for a while. */
 const retention = { bytes: 500, ms: -1 };
 const segmentBytes = 150;
 /**
- * After the last fault a quorum must have elected a leader, and then committed, within this many fetch
- * timeouts each.
+ * After the last fault, the quorum has this many fetch timeouts to elect a leader, and as many again to
+ * commit.
  */
 const recoveryFetchTimeouts = 16;
 
-/** Runs one history. @throws SafetyViolation, InvariantError, or an Error when the quorum does not recover */
+/**
+ * Runs one history.
+ * @throws SafetyViolation, InvariantError, or an Error if the quorum does not recover.
+ */
 export function simulateQuorum(options: QuorumSimulationOptions): QuorumSimulationResult {
   return new QuorumSimulator(options).run();
 }
@@ -100,9 +104,9 @@ class QuorumSimulator {
   readonly #timers = new Timers(0);
   readonly #checker = new QuorumChecker();
   readonly #machines: readonly Machine[];
-  /** Some histories take every message through its bytes. */
+  /** Some histories encode and decode every message. */
   readonly #serializesMessages: boolean;
-  /** Links that lose everything, as `from>to`. */
+  /** Links that drop all messages, as `from>to`. */
   readonly #cutLinks = new Set<string>();
   #lossRate = 0;
   #maxDelayMs = 5;
@@ -146,8 +150,8 @@ class QuorumSimulator {
   }
 
   /**
-   * Faults stop. A majority alone soon elects and commits; then, with everyone back, all have delivered
-   * everything.
+   * Stops the faults. First a bare majority must elect a leader and commit. Then all nodes restart and must
+   * deliver everything.
    */
   #recover(): void {
     this.#faultsEnded = true;
@@ -167,14 +171,14 @@ class QuorumSimulator {
     this.#compareBytes(last + 1);
   }
 
-  /** @returns the offset of the record that was committed */
+  /** Requires a stable leader to commit one record, and returns its offset. */
   #expectCommit(participants: string): number {
-    // A new leader commits its log with nobody appending to it.
+    // A new leader must commit its log even if no client appends.
     const settled = (): boolean => {
       const node = this.#leader()?.node;
       return node !== undefined && node.describe().highWatermark === node.logEndOffset;
     };
-    // Elections that were under way may still end a leadership: whoever leads after a while is there to stay.
+    // Wait first, because an election in progress can still replace the leader.
     this.#runFor(this.#recoveryTimeoutMs);
     const node = this.#leader()?.node;
     if (node === undefined || !settled())
@@ -274,7 +278,7 @@ class QuorumSimulator {
     reply: (response: QuorumResponse<Api> | undefined) => void,
   ): void {
     const sent = this.#serializesMessages ? roundTripRequest(request) : request;
-    // A broken connection is noticed, a lost packet is not.
+    // The sender notices a broken connection, but not a lost packet.
     const lost = (): void => {
       if (this.#chance(0.5)) this.#runOnNodeLater(from, () => reply(undefined));
     };
@@ -293,7 +297,7 @@ class QuorumSimulator {
     else this.#runOnNodeLater(to, message);
   }
 
-  /** Runs in the name of a node, when the network has brought it there. */
+  /** Runs a callback after a network delay, then checks the node. */
   #runOnNodeLater(id: number, run: () => void): void {
     const delay =
       !this.#faultsEnded && this.#chance(0.01)
@@ -305,7 +309,7 @@ class QuorumSimulator {
     });
   }
 
-  /** Judges what can be seen of a node from outside. */
+  /** Checks a node's observable state, and may schedule a fault if it has just become leader. */
   #checkNode(id: number): void {
     const machine = this.#machines[id];
     const node = machine?.node;
@@ -352,7 +356,8 @@ class QuorumSimulator {
   }
 
   /**
-   * Down and up at once, just after it voted or was elected: whatever it did not save, it may now do again.
+   * Restarts a node immediately after it voted or was elected, to expose election state that it did not
+   * persist.
    */
   #bounce(machine: Machine): void {
     if (this.#faultsEnded || machine.node === undefined) return;
@@ -373,7 +378,7 @@ class QuorumSimulator {
     this.#restartLater(machine);
   }
 
-  /** Often so soon that messages to its former life are still under way. */
+  /** Schedules a restart, often so soon that messages to the previous incarnation are still in flight. */
   #restartLater(machine: Machine): void {
     machine.node = undefined;
     const pause = this.#chance(0.5)

@@ -1,6 +1,6 @@
 /**
- * Takes a quorum message through its bytes in Kafka's newest version, so that no field lives only in our
- * objects.
+ * Encodes and decodes quorum messages in the latest API version, so that the quorum cannot depend on a field
+ * that is not on the wire.
  */
 import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/broker/quorum/messages.ts';
 import { beginQuorumEpochApi } from '../../src/protocol/messages/beginQuorumEpoch.ts';

@@ -1,16 +1,13 @@
-/**
- * What a person sees who starts a cluster again that was kept on disk, in simulated time and with the
- * embedded cluster's configs.
- */
+/** Tests the restart of a persistent cluster in simulated time, with the configs of the embedded cluster. */
 import assert from 'node:assert/strict';
 import { developmentConfigs } from '../../src/server/startCluster.ts';
 import { TestCluster } from '../unit/broker/testCluster.ts';
 
 const rebalanceTimeoutMs = 10_000;
 
-describe('a restart of the whole cluster', () => {
+describe('full cluster restart', () => {
   for (const seed of [1, 2, 3, 4, 5]) {
-    it(`leaves the leaders spread over the brokers within seconds (seed ${seed})`, () => {
+    it(`balances the leaders across the brokers within seconds (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs: developmentConfigs });
       const assignments = [1, 2, 3, 1, 2, 3].map((first) => [first, (first % 3) + 1, ((first + 1) % 3) + 1]);
       test.createTopic('orders', assignments);

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: each file in `scenarios/` tells what a cluster does, command by command, and must still
- * be what it does. `EDDY_REWRITE=1` writes them anew, for a person to review as a diff.
+ * Replays the golden transcripts in `scenarios/` and compares the cluster's behaviour with the recorded
+ * output. `EDDY_REWRITE=1` regenerates them, to be reviewed as a diff.
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ describe('scenarios', () => {
     });
   }
 
-  it('there are some, and each opens by saying what it shows', () => {
+  it('has at least 15 scenarios, each starting with a comment', () => {
     assert.ok(files.length >= 15);
     for (const file of files) assert.match(readFileSync(file, 'utf8'), /^# .+\n/, file);
   });

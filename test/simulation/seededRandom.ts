@@ -1,6 +1,6 @@
-/** Random numbers that are a function of their seed (mulberry32): the only chance a simulation may use. */
+/** A seeded random number generator (mulberry32). Simulations must use no other source of randomness. */
 
-/** @returns a generator of numbers from 0, inclusive, to 1, exclusive */
+/** Returns a generator of numbers from 0, inclusive, to 1, exclusive. */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

@@ -1,15 +1,15 @@
 /**
- * A share group under loss, crashes and partitions: no record is lost, had by two at once, or had again once
- * it was accepted.
+ * Simulates a share group under message loss, crashes and network partitions. No record may be lost, held by
+ * two members at once, or redelivered after it was accepted.
  */
 import assert from 'node:assert/strict';
 import { itSatisfiesInvariants } from './keptPromises.ts';
 
-describe('simulation of a share group', function () {
+describe('share group simulation', function () {
   this.timeout(300_000);
   const traces = itSatisfiesInvariants([1, 5, 9], 'shareGroup');
 
-  it('has had members that came and went', () => {
+  it('includes members that leave or crash', () => {
     const lines = traces().flat();
     assert.ok(lines.some((line) => /a member of packing (leaves|dies)/.test(line)));
   });

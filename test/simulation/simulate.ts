@@ -1,8 +1,8 @@
 /**
- * `npm run simulate -- --seeds N --seconds S [--jobs J]`: runs histories of the whole cluster over the cores
- * and says which fail. `--seed X` replays one and, with `--trace`, prints what happened in it. Who takes part
- * hangs on the seed, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or
- * `--plain` (none of them) says so.
+ * `npm run simulate -- --seeds N --seconds S [--jobs J]` runs cluster histories in parallel and reports
+ * failures. `--seed X` replays one history, and `--trace` prints its events. The seed selects the optional
+ * clients, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or `--plain`
+ * (none) is given.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';

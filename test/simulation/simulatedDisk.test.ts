@@ -6,7 +6,10 @@ import { SimulatedDisks } from './simulatedDisks.ts';
 
 const log = 'orders-0/0.log';
 
-/** A disk that syncs at 1000, 2000, … and keeps of what is not synced `kept` of 1. */
+/**
+ * Creates a disk that syncs every 1000 ms. A power cut preserves the given fraction of the unsynced
+ * operations.
+ */
 function createDisk(survivingFraction: number) {
   const clock = { now: 0 };
   const options = { now: () => clock.now, random: () => survivingFraction, syncIntervalMs: 1_000 };
@@ -18,7 +21,7 @@ function readFiles(disk: SimulatedDisk): Record<string, string> {
 }
 
 describe('SimulatedDisk', () => {
-  it('has everything for the next process, synced or not', () => {
+  it('shows all writes to the next process, whether or not they were synced', () => {
     const { disk } = createDisk(0);
     const { storage } = disk.open();
     storage.append(log, Buffer.from('ab'));
@@ -31,7 +34,7 @@ describe('SimulatedDisk', () => {
     assert.deepEqual(readFiles(disk), { 'orders-0.1-delete/0.log': 'abc', checkpoint: '1' });
   });
 
-  it('loses in a power cut what was not synced, and nothing that was', () => {
+  it('loses only unsynced writes in a power cut', () => {
     const { clock, disk } = createDisk(0);
     const { storage } = disk.open();
     clock.now = 900;
@@ -43,17 +46,17 @@ describe('SimulatedDisk', () => {
     assert.deepEqual(readFiles(disk), { [log]: 'synced' });
   });
 
-  it('keeps a first part of each directory, and tears the append in which it ends', () => {
+  it("preserves a prefix of each directory's writes, and tears the next append", () => {
     const { disk } = createDisk(0.5);
     const { storage } = disk.open();
     for (const letters of ['aa', 'bb', 'cc']) storage.append(log, Buffer.from(letters));
     storage.append('payments-0/0.log', Buffer.from('dd'));
     assert.equal(disk.cutPower(), 1);
-    // The file has grown, and not all of its contents are written.
+    // The file has its new size, but only part of the new contents.
     assert.deepEqual(readFiles(disk), { [log]: 'aabbc\0', 'payments-0/0.log': 'dd' });
   });
 
-  it('loses nothing of the quorum, and nothing from before a controlled stop', () => {
+  it('never loses quorum state or writes from before a controlled shutdown', () => {
     const { disk } = createDisk(0);
     const { storage } = disk.open();
     storage.append(log, Buffer.from('a'));
@@ -66,7 +69,7 @@ describe('SimulatedDisk', () => {
     assert.deepEqual(readFiles(disk), kept);
   });
 
-  it('does not hear the process that the power cut has ended', () => {
+  it('ignores writes from a process that lost power', () => {
     const { disk } = createDisk(0);
     const { storage } = disk.open();
     disk.cutPower();
@@ -76,7 +79,7 @@ describe('SimulatedDisk', () => {
 });
 
 describe('SimulatedDisks', () => {
-  it('count the memory of the process that lives, and of none before it', () => {
+  it('counts only the memory of the current process', () => {
     const disks = new SimulatedDisks({ nodes: 1, now: () => 0, random: () => 0, reopened: () => {} });
     const { log } = disks
       .open(1)

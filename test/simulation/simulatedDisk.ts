@@ -1,48 +1,51 @@
 /**
- * The files of one node on a disk that takes its time: what the node does is done at once for a process that
- * comes after it, as in the system's cache, and is there after a power cut only once the disk has synced it.
+ * Simulates one node's disk with a page cache. A write is immediately visible to the next process, but
+ * survives a power cut only after the disk has synced it.
  *
- * It is as strict as Kafka is with itself: what happens in the metadata log's directory, the vote among it,
- * is synced at once, because a voter answers only for what it cannot lose (KafkaRaftClient flushes first).
- * The product promises that with `flush=always`; with `flush=os` it has it from the system, for as long as
- * that lives. Records are synced when it suits the disk, as in Kafka: replication covers them.
+ * The guarantees match Kafka's. Writes to the metadata log's directory, including the vote, are synced
+ * immediately, because a voter may acknowledge only durable state (KafkaRaftClient flushes first). Eddy
+ * guarantees this with `flush=always`. With `flush=os`, it holds as long as the operating system keeps
+ * running. Records are synced in the background, because replication protects them.
  */
 import { metadataDirectory } from '../../src/broker/storage/nodeDirectory.ts';
 import { cleanShutdownName, metaPropertiesName } from '../../src/broker/storage/nodeFiles.ts';
 import type { Storage, StoredFile, StoredFiles } from '../../src/broker/storage/storage.ts';
 
 export interface SimulatedDiskOptions {
-  /** Milliseconds since the epoch. */
+  /** Returns the time in milliseconds since the epoch. */
   now(): number;
   random(): number;
-  /** From one sync to the next; drawn each time when left out. */
+  /** The time between two syncs. If omitted, each interval is random. */
   readonly syncIntervalMs?: number;
 }
 
 interface Operation {
-  /** What is in a lane stays in its order; a power cut may take more of one lane than of another. */
+  /**
+   * The top-level directory or file. Operations with the same key reach the disk in order, but a power cut
+   * affects each key independently.
+   */
   readonly orderingKey: string;
   readonly at: number;
-  /** Bytes of an append, of which a power cut may leave a part; 0 for what happens in one step. */
+  /** The size of an append, which a power cut can tear. It is 0 for atomic operations. */
   readonly size: number;
   readonly apply: ApplyOperation;
 }
 
-/** @param tear what becomes of the bytes of an append */
+/** @param tear Returns the bytes that survive from a torn append. */
 type ApplyOperation = (files: Files, at: number, tear?: (bytes: Buffer) => Buffer) => void;
 
-/** Contents in pieces: files grow by many small appends. */
+/** Files by path. Contents are stored in parts, because files grow by many small appends. */
 type Files = Map<string, { readonly parts: readonly Buffer[]; readonly modified: number }>;
 
-/** Longest time between two syncs. */
+/** The maximum time between two syncs. */
 const fastSyncMs = 300;
 const slowSyncMs = 6_000;
 
 export class SimulatedDisk {
   readonly #options: SimulatedDiskOptions;
-  /** What a power cut cannot take. */
+  /** The files that survive a power cut. */
   #synced: Files = new Map();
-  /** What was done since, in its order. */
+  /** The operations since the last sync, in order. */
   #unsynced: Operation[] = [];
   #nextSync: number;
   #slowUntil = 0;
@@ -53,12 +56,12 @@ export class SimulatedDisk {
     this.#nextSync = options.now();
   }
 
-  /** Syncs are far between until then. */
+  /** Makes syncs infrequent until the given time. */
   slow(until: number): void {
     this.#slowUntil = until;
   }
 
-  /** A process begins to use the disk. @returns what it finds, and where it writes to */
+  /** Opens the disk for a new process. Returns the existing files and the storage to write to. */
   open(): { readonly files: StoredFiles; readonly storage: Storage } {
     this.#generation += 1;
     const files = new Map(this.#synced);
@@ -70,13 +73,12 @@ export class SimulatedDisk {
   }
 
   /**
-   * What is not synced is lost but for a first part of each lane, and the append in which that ends may be
-   * torn.
-   * @returns how many operations were lost
+   * Discards the unsynced operations, except a random prefix for each ordering key. The first lost append may
+   * be torn. Returns the number of lost operations.
    */
   cutPower(): number {
     this.#runDueSyncs();
-    // Whoever still has the storage of before writes to a machine that is off.
+    // Invalidate the old storage, so that later writes to it are ignored.
     this.#generation += 1;
     const operationsByKey = new Map<string, Operation[]>();
     for (const operation of this.#unsynced) {
@@ -98,10 +100,7 @@ export class SimulatedDisk {
     return lost;
   }
 
-  /**
-   * Something happens to the files while no process uses them. What a dead one has written is there, synced
-   * or not.
-   */
+  /** Damages the files while no process uses them. All earlier writes are synced first. */
   damage(applyDamage: (files: Map<string, Buffer>) => void): void {
     this.#generation += 1;
     this.#syncAll();
@@ -155,7 +154,7 @@ export class SimulatedDisk {
     else this.#unsynced.push(operation);
   }
 
-  /** The syncs that were due by now. */
+  /** Performs the syncs that are due. */
   #runDueSyncs(): void {
     const now = this.#options.now();
     if (now < this.#nextSync) return;
@@ -179,7 +178,7 @@ export class SimulatedDisk {
   }
 
   /**
-   * A first part of the bytes, or all of them with zeros for the rest: the file grew before its contents were
+   * Returns a prefix of the bytes. It may be padded with zeros, as when a file grew before its contents were
    * written.
    */
   #tear(bytes: Buffer): Buffer {
@@ -209,7 +208,10 @@ function isWithin(name: string, path: string): boolean {
   return name === path || name.startsWith(`${path}/`);
 }
 
-/** Memory of its own: what logs hold is counted by whole buffers, and must not be a pool of many. */
+/**
+ * Copies a file into its own allocation. The memory of logs is counted by whole buffers, so it must not come
+ * from a shared pool.
+ */
 function toStoredFile(parts: readonly Buffer[], modified: number): StoredFile {
   const bytes = Buffer.alloc(parts.reduce((size, part) => size + part.length, 0));
   let position = 0;

@@ -1,7 +1,6 @@
 /**
- * The disks of all nodes of a simulated cluster: each start reads its files by the real recovery, after
- * whatever end there was. Their memory is counted as that of one process, and what a dead process held is
- * free.
+ * The disks of all nodes in a simulated cluster. Every start runs the real recovery on the node's files.
+ * Memory is counted as for one process, and is released when a node restarts.
  */
 import type { Disk } from '../../src/broker/disk.ts';
 import { LogMemory } from '../../src/broker/log/logMemory.ts';
@@ -11,7 +10,7 @@ import { SimulatedDisk, type SimulatedDiskOptions } from './simulatedDisk.ts';
 
 export interface SimulatedDisksOptions extends SimulatedDiskOptions {
   readonly nodes: number;
-  /** A node starts again, after a power cut with less than it had. */
+  /** Called when a node restarts. After a power cut, `after` can have less data than `before`. */
   reopened(nodeId: number, before: Disk, after: Disk): void;
 }
 
@@ -24,7 +23,7 @@ export class SimulatedDisks {
   readonly memory = new LogMemory();
   readonly #options: SimulatedDisksOptions;
   readonly #disks: ReadonlyMap<number, NodeDisk>;
-  /** Of nodes that are about to start together. */
+  /** The recovered disks of nodes that are about to start together. */
   #recovered = new Map<number, Disk>();
 
   constructor(options: SimulatedDisksOptions) {
@@ -37,9 +36,7 @@ export class SimulatedDisks {
     );
   }
 
-  /**
-   * The process that has all nodes is down. They start together, each from what its files are after `harm`.
-   */
+  /** Damages the files of all nodes while their process is down, then recovers them together. */
   reopenAll(applyDamage: (nodeId: number, files: Map<string, Buffer>) => void): void {
     for (const [nodeId, { files }] of this.#disks) files.damage((contents) => applyDamage(nodeId, contents));
     this.#recovered = new Map(
@@ -47,7 +44,7 @@ export class SimulatedDisks {
     );
   }
 
-  /** What a node starts from. */
+  /** Returns the recovered disk for a starting node. */
   open(nodeId: number): Disk {
     const node = this.#getNode(nodeId);
     const disk = this.#recovered.get(nodeId) ?? recoverDisk(this.#recoveryOptions(nodeId));
@@ -64,7 +61,7 @@ export class SimulatedDisks {
     this.#getNode(nodeId).files.slow(until);
   }
 
-  /** The node must be down. @returns how many operations on its files were lost */
+  /** Discards a stopped node's unsynced data, and returns the number of lost operations. */
   cutPower(nodeId: number): number {
     return this.#getNode(nodeId).files.cutPower();
   }

@@ -1,6 +1,6 @@
 /**
- * The network between nodes in simulated time: it delays, reorders and loses messages and parts nodes from
- * each other, all by the seed. A node always reaches itself.
+ * The network between nodes in simulated time. It delays, reorders and loses messages and partitions the
+ * nodes, as determined by the seed. A node can always reach itself.
  */
 import type { Network } from '../../src/broker/network.ts';
 
@@ -11,34 +11,34 @@ interface Message {
   readonly deliver: () => void;
 }
 
-/** How messages fare while nothing is parted. */
+/** The loss and delay on links that are not cut. */
 export interface NetworkConditions {
-  /** Probability that a message is lost. */
+  /** The probability that a message is lost. */
   readonly loss: number;
-  /** Longest delay in milliseconds; each message draws its own, so a longer one is also a wilder order. */
+  /**
+   * The maximum delay in milliseconds. Each message has its own random delay, so a higher value also causes
+   * more reordering.
+   */
   readonly maxDelay: number;
-  /** Probability that a message is held up far beyond `maxDelay`. */
+  /** The probability that a message is delayed far beyond `maxDelay`. */
   readonly stray: number;
 }
 
 export const normalConditions: NetworkConditions = { loss: 0, maxDelay: 3, stray: 0 };
 
-/**
- * Below the time limits of requests between nodes (2 s): a connection that has failed brings nothing any
- * more.
- */
+/** Below the 2 s timeout of requests between nodes, because a failed connection delivers nothing more. */
 const maxStrayDelayMs = 1_500;
-/** More messages than this in one millisecond is a conversation that never ends. */
+/** More messages than this in one millisecond indicate an endless loop. */
 const maxMessagesPerMs = 100_000;
 
 export class SimulatedNetwork implements Network {
   conditions: NetworkConditions = normalConditions;
   readonly #random: () => number;
-  /** Links that lose everything, as `from>to`. */
+  /** Links that drop all messages, as `from>to`. */
   readonly #cutLinks = new Set<string>();
-  /** By node: how many milliseconds longer what comes from it or goes to it may take. */
+  /** The maximum extra delay for messages to or from each slow node. */
   readonly #extraDelaysMs = new Map<number, number>();
-  /** Sorted by time, ties by order of sending; the last one is the next to arrive. */
+  /** Sorted by descending arrival time, then by descending send order, so the last element arrives next. */
   #messages: Message[] = [];
   #now: number;
   #sequence = 0;
@@ -49,24 +49,24 @@ export class SimulatedNetwork implements Network {
     this.#random = random;
   }
 
-  /** Nodes of `side` and the others no longer hear each other. */
+  /** Cuts all links between the nodes in `side` and the others. */
   partition(nodes: readonly number[], side: readonly number[]): void {
     for (const from of nodes) {
       for (const to of nodes) if (side.includes(from) !== side.includes(to)) this.cut(from, to);
     }
   }
 
-  /** One direction only. What is under way there is lost as well. */
+  /** Cuts a link in one direction. Messages in flight on it are lost too. */
   cut(from: number, to: number): void {
     this.#cutLinks.add(`${from}>${to}`);
   }
 
-  /** Every message to or from a node takes up to `ms` longer. */
+  /** Delays every message to or from a node by up to `ms` more. */
   slow(nodeId: number, ms: number): void {
     this.#extraDelaysMs.set(nodeId, ms);
   }
 
-  /** A machine that loses its power takes what it has sent, and what has not arrived, with it. */
+  /** Drops a node's messages in flight, as when its machine loses power. */
   dropMessagesFrom(nodeId: number): void {
     this.#messages = this.#messages.filter(({ from }) => from !== nodeId);
   }
@@ -83,7 +83,8 @@ export class SimulatedNetwork implements Network {
       return;
     }
     const { loss, maxDelay, stray } = this.conditions;
-    // Draws do not depend on what is cut, so that histories with and without a partition stay comparable.
+    // Draw the random numbers even for a cut link, so that histories with and without a partition stay
+    // comparable.
     const lost = this.#random() < loss;
     const isStray = this.#random() < stray;
     const extraDelayMs = Math.max(this.#extraDelaysMs.get(from) ?? 0, this.#extraDelaysMs.get(to) ?? 0);

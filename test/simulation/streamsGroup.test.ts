@@ -1,15 +1,15 @@
 /**
- * An application of Kafka Streams under loss, crashes and partitions: a task has one owner, and no record is
- * left out.
+ * Simulates a Kafka Streams application under message loss, crashes and network partitions. Each task must
+ * have one owner, and every record must be processed.
  */
 import assert from 'node:assert/strict';
 import { itSatisfiesInvariants } from './keptPromises.ts';
 
-describe('simulation of a streams group', function () {
+describe('streams group simulation', function () {
   this.timeout(300_000);
   const traces = itSatisfiesInvariants([1, 7, 10], 'streamsGroup');
 
-  it('has moved tasks', () => {
+  it('moves tasks between threads', () => {
     const lines = traces().flat();
     const epochs = new Set(
       lines.flatMap((line) => /of counting has \[\d.* in epoch (\d+)/.exec(line)?.[1] ?? []),

@@ -1,21 +1,22 @@
 /**
- * Producers with transactions under loss, crashes and partitions: each transaction is whole or absent, and
- * its offsets count with it. A chain that reads, processes and writes gives every message exactly one result.
+ * Simulates transactional producers under message loss, crashes and network partitions. Each transaction must
+ * be atomic, including its offsets. A read-process-write pipeline must produce exactly one result per
+ * message.
  */
 import assert from 'node:assert/strict';
 import { itSatisfiesInvariants } from './keptPromises.ts';
 
-describe('simulation of transactions', function () {
+describe('transaction simulation', function () {
   this.timeout(300_000);
   const traces = itSatisfiesInvariants([1, 3, 5, 9], 'transactions');
 
-  it('has committed some', () => {
+  it('commits transactions', () => {
     const lines = traces().flat();
     const committed = lines.map((line) => Number(/ (\d+) transactions of /.exec(line)?.[1] ?? 0));
     assert.ok(committed.reduce((sum, count) => sum + count, 0) > 10);
   });
 
-  it('has processed messages between the faults, and refused who was replaced', () => {
+  it('processes messages during faults, and fences replaced processors', () => {
     const lines = traces();
     const duringFaults = lines.flatMap((trace) =>
       trace.slice(
@@ -27,7 +28,7 @@ describe('simulation of transactions', function () {
     assert.ok(lines.flat().some((line) => / processor\d+ is rejected/.test(line)));
   });
 
-  it('has refused members that had lost their partitions', () => {
+  it('rejects commits from members that have lost their partitions', () => {
     const rejected = traces()
       .flat()
       .filter((line) => / member \d+\S* cannot commit .*: (ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID)/.test(line));

@@ -1,12 +1,12 @@
-/** The table of which seed catches which mutation: a file for people, read again by the tests. */
+/** Reads and formats `caught.txt`, which lists the seed that catches each mutation. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface CaughtMutation {
-  /** Of the mutation. */
+  /** The mutation's name. */
   readonly name: string;
   readonly seed: number;
-  /** What the checkers said. */
+  /** The message of the failure that the mutation caused. */
   readonly failure: string;
 }
 
@@ -23,7 +23,7 @@ export function formatCaught(caught: readonly CaughtMutation[]): string {
   return `${header}\n${entries.join('\n')}`;
 }
 
-/** @returns nothing while there is no table */
+/** Returns the entries of `caught.txt`, or none if the file does not exist. */
 export function readCaught(): readonly CaughtMutation[] {
   const text = existsSync(caughtPath) ? readFileSync(caughtPath, 'utf8') : '';
   return [...text.matchAll(/^(\S.*)\n {2}seed (\d+): (.*)$/gm)].map(([, name = '', seed, failure = '']) => ({

@@ -1,16 +1,16 @@
-/** Looks for a history that finds a deliberate mistake. */
+/** Searches for a seed whose history detects a mutation. */
 import { type History, runHistories } from '../histories.ts';
 import type { CaughtMutation } from './caught.ts';
 import type { Mutation } from './installMutation.ts';
 
-/** Simulated time of each history: short, because many seeds find more than much time does. */
+/** The simulated time per history. Many short histories find more bugs than a few long ones. */
 const durationMs = 6_000;
-/** A history of a quorum alone costs so much less. */
+/** Quorum-only histories are about this many times cheaper, so more seeds are tried. */
 const quorumSeedFactor = 20;
 
 /**
- * Tries the seed that caught it before, then 1, 2, … up to `seeds`.
- * @param previous what is known; which seed it is changes with every change of what a history does
+ * Tries the seed that caught the mutation before, then the seeds from 1 to `seeds`.
+ * @param previous The entry in `caught.txt`. Its seed may be outdated if the histories have changed.
  */
 export async function findCatchingSeed(
   mutation: Mutation,

@@ -1,6 +1,5 @@
 /**
- * Deliberate mistakes with groups whose members the coordinator assigns: only histories that have such groups
- * find them.
+ * Mutations of consumer (KIP-848), streams and share groups. Only histories with such a group can catch them.
  */
 import type { Mutation } from './installMutation.ts';
 

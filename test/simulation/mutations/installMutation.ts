@@ -1,22 +1,22 @@
 /**
- * Makes a deliberate mistake in the sources that this thread is about to load; the files stay as they are. A
- * mutation whose text is no longer there, or there twice, is an error: it would prove nothing.
+ * Injects a bug into the sources as this thread loads them, without changing any files. The text to replace
+ * must occur exactly once, or the mutation would prove nothing.
  */
 import { registerHooks } from 'node:module';
 import type { WorkloadExtras } from '../clients/workload.ts';
 
 export interface Mutation {
-  /** What the mistaken code does. */
+  /** Describes the bug. */
   readonly name: string;
-  /** Below `src/`. */
+  /** The path relative to `src/`. */
   readonly file: string;
   readonly find: string;
   readonly replace: string;
-  /** What a history must have to find it. */
+  /** The optional clients that a history needs to catch the bug. */
   readonly extras?: WorkloadExtras;
 }
 
-/** For modules that are imported from now on. */
+/** Applies a mutation to modules that are imported from now on. */
 export function installMutation(mutation: Mutation): void {
   const pathSuffix = `/src/${mutation.file}`;
   registerHooks({
@@ -28,7 +28,10 @@ export function installMutation(mutation: Mutation): void {
   });
 }
 
-/** @throws when the text to replace is not there exactly once */
+/**
+ * Returns the mutated source.
+ * @throws If the text to replace does not occur exactly once.
+ */
 export function mutate(source: string, { file, find, replace }: Mutation): string {
   const parts = source.split(find);
   if (parts.length !== 2) throw new Error(`${file} has ${parts.length - 1} occurrences of: ${find}`);

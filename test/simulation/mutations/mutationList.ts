@@ -1,7 +1,6 @@
 /**
- * Deliberate mistakes, each of which the simulation must find: what a broker of Kafka's kind can get wrong. A
- * mutation replaces one piece of text, which must be there exactly once; `caught.txt` says which seed finds
- * it.
+ * Deliberate bugs that a Kafka broker could have, and that the simulation must catch. Each mutation replaces
+ * a piece of source text that must occur exactly once. `caught.txt` lists the seed that catches it.
  */
 import { consumerGroupMutations, shareGroupMutations, streamsGroupMutations } from './groupMutations.ts';
 import type { Mutation } from './installMutation.ts';
@@ -94,7 +93,7 @@ const replication: readonly Mutation[] = [
   },
 ];
 
-/** Followers name only what changed, so that whatever one side misses stays as it is. */
+/** Incremental fetches list only changed partitions, so an update that one side misses is never repeated. */
 const fetchSessions: readonly Mutation[] = [
   {
     name: 'session: the leader does not look again at a partition that had nothing to tell',
@@ -371,7 +370,7 @@ const groups: readonly Mutation[] = [
   },
 ];
 
-/** Only power cuts and damaged files find these. */
+/** Only histories with power cuts and damaged files catch these. */
 const storage: readonly Mutation[] = [
   {
     name: 'nodes start together though one of them has less',
@@ -411,7 +410,6 @@ const storage: readonly Mutation[] = [
   },
 ];
 
-/** All of them. */
 export const mutations: readonly Mutation[] = [
   ...replication,
   ...fetchSessions,

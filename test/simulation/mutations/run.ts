@@ -1,7 +1,7 @@
 /**
- * `npm run simulate:mutations -- [--rewrite] [--missing] [--only TEXT]`: makes each deliberate mistake in
- * turn and looks for the first seed whose history finds it. `--rewrite` writes down what it found;
- * `--missing` makes only the mistakes that no seed was found for yet.
+ * `npm run simulate:mutations -- [--rewrite] [--missing] [--only TEXT]` injects each mutation and searches
+ * for a seed that catches it. `--rewrite` updates `caught.txt`. `--missing` runs only the mutations that have
+ * no catching seed yet.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -1,4 +1,4 @@
-/** Deliberate mistakes with transactions: only histories that have them find these. */
+/** Mutations of transactions. Only histories with transactional clients can catch them. */
 import type { Mutation } from './installMutation.ts';
 
 export const transactionMutations: readonly Mutation[] = [

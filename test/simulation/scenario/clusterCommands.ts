@@ -1,4 +1,4 @@
-/** Commands of scenarios about nodes, the network, time and metadata. */
+/** Scenario commands for nodes, the network, time and metadata. */
 import { errorByCode } from '../../../src/protocol/errors.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
 import { describeQuorumApi } from '../../../src/protocol/messages/describeQuorum.ts';
@@ -7,8 +7,8 @@ import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
 
 /**
- * `create orders replicas=1,2,3 [partitions=2] [config=value]`: every partition on these nodes, the first one
- * leads.
+ * `create orders replicas=1,2,3 [partitions=2] [config=value]` creates a topic on these nodes. The first
+ * leads partition 0, and the order rotates for each further partition.
  */
 function create({ cluster }: Scenario, { words, options }: ScenarioCommand): readonly string[] {
   const [name = ''] = words;
@@ -30,19 +30,19 @@ function create({ cluster }: Scenario, { words, options }: ScenarioCommand): rea
   return error === 'NONE' ? [] : [error];
 }
 
-/** `kill 1`: its process dies. `kill controller`: whoever that is. */
+/** `kill 1` crashes a node. `kill controller` crashes the active controller. */
 const kill: RunCommand = ({ cluster }, command) => {
   cluster.kill(parseNodeId(cluster, command));
   return [];
 };
 
-/** `cut-power 1`: its machine goes off, and what its disk has not synced is lost. */
+/** `cut-power 1` crashes a node and discards its unsynced data. */
 const cutPower: RunCommand = ({ cluster }, command) => {
   cluster.cutPower(parseNodeId(cluster, command));
   return [];
 };
 
-/** `stop 1`: a controlled shutdown, until it has ended. */
+/** `stop 1` runs a controlled shutdown and waits for it to finish. */
 const stop: RunCommand = ({ cluster }, command) => {
   const nodeId = parseNodeId(cluster, command);
   cluster.cluster.stopNode(nodeId);
@@ -50,13 +50,16 @@ const stop: RunCommand = ({ cluster }, command) => {
   return [];
 };
 
-/** `quit`: the process that holds all nodes ends as it should. */
+/** `quit` shuts down the process with all nodes cleanly. */
 const quit: RunCommand = ({ cluster }) => {
   cluster.quit();
   return [];
 };
 
-/** `start 1`: until it is registered and unfenced. `start all`: after `quit`, until the cluster serves. */
+/**
+ * `start 1` starts a node and waits until it is registered and unfenced. `start all`, after `quit`, waits
+ * until the cluster is ready.
+ */
 const start: RunCommand = ({ cluster }, command) => {
   if (command.words[0] === 'all') {
     for (const nodeId of cluster.cluster.nodeIds) cluster.cluster.startNode(nodeId);
@@ -67,7 +70,7 @@ const start: RunCommand = ({ cluster }, command) => {
   cluster.cluster.startNode(nodeId);
   const isActive = (): boolean => {
     const broker = cluster.cluster.broker(nodeId);
-    // In the metadata that it finds in its log it may be active as well: that was its former life.
+    // The metadata in the node's own log may still show its previous incarnation as active.
     const isCurrentIncarnation = broker?.image.brokers.get(nodeId)?.epoch === broker?.brokerEpoch;
     return isCurrentIncarnation && broker?.image.isActive(nodeId) === true;
   };
@@ -75,40 +78,39 @@ const start: RunCommand = ({ cluster }, command) => {
   return [];
 };
 
-/** `isolate 1`: it and the other nodes do not hear each other. Clients still reach it. */
+/** `isolate 1` disconnects a node from the other nodes. Clients can still reach it. */
 const isolate: RunCommand = ({ cluster }, command) => {
   cluster.isolate(parseNodeId(cluster, command));
   return [];
 };
 
-/** `cut 2 1`: what 2 sends to 1 is lost. */
+/** `cut 2 1` drops all messages from 2 to 1. */
 const cut: RunCommand = ({ cluster }, { words }) => {
   cluster.network.cut(Number(words[0]), Number(words[1]));
   return [];
 };
 
-/** `heal`: everybody hears everybody again. */
+/** `heal` restores all links. */
 const heal: RunCommand = ({ cluster }) => {
   cluster.heal();
   return [];
 };
 
-/** `advance 500ms` */
+/** `advance 500ms` runs the cluster for that time. */
 const advance: RunCommand = ({ cluster }, { words }) => {
   cluster.advance(parseDuration(words[0] ?? ''));
   return [];
 };
 
-/** `leap 7d`: so much time passes at once for what expires, and none for the nodes. */
+/** `leap 7d` skips time for everything that expires, without triggering the timeouts between nodes. */
 const leap: RunCommand = ({ cluster }, { words }) => {
   cluster.leap(parseDuration(words[0] ?? ''));
   return [];
 };
 
 /**
- * `until orders-0 leader=2`, `until orders-0 isr=1,2,3` or `isr=none`: time passes to the very moment at
- * which the metadata says so. `until orders-0 at=3 end=2`: to the moment at which that replica's log ends
- * there.
+ * `until orders-0 leader=2`, `isr=1,2,3` or `isr=none` runs the cluster until the metadata matches.
+ * `until orders-0 at=3 end=2` runs it until that replica has this log end offset.
  */
 const until: RunCommand = ({ cluster }, { words, options }) => {
   const { topic, partition } = parsePartition(words[0]);
@@ -133,7 +135,7 @@ const until: RunCommand = ({ cluster }, { words, options }) => {
   return [];
 };
 
-/** `describe orders`: each partition as the newest metadata has it, and each replica as it is. */
+/** `describe orders` prints each partition's latest metadata and the actual state of its replicas. */
 const describe: RunCommand = ({ cluster }, { words }) => {
   const [topic = ''] = words;
   const partitions = cluster.inspector.image?.topicsByName.get(topic)?.partitions ?? [];
@@ -147,7 +149,7 @@ const describe: RunCommand = ({ cluster }, { words }) => {
   });
 };
 
-/** `quorum [at=2]`: what a node answers to DescribeQuorum; each node's own view when none is named. */
+/** `quorum [at=2]` prints a node's DescribeQuorum response. Without `at`, it prints each node's own state. */
 const quorum: RunCommand = ({ cluster }, { options }) => {
   const at = options.get('at');
   if (at === undefined) return cluster.cluster.nodeIds.map((nodeId) => describeQuorumState(cluster, nodeId));

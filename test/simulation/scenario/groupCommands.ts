@@ -1,7 +1,4 @@
-/**
- * Commands of scenarios about consumer groups: members that join together, beat and commit, and what a group
- * is.
- */
+/** Scenario commands for classic consumer groups: join, heartbeat, commit and describe. */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -18,7 +15,8 @@ const retryMs = 100;
 const maxAttempts = 600;
 
 /**
- * `join billing orders alice bob [session=30s]`: they join together; the first one deals out the partitions.
+ * `join billing orders alice bob [session=30s]` joins the members together and assigns the partitions
+ * round-robin.
  */
 const join: RunCommand = (scenario, { words, options }) => {
   const [group = '', topic = '', ...names] = words;
@@ -36,7 +34,7 @@ const join: RunCommand = (scenario, { words, options }) => {
       joinGroupApi,
       names.map((name) => ({ nodeId: coordinator, name, body: { ...body, memberId: getMemberId(name) } })),
     );
-  // The first answer is the id under which a member joins (KIP-394).
+  // The first response only provides the member ID for the actual join (KIP-394).
   const ids = new Map(
     sendJoins(() => '').map((result, index) => [names[index] ?? '', result?.memberId ?? '']),
   );
@@ -73,7 +71,7 @@ const join: RunCommand = (scenario, { words, options }) => {
   });
 };
 
-/** `heartbeat billing alice`: of the generation that she joined. */
+/** `heartbeat billing alice` sends a heartbeat with the generation that the member joined. */
 const heartbeat: RunCommand = (scenario, { words }) => {
   const [groupId = '', name = ''] = words;
   const { memberId, generation } = getMember(scenario, groupId, name);
@@ -84,7 +82,7 @@ const heartbeat: RunCommand = (scenario, { words }) => {
   ];
 };
 
-/** `commit billing alice orders-0 2` */
+/** `commit billing alice orders-0 2` commits an offset. */
 const commit: RunCommand = (scenario, { words }) => {
   const [groupId = '', name = '', partitionName, offset] = words;
   const { topic, partition } = parsePartition(partitionName);
@@ -100,7 +98,7 @@ const commit: RunCommand = (scenario, { words }) => {
   return [`${nodeId} responds: ${errorName(response?.topics[0]?.partitions[0]?.errorCode)}`];
 };
 
-/** `committed billing orders-0` */
+/** `committed billing orders-0` prints the committed offset. */
 const committed: RunCommand = (scenario, { words }) => {
   const [groupId = '', partitionName] = words;
   const { topic, partition } = parsePartition(partitionName);
@@ -116,7 +114,7 @@ const committed: RunCommand = (scenario, { words }) => {
   return [`${nodeId} responds: ${result.topics[0]?.partitions[0]?.committedOffset}`];
 };
 
-/** `group billing`: its state and members, as its coordinator describes it. */
+/** `group billing` prints the group's state and members from its coordinator. */
 const group: RunCommand = (scenario, { words }) => {
   const [groupId = ''] = words;
   const nodeId = findCoordinator(scenario, groupId);
@@ -136,7 +134,7 @@ export const groupCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['group', group],
 ]);
 
-/** Asks around until the group has a coordinator, as clients do. */
+/** Queries the running nodes until the group has a ready coordinator, as clients do. */
 export function findCoordinator({ cluster }: Scenario, groupId: string): number {
   for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
     const running = cluster.cluster.nodeIds.filter((nodeId) => cluster.cluster.broker(nodeId) !== undefined);
@@ -150,7 +148,9 @@ export function findCoordinator({ cluster }: Scenario, groupId: string): number 
   throw new Error(`${groupId} has no coordinator`);
 }
 
-/** A coordinator may be named before it has loaded the group's partition. */
+/**
+ * Returns true if the coordinator has loaded the group's partition. FindCoordinator can return it earlier.
+ */
 function isReady(cluster: Scenario['cluster'], nodeId: number, groupId: string): boolean {
   const result = cluster.request(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
   return result?.errorCode === errorCodes.NONE || result?.errorCode === errorCodes.GROUP_ID_NOT_FOUND;

@@ -1,6 +1,6 @@
 /**
- * Tells what changes in a cluster, in the order and at the time it changes: who is controller, which brokers
- * are fenced, leaders, epochs and in-sync replicas, truncations and high watermarks.
+ * Records the changes in a cluster with their times, for a transcript: controllers, fenced brokers, leaders,
+ * epochs, in-sync replicas, truncations and high watermarks.
  */
 import type {
   BrokerRegistration,
@@ -26,12 +26,12 @@ export class EventRecorder implements ReplicaObserver {
   }
 
   note(event: string): void {
-    // Tenths of seconds: a message more or less is not worth a change in every transcript.
+    // Round to tenths of a second, so that one extra message does not change every transcript.
     const seconds = (this.#now() - this.#since) / 1000;
     this.#events.push(`+${seconds.toFixed(1)} s  ${event}`);
   }
 
-  /** Everything since the last call; times count from there. */
+  /** Returns the events since the last call, and restarts the relative time. */
   drain(): readonly string[] {
     const events = this.#events;
     this.#events = [];
@@ -100,13 +100,15 @@ export class EventRecorder implements ReplicaObserver {
   }
 }
 
-/** Who leads; when nobody does, who led last (`lastKnownElr`), if that is remembered. */
+/**
+ * Formats the leader. For a leaderless partition, it shows the last known leader (`lastKnownElr`), if any.
+ */
 export function formatLeader({ leader, lastKnownElr: [last] }: PartitionRegistration): string {
   if (leader !== -1) return `leader ${leader}`;
   return last === undefined ? 'no leader' : `no leader, the last one was ${last}`;
 }
 
-/** Who is in sync, and who is not and may lead all the same (KIP-966). */
+/** Formats the ISR and the eligible leader replicas (KIP-966). */
 export function formatIsr({ isr, elr }: PartitionRegistration): string {
   return `ISR [${isr}]${elr.length > 0 ? `, eligible [${elr}]` : ''}`;
 }

@@ -1,4 +1,4 @@
-/** Commands of scenarios about records: produce, fetch, and what lies in each replica's log. */
+/** Scenario commands that produce records, fetch them and print each replica's log. */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -11,16 +11,15 @@ import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
 
 /**
- * `produce orders-0 acks=all [at=1] [timeout=30s] a b`: one batch, to the leader or to a node that takes
- * itself for it, until the answer is there. `sequence=0` makes it a batch of the scenario's one idempotent
- * producer.
+ * `produce orders-0 acks=all [at=1] [timeout=30s] a b` sends one batch to the leader, or to the node `at`,
+ * and waits for the response. With `sequence=0`, the batch comes from the scenario's idempotent producer.
  */
 function produce(scenario: Scenario, command: ScenarioCommand): readonly string[] {
   const { node, body, values } = buildProduceRequest(scenario, command);
   return [formatProduceResponse(node, values, scenario.cluster.request(node, produceApi, body))];
 }
 
-/** `send`, as `produce`: does not wait for the answer, which is told when it comes. */
+/** `send` is like `produce`, but does not wait. The response appears later as an event. */
 function send(scenario: Scenario, command: ScenarioCommand): readonly string[] {
   const { node, body, values } = buildProduceRequest(scenario, command);
   scenario.cluster.requestInBackground(node, produceApi, body, (result) =>
@@ -62,7 +61,10 @@ function formatProduceResponse(
   return `${node} responds: written at ${result.baseOffset}${values.length > 1 ? ` to ${last}` : ''}`;
 }
 
-/** `fetch orders-0 [from=0] [at=1] [epoch=0]`: what a consumer is given now, and how far it may read. */
+/**
+ * `fetch orders-0 [from=0] [at=1] [epoch=0]` prints the records and the high watermark that a consumer
+ * receives.
+ */
 function fetch(scenario: Scenario, { words, options }: ScenarioCommand): readonly string[] {
   const { cluster } = scenario;
   const { topic, partition } = parsePartition(words[0]);
@@ -95,9 +97,7 @@ function fetch(scenario: Scenario, { words, options }: ScenarioCommand): readonl
   return [`${node} returns ${text}, high watermark ${result.highWatermark}`];
 }
 
-/**
- * `log orders-0 [2]`: the records of each replica with their offsets, by the leader epoch that wrote them.
- */
+/** `log orders-0 [2]` prints each replica's records and offsets, grouped by leader epoch. */
 const log: RunCommand = ({ cluster }, { words }) => {
   const { topic, partition } = parsePartition(words[0]);
   const replicas = cluster.inspector.registration(topic, partition)?.replicas ?? [];

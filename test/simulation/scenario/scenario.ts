@@ -1,6 +1,6 @@
 /**
- * Runs the commands of one transcript against one cluster. What each command means is in the tables of
- * commands.
+ * Runs the commands of one transcript against one cluster. The commands are defined in the `*Commands.ts`
+ * files.
  */
 import { clusterCommands } from './clusterCommands.ts';
 import { groupCommands } from './groupCommands.ts';
@@ -16,7 +16,7 @@ import {
   writeTranscript,
 } from './transcript.ts';
 
-/** What a member of a group knows of itself. */
+/** The client-side state of a classic group member. */
 export interface ScenarioMember {
   readonly memberId: string;
   readonly generation: number;
@@ -24,17 +24,17 @@ export interface ScenarioMember {
 
 export interface Scenario {
   readonly cluster: ScenarioCluster;
-  /** By group and name. */
+  /** Classic group members, by group and name. */
   readonly members: Map<string, ScenarioMember>;
-  /** Of applications of Kafka Streams, by group and name. */
+  /** Kafka Streams threads, by group and name. */
   readonly threads: Map<string, ScenarioThread>;
-  /** Of members of share groups, by group and name. */
+  /** The sessions of share group members, by group and name. */
   readonly sessions: Map<string, ShareSession>;
-  /** Of the one idempotent producer, once there is one. */
+  /** The ID of the scenario's idempotent producer, which is created on first use. */
   producerId?: number | undefined;
 }
 
-/** @returns the answer, one line each; what happened meanwhile is told by the cluster */
+/** Runs a command and returns its output lines. The cluster records the events that occur in the meantime. */
 export type RunCommand = (scenario: Scenario, command: ScenarioCommand) => readonly string[];
 
 const commands: ReadonlyMap<string, RunCommand> = new Map([
@@ -46,7 +46,7 @@ const commands: ReadonlyMap<string, RunCommand> = new Map([
 ]);
 const maxSeeds = 100;
 
-/** The transcript again, as it is now. */
+/** Runs a transcript's commands and returns the transcript with their current output. */
 export function playTranscript(source: string): string {
   let scenario: Scenario | undefined;
   return writeTranscript(parseTranscript(source), (text) => {
@@ -64,8 +64,8 @@ export function playTranscript(source: string): string {
 }
 
 /**
- * `cluster 3 [controller=1] [syncs=20s] [config=value]`: the first seed that elects the controller that is
- * wanted. With `syncs`, power can be cut: disks sync that often.
+ * `cluster 3 [controller=1] [syncs=20s] [config=value]` starts a cluster with the first seed that elects the
+ * requested controller. `syncs` sets the disk sync interval and enables power cuts.
  */
 function startScenario({ words, options }: ScenarioCommand): Scenario {
   const nodes = Number(words[0]);

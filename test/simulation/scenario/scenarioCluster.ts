@@ -1,6 +1,6 @@
 /**
- * The cluster of a scenario in simulated time: a network in which every message takes one millisecond,
- * Kafka's own timeouts, and a client that asks any node. Everything that changes is noted as it happens.
+ * The cluster of a scenario, in simulated time. Every message takes one millisecond, the timeouts are Kafka's
+ * defaults, and a client can send requests to any node. All changes are recorded as events.
  */
 import { Cluster } from '../../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
@@ -20,7 +20,7 @@ import { SimulatedNetwork } from '../simulatedNetwork.ts';
 import { EventRecorder } from './narrator.ts';
 
 const startMs = 1_700_000_000_000;
-/** Longer than any scenario has to wait for one thing. */
+/** Longer than any single wait in a scenario. */
 const waitTimeoutMs = 120_000;
 const noEvents = { elected: () => {}, controller: () => {}, committed: () => {}, truncated: () => {} };
 const fixedRandom = (): number => 0.999;
@@ -30,11 +30,10 @@ export interface ScenarioClusterOptions {
   readonly configs: Readonly<Record<string, string>>;
   readonly seed: number;
   /**
-   * Where committed records may be lost on purpose, as by an unclean election, checkers that forbid it stay
-   * out.
+   * Disables the checkers that forbid losing committed records, for scenarios such as an unclean election.
    */
   readonly unclean: boolean;
-  /** How often disks sync what was written, where some of it is to be lost; else nobody loses anything. */
+  /** The disk sync interval for scenarios with power cuts. If undefined, disks never lose data. */
   readonly syncIntervalMs: number | undefined;
 }
 
@@ -78,7 +77,7 @@ export class ScenarioCluster {
     for (const nodeId of this.cluster.nodeIds) this.cluster.startNode(nodeId);
   }
 
-  /** Milliseconds since the cluster began. */
+  /** The milliseconds since the cluster started. */
   get now(): number {
     return this.#timers.now - startMs;
   }
@@ -87,13 +86,13 @@ export class ScenarioCluster {
     return this.cluster.nodeIds.find((nodeId) => this.cluster.broker(nodeId)?.controller !== undefined);
   }
 
-  /** A running node's replica. */
+  /** Returns a node's replica, or undefined if the node is down. */
   replica(nodeId: number, topic: string, partition: number): Partition | undefined {
     const id = this.inspector.image?.topicsByName.get(topic)?.id ?? '';
     return this.cluster.broker(nodeId)?.replicas.find(id, partition);
   }
 
-  /** What happened since the last call, one event a line, after how long. */
+  /** Returns the events since the last call, one per line, with relative times. */
   takeEvents(): readonly string[] {
     return this.#recorder.drain();
   }
@@ -105,18 +104,22 @@ export class ScenarioCluster {
   leap(ms: number): void {
     this.cluster.leap(ms);
     this.#timers.skip(ms);
-    // What a leap has begun, nodes end among themselves.
+    // Let the nodes finish the work that the leap triggered.
     this.advance(1_000);
   }
 
-  /** @throws when it does not come true */
+  /**
+   * Runs the cluster until `done` returns true.
+   * @throws If that takes longer than `waitTimeoutMs`.
+   */
   waitFor(description: string, done: () => boolean): void {
     this.#runUntil(this.#timers.now + waitTimeoutMs, done);
     if (!done()) throw new Error(`${description}: not within ${waitTimeoutMs / 1000} s`);
   }
 
   /**
-   * Asks a node as a client does, and lets time pass until it answers. Undefined when the connection is lost.
+   * Sends a request and runs the cluster until the response arrives. Returns undefined if the connection is
+   * lost.
    */
   request<A extends Api>(
     nodeId: number,
@@ -128,7 +131,7 @@ export class ScenarioCluster {
     return response;
   }
 
-  /** Asks and goes on; the answer is told among the events. */
+  /** Sends a request without waiting. The response is recorded as an event. */
   requestInBackground<A extends Api>(
     nodeId: number,
     api: A,
@@ -140,7 +143,7 @@ export class ScenarioCluster {
     );
   }
 
-  /** Asks several at once, each on a connection of its own, and waits for all of them. */
+  /** Sends requests concurrently and waits for all responses. Each named request has its own connection. */
   requestAll<A extends Api>(
     api: A,
     requests: readonly {
@@ -167,13 +170,16 @@ export class ScenarioCluster {
     this.clients.disconnectNode(nodeId);
   }
 
-  /** Every node stops at once, and leaves its disk in order. */
+  /** Stops all nodes at once, with a clean shutdown of their disks. */
   quit(): void {
     this.cluster.close();
     for (const nodeId of this.cluster.nodeIds) this.clients.disconnectNode(nodeId);
   }
 
-  /** Nothing of what the node has not synced is left. @throws in a cluster whose disks lose nothing */
+  /**
+   * Kills a node and discards all its unsynced data.
+   * @throws If the cluster has no sync interval.
+   */
   cutPower(nodeId: number): void {
     if (this.#disks === undefined)
       throw new Error('cut-power needs a sync interval, such as: cluster 3 syncs=20s');
@@ -182,7 +188,7 @@ export class ScenarioCluster {
     this.#disks.cutPower(nodeId);
   }
 
-  /** The other nodes and this one no longer hear each other; clients still reach it. */
+  /** Disconnects a node from the other nodes. Clients can still reach it. */
   isolate(nodeId: number): void {
     this.network.partition(this.cluster.nodeIds, [nodeId]);
   }

@@ -1,6 +1,4 @@
-/**
- * Commands of scenarios about share groups: members take records of a partition, and say what became of them.
- */
+/** Scenario commands for share groups, whose members acquire and acknowledge records. */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../../src/protocol/messages/describeShareGroupOffsets.ts';
 import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
@@ -10,7 +8,7 @@ import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parsePartition } from './transcript.ts';
 
-/** What a member of a share group knows of the broker that it fetches from. */
+/** The client-side state of a share session. */
 export interface ShareSession {
   readonly nodeId: number;
   epoch: number;
@@ -19,7 +17,7 @@ export interface ShareSession {
 const maxWaitMs = 1_000;
 const acknowledgeTypeCodes = { accept: 1, release: 2, reject: 3 } as const;
 
-/** `share billing orders alice bob`: they join one after the other. */
+/** `share billing orders alice bob` joins the members one after the other. */
 const share: RunCommand = (scenario, { words: [groupId = '', topic = '', ...names] }) =>
   names.map((name) => {
     const body = { groupId, memberId: name, memberEpoch: 0, subscribedTopicNames: [topic] };
@@ -33,7 +31,8 @@ const share: RunCommand = (scenario, { words: [groupId = '', topic = '', ...name
   });
 
 /**
- * `take billing alice orders-0 [2]`: so many records at most, in whole batches; or nothing within a second.
+ * `take billing alice orders-0 [2]` acquires up to that many records, in whole batches. It waits up to one
+ * second.
  */
 const take: RunCommand = (
   scenario,
@@ -69,7 +68,10 @@ const take: RunCommand = (
   );
 };
 
-/** `say billing alice orders-0 accept 0 2`: what became of the records 0 to 2. */
+/**
+ * `say billing alice orders-0 accept 0 2` acknowledges the records 0 to 2 with `accept`, `release` or
+ * `reject`.
+ */
 const say: RunCommand = (
   scenario,
   { words: [groupId = '', name = '', partitionName, typeName = '', first, last] },
@@ -87,7 +89,7 @@ const say: RunCommand = (
   return [`${session.nodeId} responds: ${errorName(error)}`];
 };
 
-/** `left billing orders-0`: how many records the group has before it. */
+/** `left billing orders-0` prints the group's lag. */
 const left: RunCommand = (scenario, { words: [groupId = '', partitionName] }) => {
   const { topic: topicName, partition } = parsePartition(partitionName);
   const request = { groups: [{ groupId, topics: [{ topicName, partitions: [partition] }] }] };
@@ -109,7 +111,7 @@ export const shareCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['left', left],
 ]);
 
-/** Another leader knows nothing of the session with the one before. */
+/** Returns the member's session, and opens a new one if the leader has changed. */
 function getSession(
   { cluster, sessions }: Scenario,
   groupId: string,

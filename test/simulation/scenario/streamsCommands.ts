@@ -1,7 +1,4 @@
-/**
- * Commands of scenarios about applications of Kafka Streams, each of which counts words: threads that start,
- * beat and stop.
- */
+/** Scenario commands for the threads of a Kafka Streams application that counts words. */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsGroupDescribe.ts';
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
@@ -12,7 +9,7 @@ import type { RunCommand, Scenario } from './scenario.ts';
 type HeartbeatRequest = Encodable<(typeof streamsGroupHeartbeatApi)['request']>;
 type HeartbeatResponse = Decoded<(typeof streamsGroupHeartbeatApi)['response']>;
 
-/** What a thread knows of itself. */
+/** The client-side state of a stream thread. */
 export interface ScenarioThread {
   readonly epoch: number;
   readonly tasks: Pick<HeartbeatResponse, 'activeTasks' | 'standbyTasks' | 'warmupTasks'>;
@@ -21,8 +18,8 @@ export interface ScenarioThread {
 const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 
 /**
- * `thread counting words alice`: it joins the application `counting`, which reads `words`; alone in its
- * process.
+ * `thread counting words alice` joins a thread, in its own process, to the application `counting`, which
+ * reads `words`.
  */
 const thread: RunCommand = (scenario, { words }) => {
   const [groupId = '', source = '', name = ''] = words;
@@ -32,15 +29,17 @@ const thread: RunCommand = (scenario, { words }) => {
   return heartbeat(scenario, groupId, name, joining);
 };
 
-/** `beat counting alice`: she returns what she was told to, and hears what is hers. */
+/**
+ * `beat counting alice` sends a heartbeat, which confirms revoked tasks and receives the current assignment.
+ */
 const beat: RunCommand = (scenario, { words: [groupId = '', name = ''] }) =>
   heartbeat(scenario, groupId, name, {});
 
-/** `leave counting alice` */
+/** `leave counting alice` leaves the group. */
 const leave: RunCommand = (scenario, { words: [groupId = '', name = ''] }) =>
   heartbeat(scenario, groupId, name, { memberEpoch: -1 });
 
-/** `application counting`: its state and members, as its coordinator describes it. */
+/** `application counting` prints the group's state and members from its coordinator. */
 const application: RunCommand = (scenario, { words: [groupId = ''] }) => {
   const nodeId = findCoordinator(scenario, groupId);
   const request = { groupIds: [groupId], includeAuthorizedOperations: false };

@@ -1,6 +1,6 @@
 /**
- * The files of golden transcripts: comments, commands, and under each command, indented, what happened. It
- * knows the shape of a transcript, not what commands do.
+ * Parses and writes golden transcripts, which consist of comments, commands and each command's indented
+ * output. It does not interpret the commands.
  */
 
 export type TranscriptLine =
@@ -9,7 +9,7 @@ export type TranscriptLine =
 
 const indent = '    ';
 
-/** Comments, blank lines and commands; what stood under the commands is left out. */
+/** Returns the comments, blank lines and commands, without the recorded output. */
 export function parseTranscript(source: string): readonly TranscriptLine[] {
   return source
     .split('\n')
@@ -17,7 +17,10 @@ export function parseTranscript(source: string): readonly TranscriptLine[] {
     .map((text) => ({ kind: text.trim() === '' || text.startsWith('#') ? 'text' : 'command', text }));
 }
 
-/** The transcript with what each command now answers. @param run gives the lines under a command */
+/**
+ * Returns the transcript with each command's current output.
+ * @param run Runs a command and returns its output lines.
+ */
 export function writeTranscript(
   lines: readonly TranscriptLine[],
   run: (command: string) => readonly string[],
@@ -29,7 +32,7 @@ export function writeTranscript(
     .join('\n');
 }
 
-/** A command's words, and its `name=value` options. */
+/** A parsed command with its arguments and `name=value` options. */
 export interface ScenarioCommand {
   readonly verb: string;
   readonly words: readonly string[];
@@ -47,14 +50,14 @@ function splitOption(word: string): [string, string] {
   return [word.slice(0, separator), word.slice(separator + 1)];
 }
 
-/** `500ms`, `2s`; in milliseconds. */
+/** Parses a duration such as `500ms` or `2s` into milliseconds. */
 export function parseDuration(text: string): number {
   const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s|h|d)$/.exec(text) ?? [];
   if (number === undefined) throw new Error(`"${text}" is not a duration: 500ms, 2s, 1h, 7d`);
   return Number(number) * { ms: 1, s: 1_000, h: 3_600_000, d: 86_400_000 }[unit as 'ms' | 's' | 'h' | 'd'];
 }
 
-/** `orders-0` is partition 0 of `orders`. */
+/** Parses a name such as `orders-0` into topic and partition. */
 export function parsePartition(text: string | undefined): {
   readonly topic: string;
   readonly partition: number;
