@@ -5,8 +5,8 @@
  */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
-import { faultProfileCount, selectFaultProfile } from './climates.ts';
 import type { SimulationResult } from './clusterSimulator.ts';
+import { faultProfileCount, selectFaultProfile } from './faultProfiles.ts';
 import {
   firstExtraSeed,
   type History,

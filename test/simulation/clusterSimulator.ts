@@ -24,10 +24,10 @@ import { TransactionLedger } from './checkers/transactionLedger.ts';
 import type { ClientHost } from './clients/clientHost.ts';
 import { ClientNetwork } from './clients/clientNetwork.ts';
 import { Workload, type WorkloadExtras } from './clients/workload.ts';
-import { type FaultProfile, selectFaultProfile, selectMilderFaultProfile } from './climates.ts';
-import { FaultInjector } from './faults.ts';
-import { serializingCarrier } from './overWire.ts';
+import { FaultInjector } from './faultInjector.ts';
+import { type FaultProfile, selectFaultProfile, selectMilderFaultProfile } from './faultProfiles.ts';
 import { seededRandom } from './seededRandom.ts';
+import { serializingCarrier } from './serializingCarrier.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
 import { SimulatedNetwork } from './simulatedNetwork.ts';
 

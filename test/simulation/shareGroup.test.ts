@@ -3,7 +3,7 @@
  * two members at once, or redelivered after it was accepted.
  */
 import assert from 'node:assert/strict';
-import { itSatisfiesInvariants } from './keptPromises.ts';
+import { itSatisfiesInvariants } from './invariantTests.ts';
 
 describe('share group simulation', function () {
   this.timeout(300_000);

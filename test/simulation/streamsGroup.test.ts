@@ -3,7 +3,7 @@
  * have one owner, and every record must be processed.
  */
 import assert from 'node:assert/strict';
-import { itSatisfiesInvariants } from './keptPromises.ts';
+import { itSatisfiesInvariants } from './invariantTests.ts';
 
 describe('streams group simulation', function () {
   this.timeout(300_000);

@@ -4,7 +4,7 @@
  * message.
  */
 import assert from 'node:assert/strict';
-import { itSatisfiesInvariants } from './keptPromises.ts';
+import { itSatisfiesInvariants } from './invariantTests.ts';
 
 describe('transaction simulation', function () {
   this.timeout(300_000);

@@ -6,7 +6,7 @@
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { TransactionChecker } from '../checkers/transactionChecker.ts';
-import type { FaultProfile } from '../climates.ts';
+import type { FaultProfile } from '../faultProfiles.ts';
 import type { Admin, NewTopic } from './admin.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';
 import { ConsumerGroup, type GroupProtocol } from './consumerGroup.ts';

@@ -5,7 +5,7 @@
  */
 import type { ClusterInspector } from '../checkers/clusterInspector.ts';
 import { check } from '../checkers/safetyViolation.ts';
-import type { FaultProfile } from '../climates.ts';
+import type { FaultProfile } from '../faultProfiles.ts';
 import { Admin, type NewTopic } from './admin.ts';
 import { ClassicMember } from './classicMember.ts';
 import { type ClientHost, randomInt, schedule } from './clientHost.ts';

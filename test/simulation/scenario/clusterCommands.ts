@@ -2,7 +2,7 @@
 import { errorByCode } from '../../../src/protocol/errors.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
 import { describeQuorumApi } from '../../../src/protocol/messages/describeQuorum.ts';
-import { formatIsr, formatLeader } from './narrator.ts';
+import { formatIsr, formatLeader } from './eventRecorder.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
 

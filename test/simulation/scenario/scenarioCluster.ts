@@ -13,11 +13,11 @@ import { ReplicaChecker } from '../checkers/replicaChecker.ts';
 import { ReplicaWatcher } from '../checkers/replicaWatcher.ts';
 import { ClientNetwork } from '../clients/clientNetwork.ts';
 import { WireClient } from '../clients/wireClient.ts';
-import { serializingCarrier } from '../overWire.ts';
 import { seededRandom } from '../seededRandom.ts';
+import { serializingCarrier } from '../serializingCarrier.ts';
 import { SimulatedDisks } from '../simulatedDisks.ts';
 import { SimulatedNetwork } from '../simulatedNetwork.ts';
-import { EventRecorder } from './narrator.ts';
+import { EventRecorder } from './eventRecorder.ts';
 
 const startMs = 1_700_000_000_000;
 /** Longer than any single wait in a scenario. */

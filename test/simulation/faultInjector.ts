@@ -8,8 +8,8 @@ import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts
 import type { Timers } from '../../src/broker/timers.ts';
 import type { PowerCutTracker } from './checkers/powerCutTracker.ts';
 import type { ClientNetwork } from './clients/clientNetwork.ts';
-import type { FaultProfile } from './climates.ts';
 import { chooseSparedCopies, damageFiles } from './diskDamage.ts';
+import type { FaultProfile } from './faultProfiles.ts';
 import type { SimulatedDisks } from './simulatedDisks.ts';
 import type { SimulatedNetwork } from './simulatedNetwork.ts';
 
