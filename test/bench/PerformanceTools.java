@@ -5,8 +5,8 @@ import org.apache.kafka.tools.ConsumerPerformance;
 import org.apache.kafka.tools.ProducerPerformance;
 
 /**
- * Kafka's own performance tools in one process that stays: the second cluster to be measured would otherwise meet a client as
- * cold as the first. A line is `produce` or `consume` with the tool's arguments; what the tool prints ends with `done`.
+ * Runs Kafka's performance tools in one long-lived JVM, so that every measurement uses a warmed-up client. Each input line
+ * is `produce` or `consume` with the tool's arguments. The output of each run ends with the line `done`.
  */
 class PerformanceTools {
     public static void main(String[] none) throws Exception {

@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.Readable;
 
 /**
- * Reads lines of "message version hex", lets Kafka's generated class of the message read the bytes and write them
- * again, and prints what it wrote, or what it complained of.
+ * Reads lines of "message version hex", decodes and re-encodes the bytes with Kafka's generated class for the message, and
+ * prints the result or the error.
  */
 public class Reencode {
     private static final String[] PLACES = {

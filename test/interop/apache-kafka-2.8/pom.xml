@@ -15,7 +15,7 @@
       <artifactId>kafka_2.13</artifactId>
       <version>2.8.2</version>
     </dependency>
-    <!-- slf4j's binding, so that a broker that does not start says why. -->
+    <!-- slf4j's binding, so that a broker that fails to start logs the reason. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-reload4j</artifactId>

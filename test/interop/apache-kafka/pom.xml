@@ -19,7 +19,7 @@
       <artifactId>kafka_2.13</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- slf4j's binding, so that a broker that does not start says why. -->
+    <!-- slf4j's binding, so that a broker that fails to start logs the reason. -->
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j-impl</artifactId>

@@ -5,7 +5,7 @@ import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
-/** For each line of a file, a reader's and a writer's schema with a tab between them: what Apache Avro finds incompatible, and where. */
+/** Reads lines with a reader schema, a tab and a writer schema. Prints the incompatibilities that Apache Avro finds. */
 public class AvroCompatibility {
   public static void main(String[] args) throws Exception {
     for (String line : Files.readAllLines(Path.of(args[0]))) {

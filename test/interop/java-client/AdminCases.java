@@ -53,15 +53,15 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * What the methods of `Admin` are called with: things that are there, and things that are not. Arguments are made when a call needs them, so that
- * each call changes something of its own, and classes that an old client lacks are never looked for.
+ * The arguments for each method of `Admin`, with both existing and missing resources. Arguments are created lazily, so
+ * that each call changes its own resources, and classes that an old client lacks are never loaded.
  */
 class AdminCases {
     interface Arguments {
         Object[] make() throws Exception;
     }
 
-    /** `call` is a method's name and its types without options; `about` tells cases of one method apart. */
+    /** `call` is a method's name and parameter types, without options. `about` distinguishes the cases of one method. */
     record Case(String call, String about, Arguments arguments) {}
 
     private static final int TOPICS = 16;
@@ -257,7 +257,7 @@ class AdminCases {
         add("removeRaftVoter(int, Uuid)", MISSING, () -> with(99, Uuid.randomUuid()));
     }
 
-    /** What the client does without a broker, but for its instance id. */
+    /** Methods that need no broker, except the one for the client instance ID. */
     private void client() {
         var properties = new Properties();
         properties.putAll(settings);
@@ -287,7 +287,7 @@ class AdminCases {
     private void createFixtures() throws Exception {
         var fixtures = IntStream.range(0, TOPICS).mapToObj(number -> new NewTopic(topicName(number), 1, (short) 3)).toList();
         admin.createTopics(fixtures).all().get();
-        // A broker that has a topic's log has heard of the topic: until then its answers depend on who is asked.
+        // A broker that has the topic's log also has its metadata. Until then, responses differ between brokers.
         Collection<Integer> brokers = List.of(1, 2, 3);
         for (int asked = 0, logs = 0; logs < brokers.size() * TOPICS; asked++) {
             if (asked == 300) throw new IllegalStateException("only " + logs + " logs of new topics");
@@ -304,12 +304,12 @@ class AdminCases {
         }
     }
 
-    /** Of a fixture; -1 for what all their names begin with. */
+    /** Returns the name of a fixture, or the common prefix of all names for -1. */
     private String topicName(int number) {
         return prefix + ".topic." + (number < 0 ? "" : number);
     }
 
-    /** The topic that calls only look at. */
+    /** Returns the topic for read-only calls. */
     private String shared() {
         return topicName(0);
     }
@@ -322,13 +322,13 @@ class AdminCases {
         return new TopicPartitionReplica(shared(), 0, 1);
     }
 
-    /** Another topic each time. */
+    /** Returns an unused fixture topic on each call. */
     private String topic() {
         if (++topics == TOPICS) throw new IllegalStateException("more topics are needed");
         return topicName(topics);
     }
 
-    /** Of nothing that exists. */
+    /** Returns the name of a resource that does not exist. */
     private String name() {
         return prefix + ".name." + ++names;
     }
@@ -343,7 +343,7 @@ class AdminCases {
         return group;
     }
 
-    /** The member is left alone, and goes on to say that it lives. */
+    /** The member stays open and keeps sending heartbeats. */
     private String groupWithMember() throws Exception {
         String group = name();
         var consumer = new KafkaConsumer<>(settings(Map.of("group.id", group)), new StringDeserializer(), new StringDeserializer());
@@ -365,7 +365,7 @@ class AdminCases {
         return all;
     }
 
-    /** Its producer is left alone. */
+    /** The producer stays open. */
     private String openTransaction(String topic) throws Exception {
         String id = name();
         var producer = new KafkaProducer<>(settings(Map.of("transactional.id", id)), new StringSerializer(), new StringSerializer());
@@ -386,7 +386,7 @@ class AdminCases {
         return new ClientQuotaAlteration(entity, List.of(new ClientQuotaAlteration.Op(key, 1e9)));
     }
 
-    /** Its constructor has changed. */
+    /** The constructor differs between client versions. */
     private static Object upgradeTo(int version) throws Exception {
         var constructor = FeatureUpdate.class.getConstructors()[0];
         var kind = constructor.getParameterTypes()[1];

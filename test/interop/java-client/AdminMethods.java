@@ -14,8 +14,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
- * Calls every public method of `Admin`, whatever version of the client stands on the class path, and prints its version and how each call ended: `ok`, or the
- * class of its error. A method that `AdminCases` has no arguments for is printed as `uncalled`. Arguments: bootstrap servers, a prefix of names.
+ * Calls every public method of the `Admin` client on the class path. Prints the client version and the result of each
+ * call: `ok`, or the exception class. A method without arguments in `AdminCases` is printed as `uncalled`. Arguments:
+ * bootstrap servers, name prefix.
  */
 public class AdminMethods {
     private static final Pattern UNSERVED = Pattern.compile("does not support ([A-Z_]+)$");
@@ -36,11 +37,11 @@ public class AdminMethods {
             }
         }
         for (var method : uncalled) System.out.println(signature(method) + ": uncalled");
-        // Producers that were left with an open transaction keep their threads.
+        // Producers with an open transaction still have running threads.
         System.exit(0);
     }
 
-    /** With and without options. */
+    /** Covers the overloads with and without options. */
     private static List<Method> methodsFor(AdminCases.Case one) {
         return Arrays.stream(Admin.class.getMethods())
             .filter(method -> signature(method).replaceFirst("(, )?\\w+Options\\)", ")").equals(one.call()))
@@ -68,7 +69,7 @@ public class AdminMethods {
         return errors.isEmpty() ? "ok" : String.join("+", errors);
     }
 
-    /** Waits for all that a result offers. */
+    /** Waits for every future of a result. */
     private static void collectErrors(Object value, Collection<String> errors) throws Exception {
         if (value instanceof Throwable error) errors.add(nameOf(error));
         else if (value instanceof Admin another) another.close();
@@ -88,7 +89,7 @@ public class AdminMethods {
         }
     }
 
-    /** With the API in brackets, where the broker does not advertise it. */
+    /** Adds the API name if the broker does not advertise the API. */
     private static String nameOf(Throwable error) {
         if ((error instanceof ExecutionException || error instanceof InvocationTargetException) && error.getCause() != null) return nameOf(error.getCause());
         var unserved = UNSERVED.matcher(String.valueOf(error.getMessage()));

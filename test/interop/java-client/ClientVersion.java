@@ -2,7 +2,7 @@ import java.io.IOException;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Which release of the client stands on the class path. */
+/** The version of the client on the class path. */
 class ClientVersion {
     static String read() throws IOException {
         var properties = new Properties();

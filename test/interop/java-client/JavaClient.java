@@ -31,8 +31,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The Java client 4.4 with its defaults: idempotent, acks=all. Prints what it saw, one `name=value` per line;
- * what that should be is decided by the test. Arguments: action, bootstrap servers, topic, and more.
+ * Runs the Java client 4.4 with its defaults: idempotence and acks=all. Prints its results as `name=value` lines, which
+ * the test checks. Arguments: action, bootstrap servers, topic, and the arguments of the action.
  */
 public class JavaClient {
     public static void main(String[] arguments) throws Exception {
@@ -57,7 +57,7 @@ public class JavaClient {
         }
     }
 
-    /** A member of a share group, which reads topics from their beginning. */
+    /** Creates a share group member that reads from the earliest offset. */
     static KafkaShareConsumer<String, String> shareConsumer(String bootstrap, String topic, String group, String mode)
             throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
@@ -72,7 +72,7 @@ public class JavaClient {
         return consumer;
     }
 
-    /** Reads until it has seen `count` records, and says of each what `word` tells. */
+    /** Reads `count` records, and acknowledges each with the type that `word` returns. */
     static List<ConsumerRecord<String, String>> take(
             KafkaShareConsumer<String, String> consumer, int count, java.util.function.Function<Long, AcknowledgeType> word) {
         var taken = new ArrayList<ConsumerRecord<String, String>>();
@@ -87,7 +87,7 @@ public class JavaClient {
         return taken;
     }
 
-    /** Accepts the first half of ten records, and dies with the others in its hands. */
+    /** Accepts the first five of ten records, and exits without acknowledging the others. */
     static void shareHalf(String bootstrap, String topic, String group) throws Exception {
         var consumer = shareConsumer(bootstrap, topic, group, "explicit");
         var records = new ArrayList<ConsumerRecord<String, String>>();
@@ -99,7 +99,7 @@ public class JavaClient {
         Runtime.getRuntime().halt(0);
     }
 
-    /** What the one before had, with how often it was delivered; then what an administrator sees and moves. */
+    /** Prints the records that the previous member left, with their delivery counts. Then describes and resets offsets. */
     static void share(String bootstrap, String topic, String group) throws Exception {
         try (var consumer = shareConsumer(bootstrap, topic, group, "explicit")) {
             var seen = take(consumer, 5, offset -> offset == 9 ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
@@ -110,7 +110,7 @@ public class JavaClient {
                 System.out.println("described=" + described.groupState() + " " + described.members().size());
             }
         }
-        // The one before counts as a member until its session is over: another group is moved and deleted.
+        // The previous member stays in the group until its session expires, so another group is reset and deleted.
         String moved = group + ".moved";
         try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             var partition = new TopicPartition(topic, 0);
@@ -128,7 +128,7 @@ public class JavaClient {
         }
     }
 
-    /** `count` records with keys 0 to 9 in turn and a header; prints how many went to each partition and the last offsets. */
+    /** Produces `count` records with a header, cycling through ten keys. Prints the sum of the end offsets. */
     static void produce(String bootstrap, String topic, String codec, int count) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "compression.type", codec, "linger.ms", 5);
         var last = new TreeMap<Integer, Long>();
@@ -144,7 +144,7 @@ public class JavaClient {
         System.out.println("ends=" + last.values().stream().mapToLong(offset -> offset + 1).sum());
     }
 
-    /** Commits, aborts, and is fenced; prints what committed readers see, the group's offset, and how the fenced one fails. */
+    /** Commits, aborts, and is fenced. Prints the committed records, the group's offset and the fencing error. */
     static void transactions(String bootstrap, String topic, String group) throws Exception {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "transactional.id", topic);
         var partition = new TopicPartition(topic, 0);
@@ -160,7 +160,7 @@ public class JavaClient {
                 if (number % 3 == 0) producer.abortTransaction();
                 else producer.commitTransaction();
             }
-            // The end is decided before it is written to every partition.
+            // The outcome is decided before the markers are written to every partition.
             String state = "PrepareAbort";
             for (int asked = 0; asked < 100 && state.equals("PrepareAbort"); asked++) {
                 if (asked > 0) Thread.sleep(100);
@@ -194,7 +194,7 @@ public class JavaClient {
         }
     }
 
-    /** Reads `count` records as a member of a group and commits; prints their number and whether each key came in order. */
+    /** Consumes and commits `count` records in a group. Prints the count, and whether each key was in order. */
     static void consume(String bootstrap, String topic, String group, int count, String instance) throws Exception {
         var settings = new TreeMap<String, Object>(Map.of(
             "bootstrap.servers", bootstrap, "group.id", group, "auto.offset.reset", "earliest",
@@ -227,8 +227,8 @@ public class JavaClient {
     }
 
     /**
-     * A member of some protocol and then one of the new protocol read `count` records; prints how they shared the topic, and what the
-     * second has when the first is gone.
+     * Reads `count` records with a member of the given protocol and then a member of the consumer protocol. Prints their
+     * assignments, and the assignment of the second after the first has left.
      */
     static void consumerGroup(String bootstrap, String topic, String group, int count, String protocol) throws Exception {
         Map<String, Object> settings = Map.of(
@@ -298,7 +298,7 @@ public class JavaClient {
         }
     }
 
-    /** Of a group that has consumed the topic and left. */
+    /** Administers a group that has consumed the topic and is now empty. */
     static void groups(String bootstrap, String topic, String group) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             var listed = admin.listGroups().all().get().stream().filter(one -> one.groupId().equals(group)).findFirst().orElseThrow();

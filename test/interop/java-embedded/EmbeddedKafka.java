@@ -1,6 +1,6 @@
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
-/** Spring's embedded Kafka with one broker, until the end of standard input. */
+/** Runs Spring's embedded Kafka with one broker until standard input ends. */
 public class EmbeddedKafka {
   public static void main(String[] args) throws Exception {
     var kafka = new EmbeddedKafkaKraftBroker(1, 1);

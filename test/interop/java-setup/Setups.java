@@ -1,4 +1,4 @@
-/** Connects with each file that it is given, a client.properties or an application.yml, and prints the topics that it sees. */
+/** Connects with each given client.properties or application.yml file, and prints the topics. */
 import java.io.FileInputStream;
 import java.io.InputStream;
 import java.util.Map;

@@ -26,8 +26,9 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Two small applications of Spring Boot, which read the same orders until they have seen all. They print what they saw, one `name=value` per line;
- * the test judges. Arguments: `--orders.topic`, `--orders.count`, `--orders.group`, `--orders.copies`, and settings of Spring.
+ * Two small Spring Boot applications that consume the same orders. They print their results as `name=value` lines, which
+ * the test checks. Arguments: `--orders.topic`, `--orders.count`, `--orders.group`, `--orders.copies`, and Spring
+ * properties.
  */
 public class Application {
     public static void main(String[] arguments) throws Exception {
@@ -46,7 +47,7 @@ public class Application {
         void print(ApplicationContext context) throws InterruptedException;
     }
 
-    /** A listener on several threads; what it cannot take is tried again from topics of its own, and ends among the dead letters. */
+    /** A concurrent listener. Failed records go through retry topics and end in a dead-letter topic. */
     @SpringBootConfiguration
     @EnableAutoConfiguration
     static class Listening implements Progress {
@@ -71,7 +72,7 @@ public class Application {
             buried.countDown();
         }
 
-        /** For the pauses before another attempt. */
+        /** Schedules the backoff between attempts. */
         @Bean
         static TaskScheduler scheduler() {
             return new ThreadPoolTaskScheduler();
@@ -88,12 +89,12 @@ public class Application {
         }
     }
 
-    /** How many consumers of a listener have partitions. */
+    /** Returns the number of a listener's consumers that have partitions. */
     private static int membersOf(MessageListenerContainer listener) {
         return (int) listener.getAssignmentsByClientId().values().stream().filter(partitions -> !partitions.isEmpty()).count();
     }
 
-    /** Copies each order in a transaction of its KafkaTransactionManager, some of them at the second attempt. */
+    /** Copies each order in a KafkaTransactionManager transaction. Some succeed only on the second attempt. */
     @SpringBootConfiguration
     @EnableAutoConfiguration
     static class Copying implements Progress {
@@ -122,7 +123,7 @@ public class Application {
         }
     }
 
-    /** Until there are as many, or for two minutes; gives how many there are. */
+    /** Waits up to two minutes for the expected count, and returns the actual count. */
     private static int waitFor(IntSupplier seen, int count) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(120).toNanos();
         while (seen.getAsInt() < count && System.nanoTime() < deadline) Thread.sleep(50);

@@ -12,10 +12,10 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 
 /**
- * One instance of an application that counts words: it sends each to the partition of its own, keeps the counts in a store, and writes
- * every new count. It prints what it works on, and who has a word that it is asked for; without input it ends.
+ * One instance of a word count application. It repartitions by word, keeps the counts in a state store, and writes every
+ * new count. It prints its tasks, and the owner of each word on standard input. It exits when the input ends.
  *
- * <p>Arguments: input topic, output topic, host:port to be known by, then configs as name=value.
+ * <p>Arguments: input topic, output topic, advertised host:port, then configs as name=value.
  */
 public final class WordCount {
   private static String told = "";
@@ -60,7 +60,7 @@ public final class WordCount {
     }
   }
 
-  /** State, and how many tasks are active and how many are copies, whenever that has changed. */
+  /** Prints the state and the numbers of active and standby tasks whenever they change. */
   private static void tell(KafkaStreams streams) {
     var threads = streams.metadataForLocalThreads();
     var active = threads.stream().mapToInt(thread -> thread.activeTasks().size()).sum();

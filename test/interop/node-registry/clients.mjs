@@ -1,5 +1,5 @@
 /**
- * The two registry clients of JavaScript, for registryClients.test.ts, which describes the lines in and out.
+ * Runs the two JavaScript registry clients. registryClients.test.ts describes the input and output.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-"""aiokafka, a client for asyncio. Prints what it saw, one name=value per line; the test judges.
+"""aiokafka, a client for asyncio. Prints its results as name=value lines, which the test checks.
 
 Arguments: action, bootstrap servers, topic, and more.
 """
@@ -41,7 +41,7 @@ def member(bootstrap, topic, group):
 
 
 async def chunks(consumer, count):
-    """What comes until there are as many, or time is over."""
+    """Reads records until the count is reached or the time is up."""
     read, deadline = 0, time.time() + 90
     while read < int(count) and time.time() < deadline:
         messages = [one for some in (await consumer.getmany(timeout_ms=500, max_records=100)).values() for one in some]
@@ -65,7 +65,7 @@ async def consume(bootstrap, topic, group, count, _):
 
 
 async def transform(bootstrap, source, target, group, count):
-    """Each chunk in a transaction, every second one aborted at first; then another producer takes over."""
+    """Copies each chunk in a transaction, and aborts every second one first. Then another producer fences it."""
     settings = {"bootstrap_servers": bootstrap, "transactional_id": group}
     aborted, number = 0, 0
     async with AIOKafkaProducer(**settings) as producer:

@@ -1,4 +1,4 @@
-"""Random Avro schemas and values: a line of JSON for each, with fastavro's bytes and the JSON that a person would write."""
+"""Prints random Avro schemas and values as JSON lines, with fastavro's bytes and the value as plain JSON."""
 import datetime
 import decimal
 import io
@@ -13,11 +13,11 @@ EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
 
 
 class Maker:
-    """Each method gives a schema and a function that makes a value and its JSON."""
+    """Each method returns a schema, and a function that generates a value and its JSON."""
 
     def __init__(self):
         self.names = 0
-        # A union of more than null and one type needs Avro's wrapper at times.
+        # A union with several non-null types sometimes needs Avro's wrapper object.
         self.has_wrappers = False
 
     def any(self, depth):

@@ -1,4 +1,4 @@
-"""confluent-kafka on librdkafka. Prints what it saw, one name=value per line; the test judges.
+"""confluent-kafka on librdkafka. Prints its results as name=value lines, which the test checks.
 
 Arguments: action, bootstrap servers, topic, and more.
 """
@@ -45,7 +45,7 @@ def member(bootstrap, topic, group, protocol="classic"):
 
 
 def chunks(consumer, count):
-    """What comes until there are as many, or time is over."""
+    """Reads records until the count is reached or the time is up."""
     read, deadline = 0, time.time() + 90
     while read < int(count) and time.time() < deadline:
         messages = consumer.consume(100, 0.5)
@@ -73,7 +73,7 @@ def consume(bootstrap, topic, group, count, protocol):
 
 
 def transform(bootstrap, source, target, group, count):
-    """Each chunk in a transaction, every second one aborted at first; then another producer takes over."""
+    """Copies each chunk in a transaction, and aborts every second one first. Then another producer fences it."""
     consumer = member(bootstrap, source, group)
     settings = {"bootstrap.servers": bootstrap, "transactional.id": group}
     producer = Producer(settings)

@@ -1,4 +1,4 @@
-"""kafka-python, a client of its own. Prints what it saw, one name=value per line; the test judges.
+"""kafka-python, a pure Python client. Prints its results as name=value lines, which the test checks.
 
 Arguments: action, bootstrap servers, topic, and more.
 """
@@ -49,7 +49,7 @@ def member(bootstrap, topic, group):
 
 
 def chunks(consumer, count):
-    """What comes until there are as many, or nothing for a while."""
+    """Reads records until the count is reached or the consumer times out."""
     read, silent = 0, 0
     while read < int(count) and silent < 40:
         messages = [one for some in consumer.poll(500, max_records=100).values() for one in some]
@@ -75,7 +75,7 @@ def consume(bootstrap, topic, group, count, _):
 
 
 def transform(bootstrap, source, target, group, count):
-    """Each chunk in a transaction, every second one aborted at first; then another producer takes over."""
+    """Copies each chunk in a transaction, and aborts every second one first. Then another producer fences it."""
     consumer = member(bootstrap, source, group)
     settings = {"bootstrap_servers": bootstrap.split(","), "transactional_id": group}
     producer = KafkaProducer(**settings)

@@ -1,4 +1,4 @@
-"""Google's own Protobuf: protoc for texts of schemas, json_format for messages. The test judges.
+"""Runs Google's Protobuf: protoc for schemas, json_format for messages. The test checks the output.
 
 Arguments: `describe`, a file for the descriptors, a folder with more .proto files; or `json`, the file of descriptors.
 """
@@ -31,7 +31,7 @@ def describe(target, folder):
 
 
 def json(descriptors):
-    """Each line has a message's name, its bytes in hex and JSON of it: prints its own JSON, after whether it reads the other one."""
+    """Reads lines of message name, hex bytes and JSON. Prints whether the JSON matches the bytes, then Google's JSON."""
     pool = descriptor_pool.DescriptorPool()
     files = descriptor_pb2.FileDescriptorSet()
     with open(descriptors, "rb") as source:

@@ -1,4 +1,4 @@
-"""The serializers of confluent-kafka, for registryClients.test.ts, which describes the lines in and out."""
+"""Runs the serializers of confluent-kafka. registryClients.test.ts describes the input and output."""
 import json
 import sys
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Connects with each file that it is given, which sets `config`, and prints the topics that it sees."""
+"""Connects with each given file, which must define `config`, and prints the topics."""
 import sys
 
 from confluent_kafka.admin import AdminClient

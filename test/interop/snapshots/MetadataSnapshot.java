@@ -1,4 +1,4 @@
-// Loads a metadata snapshot with Kafka's own reader into Kafka's own image, and prints what is in it as name=value.
+// Loads a metadata snapshot with Kafka's own reader, and prints the resulting image as name=value lines.
 import java.nio.file.Path;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigResource;

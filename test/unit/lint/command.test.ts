@@ -277,7 +277,11 @@ describe('eddy lint', () => {
       assert.equal((await lint('--fail-on=error', folder.root)).code, 1);
     });
 
-    const usageErrors: readonly (readonly [what: string, args: readonly string[], says: RegExp])[] = [
+    const usageErrors: readonly (readonly [
+      description: string,
+      args: readonly string[],
+      expectedError: RegExp,
+    ])[] = [
       ['no path', [], /missing files or folders to check, for example: lint \./],
       ['an unknown option', ['--colour', '.'], /--colour.*Try --help/s],
       [

@@ -1,4 +1,4 @@
-// franz-go: sessions, KIP-951, the newest versions.
+// Tests franz-go, which uses fetch sessions, KIP-951 and the newest API versions.
 // Arguments: action, bootstrap servers, topic, and more.
 package main
 
@@ -60,7 +60,7 @@ func produce(ctx context.Context, seeds kgo.Opt, topic, codec string, count int)
 	fmt.Printf("written=%d\n", count)
 }
 
-// member gives the options of a group's member that begins with the first record.
+// member returns the options of a group member that starts at the earliest offset.
 func member(topic, group string) []kgo.Opt {
 	return []kgo.Opt{
 		kgo.ConsumeTopics(topic), kgo.ConsumerGroup(group), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
@@ -86,7 +86,7 @@ func consume(ctx context.Context, seeds kgo.Opt, topic, group string, count int,
 	reading.Print()
 }
 
-// transform copies each chunk in a transaction, every second one aborted at first; then another producer takes over.
+// transform copies each chunk in a transaction, and aborts every second one first. Then another producer fences it.
 func transform(ctx context.Context, seeds kgo.Opt, source, target, group string, count int) {
 	id := kgo.TransactionalID(group)
 	session, err := kgo.NewGroupTransactSession(append(member(source, group), seeds, id)...)

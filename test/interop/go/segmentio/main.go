@@ -1,4 +1,4 @@
-// segmentio/kafka-go: its Reader still speaks the oldest versions of the group APIs.
+// Tests segmentio/kafka-go, whose Reader still uses the oldest versions of the group APIs.
 // Arguments: action, bootstrap servers, topic, codec or group, count.
 package main
 

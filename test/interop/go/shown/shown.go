@@ -1,4 +1,4 @@
-// Package shown prints what a client saw, one name=value per line; the test judges.
+// Package shown prints a client's results as name=value lines, which the test checks.
 package shown
 
 import (
@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Reading counts records as they come, and sees whether each key is in order and each header with its record.
+// Reading counts records, and checks the order per key and the header of each record.
 type Reading struct {
 	last     map[string]int
 	Count    int
@@ -44,7 +44,7 @@ func Version(module string) {
 	}
 }
 
-// Check ends the program when there is an error.
+// Check exits the program if there is an error.
 func Check(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
