@@ -42,21 +42,21 @@ function decompressFrame(source: Buffer, start: number, output: WindowOutput): n
   if (readUint32(source, start) !== frameMagic) throw new RangeError('Not an LZ4 frame');
   const flags = source[start + 4] ?? 0;
   if (flags >> 6 !== 1) throw new RangeError('LZ4 frame has an unknown version');
-  const blockChecksum = (flags & 0x10) === 0 ? 0 : 4;
-  const contentSize = (flags & 0x08) === 0 ? 0 : 8;
-  const contentChecksum = (flags & 0x04) === 0 ? 0 : 4;
-  const dictionary = (flags & 0x01) === 0 ? 0 : 4;
-  if (dictionary > 0) throw new RangeError('LZ4 frame needs a dictionary');
-  let position = start + 6 + contentSize + 1;
+  const blockChecksumBytes = (flags & 0x10) === 0 ? 0 : 4;
+  const contentSizeBytes = (flags & 0x08) === 0 ? 0 : 8;
+  const contentChecksumBytes = (flags & 0x04) === 0 ? 0 : 4;
+  const dictionaryIdBytes = (flags & 0x01) === 0 ? 0 : 4;
+  if (dictionaryIdBytes > 0) throw new RangeError('LZ4 frame needs a dictionary');
+  let position = start + 6 + contentSizeBytes + 1;
   for (;;) {
     const size = readUint32(source, position);
     position += 4;
-    if (size === 0) return position + contentChecksum;
+    if (size === 0) return position + contentChecksumBytes;
     const length = size % uncompressedBit;
     if (length > source.length - position) throw new RangeError('LZ4 frame ends inside a block');
     if (size >= uncompressedBit) output.literal(source, position, length);
     else decompressBlock(source.subarray(position, position + length), output);
-    position += length + blockChecksum;
+    position += length + blockChecksumBytes;
   }
 }
 
@@ -88,12 +88,12 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
 
 function compressBlock(source: Buffer, start: number, end: number): Buffer {
   const target: number[] = [];
-  const tail = forEachMatch(source, start, end, (literalStart, matchStart, length, distance) => {
+  const tailStart = forEachMatch(source, start, end, (literalStart, matchStart, length, distance) => {
     pushSequence(target, source, literalStart, matchStart, length - minMatchLength);
     target.push(distance & 255, distance >> 8);
     pushExtraLength(target, length - minMatchLength);
   });
-  pushSequence(target, source, tail, end, 0);
+  pushSequence(target, source, tailStart, end, 0);
   return Buffer.from(target);
 }
 
@@ -106,9 +106,9 @@ function pushSequence(
   source: Buffer,
   start: number,
   end: number,
-  extraMatch: number,
+  extraMatchLength: number,
 ): void {
-  target.push((Math.min(15, end - start) << 4) | Math.min(15, extraMatch));
+  target.push((Math.min(15, end - start) << 4) | Math.min(15, extraMatchLength));
   pushExtraLength(target, end - start);
   for (let position = start; position < end; position++) target.push(source[position] ?? 0);
 }

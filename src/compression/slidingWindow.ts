@@ -46,12 +46,14 @@ export class WindowOutput {
   }
 
   #ensureCapacity(length: number): void {
-    const needed = this.#length + length;
-    if (needed > this.#limit) throw new RangeError(`Decompressed data exceeds ${this.#limit} bytes`);
-    if (needed <= this.#buffer.length) return;
-    const grown = Buffer.allocUnsafe(Math.min(this.#limit, Math.max(needed, this.#buffer.length * 2)));
-    this.#buffer.copy(grown, 0, 0, this.#length);
-    this.#buffer = grown;
+    const requiredBytes = this.#length + length;
+    if (requiredBytes > this.#limit) throw new RangeError(`Decompressed data exceeds ${this.#limit} bytes`);
+    if (requiredBytes <= this.#buffer.length) return;
+    const largerBuffer = Buffer.allocUnsafe(
+      Math.min(this.#limit, Math.max(requiredBytes, this.#buffer.length * 2)),
+    );
+    this.#buffer.copy(largerBuffer, 0, 0, this.#length);
+    this.#buffer = largerBuffer;
   }
 }
 
@@ -65,8 +67,8 @@ type OnMatch = (literalStart: number, matchStart: number, length: number, distan
 const maxDistance = 65_535;
 const minMatchLength = 4;
 /** An lz4 block must end with literals. No match may start in the last 12 bytes or cover the last 5. */
-const matchFreeTail = 12;
-const literalTail = 5;
+const matchFreeTailBytes = 12;
+const literalTailBytes = 5;
 const hashBits = 13;
 
 /**
@@ -74,20 +76,23 @@ const hashBits = 13;
  * trailing literals.
  */
 export function forEachMatch(source: Buffer, start: number, end: number, onMatch: OnMatch): number {
-  const lastSeen = new Int32Array(1 << hashBits).fill(-1);
+  const lastPositionByHash = new Int32Array(1 << hashBits).fill(-1);
   let literalStart = start;
   let position = start;
-  while (position <= end - matchFreeTail) {
+  while (position <= end - matchFreeTailBytes) {
     const word = source.readInt32LE(position);
     const hash = Math.imul(word, 0x9e3779b1) >>> (32 - hashBits);
-    const candidate = lastSeen[hash] ?? -1;
-    lastSeen[hash] = position;
+    const candidate = lastPositionByHash[hash] ?? -1;
+    lastPositionByHash[hash] = position;
     if (candidate < 0 || position - candidate > maxDistance || source.readInt32LE(candidate) !== word) {
       position++;
       continue;
     }
     let length = minMatchLength;
-    while (position + length < end - literalTail && source[candidate + length] === source[position + length])
+    while (
+      position + length < end - literalTailBytes &&
+      source[candidate + length] === source[position + length]
+    )
       length++;
     onMatch(literalStart, position, length, position - candidate);
     position += length;

@@ -54,7 +54,7 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
       output.literal(source, position + 1 + extraBytes, length);
       position += 1 + extraBytes + length;
     } else {
-      position = copyByTag(source, position, output, start);
+      position = decodeCopyElement(source, position, output, start);
     }
     if (output.length > end) throw new RangeError('Snappy block is longer than its declared length');
   }
@@ -62,7 +62,12 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
 }
 
 /** Decodes one copy element. Returns the position after it. */
-function copyByTag(source: Buffer, position: number, output: WindowOutput, blockStart: number): number {
+function decodeCopyElement(
+  source: Buffer,
+  position: number,
+  output: WindowOutput,
+  blockStart: number,
+): number {
   const tag = source[position] ?? 0;
   const kind = tag & 3;
   const length = kind === 1 ? ((tag >> 2) & 7) + 4 : (tag >> 2) + 1;
@@ -81,13 +86,13 @@ function compressBlock(source: Buffer, start: number, end: number): Buffer {
     target.push(rest < 128 ? rest : (rest & 127) | 128);
     if (rest < 128) break;
   }
-  const tail = forEachMatch(source, start, end, (literalStart, matchStart, length, distance) => {
+  const tailStart = forEachMatch(source, start, end, (literalStart, matchStart, length, distance) => {
     pushLiteral(target, source, literalStart, matchStart);
     for (let rest = length; rest > 0; rest -= 64) {
       target.push(((Math.min(rest, 64) - 1) << 2) | 2, distance & 255, distance >> 8);
     }
   });
-  pushLiteral(target, source, tail, end);
+  pushLiteral(target, source, tailStart, end);
   return Buffer.from(target);
 }
 

@@ -62,9 +62,9 @@ export function diagnoseBlock(
   block: KafkaFileBlock,
   functions?: TemplateFunctions,
 ): readonly KafkaFileProblem[] {
-  const cached = block.diagnostics;
-  if (cached !== undefined && cached.functions === functions) {
-    return cached.problems;
+  const name = block.diagnostics;
+  if (name !== undefined && name.functions === functions) {
+    return name.problems;
   }
   const unsorted = block.kind === 'producer' ? producerProblems(block, functions) : consumerProblems(block);
   if (unsorted.length === 0) {
@@ -127,8 +127,8 @@ function consumerProblems(block: ConsumerBlock): readonly KafkaFileProblem[] {
   ];
 }
 
-function planProblems(planned: PlanResult<unknown>): readonly KafkaFileProblem[] {
-  return 'plan' in planned ? planned.warnings : planned.problems;
+function planProblems(planResult: PlanResult<unknown>): readonly KafkaFileProblem[] {
+  return 'plan' in planResult ? planResult.warnings : planResult.problems;
 }
 
 function checkConsumerProperty(property: BlockProperty): readonly KafkaFileProblem[] {
@@ -165,11 +165,11 @@ function checkConsumerProperty(property: BlockProperty): readonly KafkaFileProbl
 
 /** Returns a fix for a mistyped property name, such as `Topic`, `topic：a` or `form = latest`. */
 function propertyNameFix({ text, start, end }: TextSpan): Pick<KafkaFileProblem, 'fix'> {
-  const named = readNamedLine(text);
-  const intended = findSimilarName(named?.name ?? text, consumerProperties)?.name;
+  const namedLine = readNamedLine(text);
+  const intended = findSimilarName(namedLine?.name ?? text, consumerProperties)?.name;
   if (intended === undefined) return {};
-  const newText = named === undefined ? intended : `${intended}:`;
-  const span = { start, end: named === undefined ? end : start + named.end };
+  const newText = namedLine === undefined ? intended : `${intended}:`;
+  const span = { start, end: namedLine === undefined ? end : start + namedLine.end };
   return { fix: replacementFix(span, newText) };
 }
 

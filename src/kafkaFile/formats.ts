@@ -67,7 +67,7 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
       return readSchemaFormat(text, 'JSON');
   }
   const supported = formatValues
-    .flatMap(({ text, only }) => (forConsumer || only === undefined ? text : []))
+    .flatMap(({ text, onlyIn }) => (forConsumer || onlyIn === undefined ? text : []))
     .join(', ');
   return {
     problem: createProblem(

@@ -19,16 +19,20 @@ const malformedGuardCache = new WeakMap<KafkaFile, readonly KafkaFileProblem[]>(
  * Finds a misspelled guard at the top of the file, above the block or inside it. Such a block must not run.
  * Offsets are relative to the block.
  */
-export function findMalformedGuard(file: KafkaFile, at: PositionedBlock): KafkaFileProblem | undefined {
+export function findMalformedGuard(
+  file: KafkaFile,
+  positionedBlock: PositionedBlock,
+): KafkaFileProblem | undefined {
   const guards = malformedGuardCache.get(file) ?? findMalformedGuards(file);
   malformedGuardCache.set(file, guards);
   if (guards.length === 0) return undefined;
-  const top = file.blocks[0]?.start ?? 0;
-  const from = file.blocks.findLast(({ start }) => start < at.start)?.end ?? 0;
-  const valueLine = at.block.kind === 'producer' ? at.block.valueLine : undefined;
-  const to = valueLine === undefined ? at.end : at.start + valueLine;
-  const guard = guards.find(({ start }) => start < top || (from <= start && start < to));
-  return guard && shiftProblem(guard, -at.start);
+  const firstBlockStart = file.blocks[0]?.start ?? 0;
+  const from = file.blocks.findLast(({ start }) => start < positionedBlock.start)?.end ?? 0;
+  const valueLineStart =
+    positionedBlock.block.kind === 'producer' ? positionedBlock.block.valueLineStart : undefined;
+  const to = valueLineStart === undefined ? positionedBlock.end : positionedBlock.start + valueLineStart;
+  const guard = guards.find(({ start }) => start < firstBlockStart || (from <= start && start < to));
+  return guard && shiftProblem(guard, -positionedBlock.start);
 }
 
 function findMalformedGuards({ text }: KafkaFile): readonly KafkaFileProblem[] {
@@ -56,11 +60,17 @@ export function misattachedGuardProblems({ text, blocks }: KafkaFile): readonly 
     const trailingComments = /\n\r?\n((?:--.*\r?\n)+)$/.exec(text.slice(start, next.start))?.[1] ?? '';
     const guard = /^--\s*@cluster\b/m.exec(trailingComments);
     if (guard === null) return [];
-    const at = next.start - trailingComments.length;
-    const span = { start: at + guard.index, end: at + guard.index + guard[0].length };
+    const commentsStart = next.start - trailingComments.length;
+    const span = { start: commentsStart + guard.index, end: commentsStart + guard.index + guard[0].length };
     const template =
       '"@{0}" applies to the CONSUMER above. To apply it to the next block, add a ### line before it.';
-    const fix = { start: at, end: at, newText: '###\n', title: 'Insert ### above', values: [] };
+    const fix = {
+      start: commentsStart,
+      end: commentsStart,
+      newText: '###\n',
+      title: 'Insert ### above',
+      values: [],
+    };
     return { ...createProblem('pragma', 'warning', span, template, 'cluster'), fix };
   });
 }

@@ -29,7 +29,7 @@ const renamedModules = new Map([
 ]);
 
 /** Replacements that take the same arguments. */
-const renamed: ReplacementTable = {
+const sameArgumentReplacements: ReplacementTable = {
   'company.bs': 'company.buzzPhrase',
   'company.bsAdjective': 'company.buzzAdjective',
   'company.bsBuzz': 'company.buzzVerb',
@@ -57,12 +57,12 @@ const renamed: ReplacementTable = {
   'random.words': 'lorem.words',
 };
 
-const images =
+const legacyImageMethods =
   'abstract animals business cats city fashion food image imageUrl nature nightlife people sports technics transport urlPlaceholder';
 
 /** Replacements that take different arguments. Only calls without arguments still work. */
-const changed: ReplacementTable = {
-  ...Object.fromEntries(images.split(' ').map((name) => [`image.${name}`, 'image.url'])),
+const differentArgumentReplacements: ReplacementTable = {
+  ...Object.fromEntries(legacyImageMethods.split(' ').map((name) => [`image.${name}`, 'image.url'])),
   'commerce.color': 'color.human',
   'company.companyName': 'company.name',
   'datatype.datetime': 'date.anytime',
@@ -76,7 +76,7 @@ const changed: ReplacementTable = {
 };
 
 /** Replacements that return a different kind of result. */
-const replaced: ReplacementTable = {
+const differentResultReplacements: ReplacementTable = {
   'company.companySuffix': 'company.name',
   'company.suffixes': 'company.name',
   'finance.mask': 'finance.accountNumber',
@@ -95,7 +95,11 @@ export const removedFunctionHints: ReadonlyMap<string, string> = new Map([
   ['helpers.unique', '"{0}" no longer exists. Use string.uuid for unique values.'],
 ]);
 
-export const legacyFunctionNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
+export const legacyFunctionNames: readonly string[] = Object.keys({
+  ...sameArgumentReplacements,
+  ...differentArgumentReplacements,
+  ...differentResultReplacements,
+});
 
 /**
  * Returns the replacement for a legacy function. Returns undefined if the function still exists or never
@@ -107,11 +111,17 @@ export function findReplacement(
 ): FunctionReplacement | undefined {
   if (functions.modules.get(call.module)?.has(call.method)) return undefined;
   const legacyName = `${renamedModules.get(call.module) ?? call.module}.${call.method}`;
-  const entry = renamed[legacyName] ?? changed[legacyName] ?? replaced[legacyName] ?? legacyName;
+  const entry =
+    sameArgumentReplacements[legacyName] ??
+    differentArgumentReplacements[legacyName] ??
+    differentResultReplacements[legacyName] ??
+    legacyName;
   const [name, ...defaults] = typeof entry === 'string' ? [entry] : entry;
   const [module = '', method = ''] = name.split('.');
   const hasNoArguments = call.values.length === 0;
-  const isDropIn = !(legacyName in replaced) && (hasNoArguments || !(legacyName in changed));
+  const isDropIn =
+    !(legacyName in differentResultReplacements) &&
+    (hasNoArguments || !(legacyName in differentArgumentReplacements));
   return functions.modules.get(module)?.has(method)
     ? { module, method, defaults: hasNoArguments ? defaults : [], isDropIn }
     : undefined;

@@ -27,10 +27,10 @@ export function escapeTemplate(text: string): string {
 
 /** Returns the literal that starts at the `{{` at offset `open`, if there is one. */
 export function literalAt(text: string, open: number): (Span & { readonly text: string }) | undefined {
-  const inside = open + 3;
-  if (!/^\{\{'(?:\{\{|\}\})/.test(text.slice(open, inside + 2))) return undefined;
-  const length = text.slice(inside + 2, inside + maxLiteralLength).indexOf("'}}");
+  const contentStart = open + 3;
+  if (!/^\{\{'(?:\{\{|\}\})/.test(text.slice(open, contentStart + 2))) return undefined;
+  const length = text.slice(contentStart + 2, contentStart + maxLiteralLength).indexOf("'}}");
   if (length === -1) return undefined;
-  const close = inside + 2 + length;
-  return { text: text.slice(inside, close), start: open, end: close + 3 };
+  const close = contentStart + 2 + length;
+  return { text: text.slice(contentStart, close), start: open, end: close + 3 };
 }

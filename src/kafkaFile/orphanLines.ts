@@ -42,7 +42,7 @@ export function orphanLineProblems({ text, blocks }: KafkaFile): readonly KafkaF
 
 function gapProblems(gap: string): readonly KafkaFileProblem[] {
   const problems: KafkaFileProblem[] = [];
-  let header: KafkaFileProblem | undefined;
+  let previousHeaderProblem: KafkaFileProblem | undefined;
   let isInBlock = false;
   for (const { index, 0: text } of gap.matchAll(/[^\r\n\uFEFF]+/g)) {
     const line = { text, start: index, end: index + text.length };
@@ -54,16 +54,17 @@ function gapProblems(gap: string): readonly KafkaFileProblem[] {
     const mistypedHeader = checkMistypedHeader(line);
     // Prose does not start with seven capital letters. Other spellings are only reported if a property
     // follows.
-    const isCertain = mistypedHeader !== undefined && /^[A-Z]{7}/.test(text);
-    if (isCertain) problems.push(mistypedHeader);
+    const isClearlyHeader = mistypedHeader !== undefined && /^[A-Z]{7}/.test(text);
+    if (isClearlyHeader) problems.push(mistypedHeader);
     const name = mistypedHeader === undefined ? readNamedLine(text)?.name : undefined;
     const isProperty = name !== undefined && findSimilarName(name, properties)?.isCertain === true;
     if (isProperty && !isInBlock) {
-      const missingHeader = header ?? (text.startsWith('topic:') ? outsideBlockProblem(line) : undefined);
+      const missingHeader =
+        previousHeaderProblem ?? (text.startsWith('topic:') ? outsideBlockProblem(line) : undefined);
       if (missingHeader !== undefined) problems.push(missingHeader);
     }
-    isInBlock = isProperty || isCertain;
-    header = mistypedHeader;
+    isInBlock = isProperty || isClearlyHeader;
+    previousHeaderProblem = mistypedHeader;
   }
   return problems;
 }

@@ -65,9 +65,9 @@ function readBlock(text: string, start: number): PositionedBlock {
   const isProducer = text.startsWith('PRODUCER', start);
   const next = findLineStartingWith(isProducer ? producerEnd : consumerEnd, text, start + keywordLength);
   const end = next === -1 ? text.length : next - (text.startsWith('\r\n', next - 2) ? 2 : 1);
-  const whole = text.slice(start, end);
+  const untrimmed = text.slice(start, end);
   const source = detachString(
-    isProducer ? whole : trimTrailingPragmas(whole, next !== -1 && text[next] !== '#'),
+    isProducer ? untrimmed : trimTrailingPragmas(untrimmed, next !== -1 && text[next] !== '#'),
   );
   return {
     start,
@@ -154,8 +154,8 @@ class LazyProducerBlock extends LazyBlock<ProducerBlock> implements ProducerBloc
     return this.parts.value;
   }
 
-  get valueLine(): number | undefined {
-    return this.parts.valueLine;
+  get valueLineStart(): number | undefined {
+    return this.parts.valueLineStart;
   }
 
   get hasBlankLineAboveValue(): boolean {
@@ -208,7 +208,7 @@ function parseProducer(source: string): ProducerBlock {
     properties,
     pragmas,
     value: hasValue ? trimmedSpan(source, at, source.length) : undefined,
-    valueLine: hasValue ? at : undefined,
+    valueLineStart: hasValue ? at : undefined,
     hasBlankLineAboveValue,
   };
 }
@@ -294,10 +294,10 @@ export function readPragma(source: string, start: number, end: number): Pragma |
 }
 
 function trimmedSpan(source: string, from: number, to: number): TextSpan {
-  const whole = source.slice(from, to);
-  const text = whole.trim();
+  const untrimmed = source.slice(from, to);
+  const text = untrimmed.trim();
   const leadingSpaces =
-    text === '' || text.length === whole.length ? 0 : whole.length - whole.trimStart().length;
+    text === '' || text.length === untrimmed.length ? 0 : untrimmed.length - untrimmed.trimStart().length;
   const start = from + leadingSpaces;
   return { text, start, end: start + text.length };
 }

@@ -112,16 +112,16 @@ export function planProducer(
   scope?: VariableScope,
 ): PlanResult<ProducerPlan> {
   const problems = initialProblems(block, scope);
-  const add = (error: KafkaFileProblem) => problems.push(error);
-  const report: FieldProblemReporter = (_field, error) => add(error);
+  const addProblem = (error: KafkaFileProblem) => problems.push(error);
+  const report: FieldProblemReporter = (_field, error) => addProblem(error);
   const topic = resolveTopic(block, scope, problems);
   const fields = readProducerFields(block, report);
-  const source = readOptional(findPragma(block, 'messages')?.value, readRowSource, add);
+  const source = readOptional(findPragma(block, 'messages')?.value, readRowSource, addProblem);
   const isValueMissing = fields.value === undefined && findPragma(block, 'tombstone') === undefined;
   if (isValueMissing && source?.kind !== 'file') {
     const template =
       'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.';
-    add(createProblem('value-missing', 'error', block.keyword, template));
+    addProblem(createProblem('value-missing', 'error', block.keyword, template));
   }
   const partition = resolveVariables(fields.partition, scope, problems);
   const timestamp = resolveVariables(fields.timestamp, scope, problems);
@@ -136,14 +136,16 @@ export function planProducer(
   if (source === undefined) return toPlanResult({ ...plan, value }, problems);
   if (source.kind === 'file')
     return toPlanResult(
-      { ...plan, value: isValueMissing ? wholeRow : value, rowFile: source.path },
+      { ...plan, value: isValueMissing ? wholeRowTemplate : value, rowFile: source.path },
       problems,
     );
-  const values = readOptional(block.value, (text) => splitValue(text, source.kind), add)?.map(valueTemplate);
+  const values = readOptional(block.value, (text) => splitValue(text, source.kind), addProblem)?.map(
+    valueTemplate,
+  );
   return toPlanResult({ ...plan, value, values }, problems);
 }
 
-const wholeRow = parseTemplate('{{row}}', true);
+const wholeRowTemplate = parseTemplate('{{row}}', true);
 
 function valueTemplate({ text }: TextSpan): Template {
   return parseTemplate(normalizeLineEndings(text), true);
@@ -274,7 +276,7 @@ function resolveVariables(
     scope &&
     readOptional(
       text,
-      (formatText) => substituteText(formatText, scope),
+      (fieldText) => substituteText(fieldText, scope),
       (error) => problems.push(error),
     );
   return resolved === undefined ? undefined : { ...text, text: resolved };
@@ -349,8 +351,8 @@ function parseFieldTemplate(
     return undefined;
   }
   const template = parseTemplate(text.text, hasVariables);
-  const unknown = functions === undefined ? [] : unknownCallProblems(template, functions);
-  for (const error of [...template.problems, ...unknown]) {
+  const unknownCalls = functions === undefined ? [] : unknownCallProblems(template, functions);
+  for (const error of [...template.problems, ...unknownCalls]) {
     report(relocateProblem(text, error));
   }
   return template;

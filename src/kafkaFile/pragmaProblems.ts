@@ -13,10 +13,10 @@ import {
 import { findSimilarName, normalizeLookalikes } from './typos.ts';
 import { pragmaTerms, type SyntaxLocation } from './vocabulary.ts';
 
-const names = pragmaTerms.map(({ name }) => name);
+const pragmaNames = pragmaTerms.map(({ name }) => name);
 const criticalPragmas = /^(?:cluster|expect|do$)/;
 
-const misplacedMessages: Readonly<Record<SyntaxLocation, string>> = {
+const misplacedPragmaMessages: Readonly<Record<SyntaxLocation, string>> = {
   producer: '"@{0}" has no effect here. Move it into a PRODUCER block, above the value.',
   consumer: '"@{0}" has no effect here. Move it into a CONSUMER block.',
   outside: '"@{0}" has no effect here. Move it between blocks, below a ### line.',
@@ -31,7 +31,13 @@ export function pragmaProblems(
     if (locations === undefined) return unknownPragmaProblem(name);
     if (locations.includes(location)) return [];
     const severity = criticalPragmas.test(name.text) ? 'error' : 'warning';
-    return createProblem('pragma', severity, name, misplacedMessages[locations[0] ?? location], name.text);
+    return createProblem(
+      'pragma',
+      severity,
+      name,
+      misplacedPragmaMessages[locations[0] ?? location],
+      name.text,
+    );
   });
 }
 
@@ -79,5 +85,5 @@ function unknownPragmaProblem(name: TextSpan): KafkaFileProblem {
 export function guessPragmaName(input: string): string | undefined {
   const hasSamePrefix = (name: string): boolean =>
     /^(?:cluster|expect)$/.test(name) && input.toLowerCase().startsWith(name.slice(0, 5));
-  return findSimilarName(input, names)?.name ?? names.find(hasSamePrefix);
+  return findSimilarName(input, pragmaNames)?.name ?? pragmaNames.find(hasSamePrefix);
 }

@@ -102,9 +102,9 @@ export function literalKey({
   keyFormat,
 }: Pick<ProducerText, 'key' | 'keyFormat'>): Uint8Array | undefined {
   if (isTemplate(key)) return undefined;
-  const planned = planProducerText({ ...emptyText, key, keyFormat });
+  const planResult = planProducerText({ ...emptyText, key, keyFormat });
   const rendered: ValueOrProblem<FileRecord> | undefined =
-    'plan' in planned ? renderRecord(planned.plan, 0, 0) : undefined;
+    'plan' in planResult ? renderRecord(planResult.plan, 0, 0) : undefined;
   return rendered !== undefined && 'value' in rendered ? rendered.value.key : undefined;
 }
 
@@ -163,9 +163,9 @@ export function writeProducerText(text: ProducerText): string {
 
 function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[] {
   if (keyFormat === emptyFormat) return [formatTextPragma('key', '')];
-  const isLine = key === '' || fitsOnLine(key);
+  const fitsKeyProperty = key === '' || fitsOnLine(key);
   return [
-    isLine ? propertyLine('key', key) : formatTextPragma('key', key),
+    fitsKeyProperty ? propertyLine('key', key) : formatTextPragma('key', key),
     ...propertyLine('key-format', keyFormat),
     ...propertyLine('key-schema', keySchema),
   ].flat();
@@ -176,16 +176,18 @@ function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[
  * preserves the order.
  */
 function headerLines(headers: readonly HeaderText[]): readonly string[] {
-  const named = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
-  const fitsInline = named.map(({ key, value, format = '' }, index) => {
-    const isFirst = named.findIndex((other) => other.key === key) === index;
+  const nonBlankHeaders = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
+  const fitsInline = nonBlankHeaders.map(({ key, value, format = '' }, index) => {
+    const isFirst = nonBlankHeaders.findIndex((other) => other.key === key) === index;
     return format === '' && isFirst && fitsHeadersProperty(key, value);
   });
-  const inlineCount = fitsInline.includes(false) ? fitsInline.indexOf(false) : named.length;
-  const line = named.slice(0, inlineCount).map(({ key, value }) => `${key}=${value}`);
+  const inlineCount = fitsInline.includes(false) ? fitsInline.indexOf(false) : nonBlankHeaders.length;
+  const line = nonBlankHeaders.slice(0, inlineCount).map(({ key, value }) => `${key}=${value}`);
   return [
     ...propertyLine('headers', line.join(', ')),
-    ...named.slice(inlineCount).map(({ key, value, format = '' }) => formatHeaderPragma(key, value, format)),
+    ...nonBlankHeaders
+      .slice(inlineCount)
+      .map(({ key, value, format = '' }) => formatHeaderPragma(key, value, format)),
   ];
 }
 

@@ -25,11 +25,11 @@ export function renderRecord(
 
 export function renderText(
   plan: ProducerPlan,
-  fill: (template: Template) => ValueOrProblem<string>,
+  renderField: (template: Template) => ValueOrProblem<string>,
 ): ValueOrProblem<MessageText> {
   const texts: (string | null)[] = [];
   for (const template of [plan.key, plan.value, ...plan.headers.map(({ value }) => value)]) {
-    const result = template === undefined ? { value: null } : fill(template);
+    const result = template === undefined ? { value: null } : renderField(template);
     if ('problem' in result) return result;
     texts.push(result.value);
   }

@@ -13,10 +13,10 @@ interface UnchangedBlocks {
   below(start: number): readonly PositionedBlock[] | undefined;
 }
 
-export function findUnchangedBlocks(before: KafkaFile, text: string): UnchangedBlocks {
-  const { blocks } = before;
-  const edit = findChangedRange(before.text, text);
-  const shift = text.length - before.text.length;
+export function findUnchangedBlocks(previous: KafkaFile, text: string): UnchangedBlocks {
+  const { blocks } = previous;
+  const edit = findChangedRange(previous.text, text);
+  const shift = text.length - previous.text.length;
   // A block ends at the keyword of the next block, so that keyword must also be unchanged.
   const next = firstBlockIndexFrom(blocks, edit.start - 'PRODUCER'.length + 1);
   return {
@@ -34,16 +34,16 @@ export function findUnchangedBlocks(before: KafkaFile, text: string): UnchangedB
 }
 
 /** Returns the range of the old text that remains after removing the common prefix and suffix. */
-function findChangedRange(before: string, after: string): Span {
-  const shortest = Math.min(before.length, after.length);
-  const start = commonLength(shortest, (from, to) => before.slice(from, to) === after.slice(from, to));
+function findChangedRange(previous: string, after: string): Span {
+  const shorterLength = Math.min(previous.length, after.length);
+  const start = commonLength(shorterLength, (from, to) => previous.slice(from, to) === after.slice(from, to));
   const suffixLength = commonLength(
-    shortest - start,
+    shorterLength - start,
     (from, to) =>
-      before.slice(before.length - to, before.length - from) ===
+      previous.slice(previous.length - to, previous.length - from) ===
       after.slice(after.length - to, after.length - from),
   );
-  return { start, end: before.length - suffixLength };
+  return { start, end: previous.length - suffixLength };
 }
 
 /**

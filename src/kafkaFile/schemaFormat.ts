@@ -24,8 +24,8 @@ export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem
     };
   }
   const argument = open === -1 ? '' : text.slice(open + 1, -1).trim();
-  const hasMessage = kind === 'PROTOBUF' && !/\.proto$/i.test(argument);
-  const comma = hasMessage ? argument.lastIndexOf(',') : argument.length;
+  const hasMessageName = kind === 'PROTOBUF' && !/\.proto$/i.test(argument);
+  const comma = hasMessageName ? argument.lastIndexOf(',') : argument.length;
   const path = argument.slice(0, Math.max(comma, 0)).trim();
   const message = argument.slice(comma + 1).trim() || undefined;
   const origin = path === '' ? parseSchemaOrigin('') : ({ type: 'file', path } as const);

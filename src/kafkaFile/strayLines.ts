@@ -32,30 +32,30 @@ const maxLines = 50;
  * running it.
  */
 export function strayLineProblems(block: ProducerBlock): readonly KafkaFileProblem[] {
-  const { value, valueLine } = block;
+  const { value, valueLineStart } = block;
   const hasTopic = findProperty(block, 'topic') !== undefined;
-  if (value === undefined || valueLine === undefined || (block.hasBlankLineAboveValue && hasTopic)) {
+  if (value === undefined || valueLineStart === undefined || (block.hasBlankLineAboveValue && hasTopic)) {
     return [];
   }
   if (/^[{[<\d]/.test(value.text)) {
     return [];
   }
-  const strays: StrayLine[] = [];
+  const strayLines: StrayLine[] = [];
   const lines = firstLines(value);
   let next = 0;
   for (; next < lines.length; next += 1) {
     const line = lines[next];
-    const start = next === 0 ? valueLine : (line?.start ?? 0);
+    const start = next === 0 ? valueLineStart : (line?.start ?? 0);
     const isValidSyntax =
       next > 0 && line !== undefined && (isProducerProperty(line.text) || line.text.startsWith('--'));
     const stray =
       line === undefined || isValidSyntax ? undefined : checkLine(line, start, lines.slice(next + 1));
     if (stray === undefined && !isValidSyntax) break;
-    if (stray !== undefined) strays.push(stray);
+    if (stray !== undefined) strayLines.push(stray);
   }
   // Detect messages that consist of names and values, such as YAML.
   const looksLikeYaml = /^\s*(?:- |["\w.-]+\s*:(?:\s|$))/.test(lines[next]?.text ?? '');
-  return strays
+  return strayLines
     .filter(({ isCertain }) => isCertain || !looksLikeYaml)
     .map((stray) =>
       block.hasBlankLineAboveValue
@@ -82,10 +82,10 @@ function firstLines({ text, start }: TextSpan): readonly TextSpan[] {
  * Checks whether a line is a mistyped property or comment.
  * @param start The start of the line, including leading whitespace.
  */
-function checkLine(line: TextSpan, start: number, below: readonly TextSpan[]): StrayLine | undefined {
+function checkLine(line: TextSpan, start: number, linesBelow: readonly TextSpan[]): StrayLine | undefined {
   return (
-    checkStrayProperty(line, start, readNamedLine(line.text) ?? readPropertyWithoutColon(line, below)) ??
-    checkStrayComment(line, start, below)
+    checkStrayProperty(line, start, readNamedLine(line.text) ?? readPropertyWithoutColon(line, linesBelow)) ??
+    checkStrayComment(line, start, linesBelow)
   );
 }
 
@@ -93,9 +93,12 @@ function checkLine(line: TextSpan, start: number, below: readonly TextSpan[]): S
  * Recognizes a line such as `topic orders`, but only above JSON or a property. Anywhere else it could be
  * prose.
  */
-function readPropertyWithoutColon({ text }: TextSpan, below: readonly TextSpan[]): NamedLine | undefined {
+function readPropertyWithoutColon(
+  { text }: TextSpan,
+  linesBelow: readonly TextSpan[],
+): NamedLine | undefined {
   const name = producerProperties.find((property) => text.startsWith(`${property} `));
-  return name !== undefined && startsWithJsonOrProperty(below)
+  return name !== undefined && startsWithJsonOrProperty(linesBelow)
     ? { name, value: text.slice(name.length).trim(), end: name.length }
     : undefined;
 }
@@ -108,23 +111,24 @@ function startsWithJsonOrProperty(lines: readonly TextSpan[]): boolean {
 function checkStrayProperty(
   line: TextSpan,
   start: number,
-  named: NamedLine | undefined,
+  namedLine: NamedLine | undefined,
 ): StrayLine | undefined {
-  if (named === undefined) return undefined;
-  const span = { start: line.start, end: line.start + named.end };
-  const text = line.text.slice(0, named.end);
-  if (named.name.toLowerCase() === 'value') {
+  if (namedLine === undefined) return undefined;
+  const span = { start: line.start, end: line.start + namedLine.end };
+  const text = line.text.slice(0, namedLine.end);
+  if (namedLine.name.toLowerCase() === 'value') {
     const template =
       'The message includes "{0}": the value needs no name. If it belongs to the message, leave an empty line above it.';
-    const end = line.end - named.value.length;
+    const end = line.end - namedLine.value.length;
     const fix = { start, end, newText: '', title: 'Remove "{0}"', values: [text] };
     return {
       problem: { ...createProblem('property-misplaced', 'warning', span, template, text), fix },
       isCertain: false,
     };
   }
-  const property = findSimilarName(named.name, producerProperties);
-  const intended = property === undefined ? guessPragma(named.name, named.value) : `${property.name}:`;
+  const property = findSimilarName(namedLine.name, producerProperties);
+  const intended =
+    property === undefined ? guessPragma(namedLine.name, namedLine.value) : `${property.name}:`;
   if (intended === undefined) return undefined;
   const template =
     'The message includes "{0}": to set it, write "{1}" at the start of the line. If it belongs to the message, leave an empty line above it.';
@@ -148,11 +152,15 @@ const foreignCommentMarker = /^\s*(?:#+|\/\/+|--?)(?=\s)/;
  * Reports comments in the syntax of other languages, such as `# comment`. If an empty line follows, the line
  * may be a Markdown heading instead.
  */
-function checkStrayComment(line: TextSpan, start: number, below: readonly TextSpan[]): StrayLine | undefined {
+function checkStrayComment(
+  line: TextSpan,
+  start: number,
+  linesBelow: readonly TextSpan[],
+): StrayLine | undefined {
   const marker = foreignCommentMarker.exec(normalizeLookalikes(line.text.slice(0, 100)))?.[0];
   const isPlainDash = marker?.trim() === '-' && /^\s*-/.test(line.text);
-  const isBeforeCode = startsWithJsonOrProperty(below);
-  const isHeading = below[0]?.text.trim() === '' && !isBeforeCode;
+  const isBeforeCode = startsWithJsonOrProperty(linesBelow);
+  const isHeading = linesBelow[0]?.text.trim() === '' && !isBeforeCode;
   if (marker === undefined || isPlainDash || isHeading) return undefined;
   const span = { start: line.start, end: line.end };
   const template =

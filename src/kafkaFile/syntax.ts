@@ -50,7 +50,7 @@ export interface ProducerBlock extends Block {
   readonly kind: 'producer';
   readonly value: TextSpan | undefined;
   /** The start of the value's first line, before trimming. */
-  readonly valueLine: number | undefined;
+  readonly valueLineStart: number | undefined;
   readonly hasBlankLineAboveValue: boolean;
 }
 

@@ -72,16 +72,16 @@ const maxWarnings = 100;
 export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
   const problems: KafkaFileProblem[] = [];
-  let errors = 0;
+  let errorCount = 0;
   let at = 0;
-  const acceptsWarnings = (): boolean => problems.length - errors < maxWarnings;
+  const acceptsWarnings = (): boolean => problems.length - errorCount < maxWarnings;
   // In a file, the text after the last "}}" can only produce warnings.
-  const lastClose = isInFile ? text.lastIndexOf('}}') : text.length;
-  while (at < (acceptsWarnings() ? text.length : lastClose) && errors < maxErrors) {
+  const lastClosingBraces = isInFile ? text.lastIndexOf('}}') : text.length;
+  while (at < (acceptsWarnings() ? text.length : lastClosingBraces) && errorCount < maxErrors) {
     const open = findOpeningBraces(text, at);
-    const stray = unopenedCallProblems(text, at, open);
-    problems.push(...stray);
-    errors += stray.length;
+    const unopenedProblems = unopenedCallProblems(text, at, open);
+    problems.push(...unopenedProblems);
+    errorCount += unopenedProblems.length;
     if (open === text.length) {
       break;
     }
@@ -93,7 +93,7 @@ export function parseTemplate(text: string, isInFile = false): Template {
     } else {
       const newErrors = result.problems.filter(({ severity }) => severity === 'error');
       problems.push(...(acceptsWarnings() ? result.problems : newErrors));
-      errors += newErrors.length;
+      errorCount += newErrors.length;
       at = result.end;
     }
   }
@@ -119,8 +119,8 @@ export function unknownCallProblems(
     const replacement = findReplacement(call, functions);
     if (replacement !== undefined) return [legacyCallProblem(call, replacement, template.text)];
     const qualifiedName = `${call.module}.${call.method}`;
-    const advice = removedFunctionHints.get(qualifiedName);
-    if (advice !== undefined) return [createProblem('template', 'error', span, advice, qualifiedName)];
+    const hint = removedFunctionHints.get(qualifiedName);
+    if (hint !== undefined) return [createProblem('template', 'error', span, hint, qualifiedName)];
     return [
       methods === undefined
         ? createProblem('template', 'error', span, 'Unknown template module "{0}".', name)
@@ -306,25 +306,25 @@ function diagnoseInvalidCall(text: string, open: number, isInFile: boolean): Rea
   const close = relativeClose === -1 ? -1 : start + relativeClose;
   const startsCall = /[a-z$]/.test(text[start] ?? '');
   // Braces after the end of the current string or line do not close this template.
-  const unfinished = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + maxCallLength))?.[0];
-  if (close === -1 || unfinished !== undefined) {
-    const rest = unfinished ?? text.slice(start, start + maxCallLength);
+  const unfinishedCall = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + maxCallLength))?.[0];
+  if (close === -1 || unfinishedCall !== undefined) {
+    const rest = unfinishedCall ?? text.slice(start, start + maxCallLength);
     const newline = rest.search(/[\r\n]/);
     const span = { start: open, end: start + (newline === -1 ? rest.length : newline) };
-    const shown = text.slice(start, span.end).trim();
+    const excerpt = text.slice(start, span.end).trim();
     const template = 'Template "{0}" does not end with }}, so it is published as plain text.';
-    const unclosed = isInFile
-      ? createProblem('template', 'warning', span, template, shown)
-      : createProblem('template', 'error', span, 'Template "{0}" must end with }}.', shown);
-    return { problems: startsCall ? [unclosed] : [], end: start };
+    const unclosedProblem = isInFile
+      ? createProblem('template', 'warning', span, template, excerpt)
+      : createProblem('template', 'error', span, 'Template "{0}" must end with }}.', excerpt);
+    return { problems: startsCall ? [unclosedProblem] : [], end: start };
   }
   const content = text.slice(start, close);
   const span = { start: open, end: close + 2 };
   const inner = content.indexOf('{{');
   if (inner !== -1) {
     const token = { start: start + inner, end: start + inner + 2 };
-    const unclosed = createProblem('template', 'error', token, 'Unexpected {{ inside a template.');
-    return { problems: startsCall ? [unclosed] : [], end: startsCall ? close + 2 : start + inner };
+    const unclosedProblem = createProblem('template', 'error', token, 'Unexpected {{ inside a template.');
+    return { problems: startsCall ? [unclosedProblem] : [], end: startsCall ? close + 2 : start + inner };
   }
   const end = close + 2;
   if (startsCall && content[0] !== '$') {

@@ -44,10 +44,10 @@ export function findSimilarName<Name extends string>(
 ): { readonly name: Name; readonly isCertain: boolean } | undefined {
   const normalize = (text: string): string => text.toLowerCase().replace(/[ _-]/g, '');
   const typed = normalize(input);
-  const same = names.find((name) => normalize(name) === typed);
-  if (same !== undefined) return { name: same, isCertain: true };
-  const similar = names.find((name) => isTypo(typed, normalize(name)));
-  return similar === undefined ? undefined : { name: similar, isCertain: false };
+  const exactMatch = names.find((name) => normalize(name) === typed);
+  if (exactMatch !== undefined) return { name: exactMatch, isCertain: true };
+  const typoMatch = names.find((name) => isTypo(typed, normalize(name)));
+  return typoMatch === undefined ? undefined : { name: typoMatch, isCertain: false };
 }
 
 /**

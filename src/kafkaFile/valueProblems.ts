@@ -16,8 +16,8 @@ import {
 } from './syntax.ts';
 
 export function valueProblems(block: ProducerBlock): readonly KafkaFileProblem[] {
-  const { value, valueLine } = block;
-  if (value === undefined || valueLine === undefined) {
+  const { value, valueLineStart } = block;
+  if (value === undefined || valueLineStart === undefined) {
     return [];
   }
   return [
@@ -26,7 +26,7 @@ export function valueProblems(block: ProducerBlock): readonly KafkaFileProblem[]
     ...checkMalformedSeparators(value),
     ...checkBlocksInValue(value),
     ...checkPragmasInValue(value),
-    ...checkTrailingProperties(value, valueLine),
+    ...checkTrailingProperties(value, valueLineStart),
   ];
 }
 

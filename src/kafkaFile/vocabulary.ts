@@ -19,7 +19,7 @@ export interface LanguageTerm {
 export interface TermValue {
   readonly text: string;
   readonly description?: string;
-  readonly only?: SyntaxLocation;
+  readonly onlyIn?: SyntaxLocation;
 }
 
 const inBlocks: readonly SyntaxLocation[] = ['producer', 'consumer'];
@@ -35,7 +35,7 @@ export const formatValues: readonly TermValue[] = [
   { text: 'avro', description: 'Avro, written as JSON.' },
   { text: 'protobuf', description: 'Protobuf, written as JSON.' },
   { text: 'json-schema', description: 'JSON that matches a JSON Schema.' },
-  { text: 'none', description: 'The consumer does not show it.', only: 'consumer' },
+  { text: 'none', description: 'The consumer does not show it.', onlyIn: 'consumer' },
 ];
 
 const startPositions: readonly TermValue[] = [

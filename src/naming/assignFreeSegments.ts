@@ -17,23 +17,28 @@ export function assignFreeSegments(
   context: NameContext,
 ): SegmentAssignment {
   const { before, after, type } = extracted;
-  const free = template.segments.filter((segment) => segment.kind === 'free');
-  const all = [...before, ...after];
-  if (type?.whole !== true || before.length === 0 || all.length === free.length) {
-    return assign(all, free, { free, template, context });
+  const freeSegments = template.segments.filter((segment) => segment.kind === 'free');
+  const allParts = [...before, ...after];
+  if (type?.whole !== true || before.length === 0 || allParts.length === freeSegments.length) {
+    return assign(allParts, freeSegments, { free: freeSegments, template, context });
   }
   const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
-  const head = free.filter((segment) => template.segments.indexOf(segment) < typeIndex);
-  const tail = free.filter((segment) => template.segments.indexOf(segment) > typeIndex);
+  const leadingItems = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
+  const tail = freeSegments.filter((segment) => template.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && tail.length > 0) {
-    const assignmentContext = { free, template, context };
-    return new Map([...assign(before, head, assignmentContext), ...assign(after, tail, assignmentContext)]);
+    const assignmentContext = { free: freeSegments, template, context };
+    return new Map([
+      ...assign(before, leadingItems, assignmentContext),
+      ...assign(after, tail, assignmentContext),
+    ]);
   }
   // In `shop.order.event`, the parts are already in position and only the description is missing.
   const isCommand = /^(?:cmd|command)/i.test(type.text);
-  const inPlace =
-    after.length === 0 && before.length === head.length && !endsInAction(before.at(-1), isCommand);
-  return inPlace ? zip(before, head) : assign(all, free, { free, template, context });
+  const isInPosition =
+    after.length === 0 && before.length === leadingItems.length && !endsInAction(before.at(-1), isCommand);
+  return isInPosition
+    ? zip(before, leadingItems)
+    : assign(allParts, freeSegments, { free: freeSegments, template, context });
 }
 
 interface AssignmentContext {
@@ -59,16 +64,16 @@ function moveDescriptionLast(
 ): readonly NamePart[] {
   const first = isService(parts[0], context) ? 1 : 0;
   const words = parts.map(({ text }) => text.toLowerCase());
-  const at = words.findIndex((word, index) =>
+  const index = words.findIndex((word, index) =>
     index === first
       ? isAction(word) && !startsWithNoun(words.slice(first))
       : index > first && (isAction(word) || startsDescription(word, words[index + 1])),
   );
-  const [action, next, ...others] = parts.slice(at);
-  if (at === -1 || action === undefined || next === undefined) return parts;
-  const isNextObject = isObject(next.text.toLowerCase()) && (at === first || parts.length <= maxParts);
+  const [action, next, ...others] = parts.slice(index);
+  if (index === -1 || action === undefined || next === undefined) return parts;
+  const isNextObject = isObject(next.text.toLowerCase()) && (index === first || parts.length <= maxParts);
   const description = mergeParts(isNextObject ? [action, ...others] : [action, next, ...others], '_');
-  return [...parts.slice(0, at), ...(isNextObject ? [next] : []), ...description];
+  return [...parts.slice(0, index), ...(isNextObject ? [next] : []), ...description];
 }
 
 function assign(
@@ -92,7 +97,9 @@ function assign(
   }
   const missingCount = slots.length - parts.length;
   const split =
-    missingCount > 0 && includesDescription ? splitLast(parts, slots, assignmentContext.context) : undefined;
+    missingCount > 0 && includesDescription
+      ? splitLastPart(parts, slots, assignmentContext.context)
+      : undefined;
   if (split !== undefined) {
     return assign(split, slots, assignmentContext);
   }
@@ -144,10 +151,10 @@ function mergeSurplusParts(
   includesDescription: boolean,
   separator: string,
 ): readonly NamePart[] {
-  const surplus = parts.length - count + 1;
-  const from = includesDescription ? parts.length - surplus : 0;
-  const merged = mergeParts(parts.slice(from, from + surplus), separator);
-  return [...parts.slice(0, from), ...merged, ...parts.slice(from + surplus)];
+  const mergeCount = parts.length - count + 1;
+  const from = includesDescription ? parts.length - mergeCount : 0;
+  const merged = mergeParts(parts.slice(from, from + mergeCount), separator);
+  return [...parts.slice(0, from), ...merged, ...parts.slice(from + mergeCount)];
 }
 
 /** Merges adjacent parts into one. Returns an empty list for empty input. */
@@ -162,7 +169,7 @@ function mergeParts(parts: readonly NamePart[], joiner: string): readonly NamePa
 /**
  * Splits the last part at a word boundary to get one more part. Returns undefined if it should not be split.
  */
-function splitLast(
+function splitLastPart(
   parts: readonly NamePart[],
   slots: readonly SegmentRule[],
   context: NameContext,
@@ -172,27 +179,30 @@ function splitLast(
     return undefined;
   }
   const words = splitWords(last);
-  const head = parts.slice(0, -1);
+  const leadingItems = parts.slice(0, -1);
   const service = context.service === undefined ? [] : joinWords(context.service, '_').split('_');
-  const lower = words.map((word) => word.text.toLowerCase());
-  if (head.length > 0 && startsDescription(lower[0] ?? '', lower[1])) return undefined;
+  const lowerCaseWords = words.map((word) => word.text.toLowerCase());
+  if (leadingItems.length > 0 && startsDescription(lowerCaseWords[0] ?? '', lowerCaseWords[1]))
+    return undefined;
   if (
     service.length > 0 &&
     words.length > service.length &&
-    service.every((word, at) => word === lower[at])
+    service.every((word, index) => word === lowerCaseWords[index])
   ) {
-    return [...head, ...splitWordsAt(words, service.length)];
+    return [...leadingItems, ...splitWordsAt(words, service.length)];
   }
   const domains = slots.find((slot) => slot.name === 'domain')?.values ?? [];
-  const domain = lower.findIndex((word) => domains.includes(word));
-  if (isAction(lower[0] ?? '') && !startsWithNoun(lower) && domain <= 1) {
-    if (!isObject(lower[1] ?? '')) return undefined;
+  const domain = lowerCaseWords.findIndex((word) => domains.includes(word));
+  if (isAction(lowerCaseWords[0] ?? '') && !startsWithNoun(lowerCaseWords) && domain <= 1) {
+    if (!isObject(lowerCaseWords[1] ?? '')) return undefined;
     const [verb, object, ...rest] = words;
     const action = wordsToPart(verb === undefined ? [] : [verb, ...rest]);
     const objectPart = wordsToPart(object === undefined ? [] : [object]);
-    return objectPart === undefined || action === undefined ? undefined : [...head, objectPart, action];
+    return objectPart === undefined || action === undefined
+      ? undefined
+      : [...leadingItems, objectPart, action];
   }
-  return [...head, ...splitWordsAt(words, domain > 0 ? domain : 1)];
+  return [...leadingItems, ...splitWordsAt(words, domain > 0 ? domain : 1)];
 }
 
 /** Descriptions use snake case, so a snake-case part is only split if it is the whole name. */
@@ -210,6 +220,8 @@ function maySplit(parts: readonly NamePart[], last: NamePart, context: NameConte
           isService(parts[0], { service: effectiveService(context) }));
 }
 
-function splitWordsAt(words: readonly NameSpan[], at: number): readonly NamePart[] {
-  return [wordsToPart(words.slice(0, at)), wordsToPart(words.slice(at))].filter((part) => part !== undefined);
+function splitWordsAt(words: readonly NameSpan[], index: number): readonly NamePart[] {
+  return [wordsToPart(words.slice(0, index)), wordsToPart(words.slice(index))].filter(
+    (part) => part !== undefined,
+  );
 }

@@ -46,14 +46,14 @@ export function* auditNames(
     originOf,
     hasTeamConfig: true,
   });
-  const distinct = [...new Set(names)].sort();
-  for (const name of distinct) {
+  const distinctNames = [...new Set(names)].sort();
+  for (const name of distinctNames) {
     linter.add({ name, ...noFile });
     yield;
   }
-  const audited: AuditedName[] = [];
-  for (const name of distinct) {
-    audited.push({ name, ...linter.evaluate({ name, ...noFile }) });
+  const auditedNames: AuditedName[] = [];
+  for (const name of distinctNames) {
+    auditedNames.push({ name, ...linter.evaluate({ name, ...noFile }) });
     yield;
   }
   const counts: Record<NameVerdict, number> = {
@@ -63,18 +63,21 @@ export function* auditNames(
     conforming: 0,
     ignored: 0,
   };
-  for (const { verdict } of audited) counts[verdict] += 1;
+  for (const { verdict } of auditedNames) counts[verdict] += 1;
   return {
-    names: worstFirst.flatMap((verdict) => audited.filter((item) => item.verdict === verdict)),
+    names: worstFirst.flatMap((verdict) => auditedNames.filter((item) => item.verdict === verdict)),
     counts,
-    collisions: groupNames(namesWithFinding(audited, 'collision'), toMetricName),
-    versions: groupNames(namesWithFinding(audited, 'several-versions'), (name) => versionStem(name) ?? name),
-    nearDuplicates: nearDuplicatePairs(audited),
+    collisions: groupNames(namesWithFinding(auditedNames, 'collision'), toMetricName),
+    versions: groupNames(
+      namesWithFinding(auditedNames, 'several-versions'),
+      (name) => versionStem(name) ?? name,
+    ),
+    nearDuplicates: nearDuplicatePairs(auditedNames),
   };
 }
 
-function namesWithFinding(audited: readonly AuditedName[], code: string): readonly string[] {
-  return audited
+function namesWithFinding(auditedNames: readonly AuditedName[], code: string): readonly string[] {
+  return auditedNames
     .filter(({ findings }) => findings.some((item) => item.code === code))
     .map(({ name }) => name);
 }
@@ -98,9 +101,9 @@ function groupNames(
 }
 
 /** Returns each pair once, regardless of which of the two names has the finding. */
-function nearDuplicatePairs(audited: readonly AuditedName[]): readonly (readonly [string, string])[] {
+function nearDuplicatePairs(auditedNames: readonly AuditedName[]): readonly (readonly [string, string])[] {
   const pairsByKey = new Map<string, readonly [string, string]>();
-  for (const { name, findings } of audited) {
+  for (const { name, findings } of auditedNames) {
     for (const { code, suggestion } of findings) {
       if (code !== 'near-duplicate' || suggestion === undefined) continue;
       const pair = name < suggestion ? ([name, suggestion] as const) : ([suggestion, name] as const);

@@ -32,7 +32,7 @@ export function formatAuditReport(
   l10n: FormattingLocalizer,
 ): string {
   const { collisions, versions, nearDuplicates, names } = audit;
-  const ignored = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
+  const ignoredNames = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
   const sections = [
     summarySection(audit, header, l10n),
     findingsSection(names, l10n),
@@ -43,7 +43,7 @@ export function formatAuditReport(
     ]),
     section(l10n.t('Topics with several versions'), groupLines(versions, l10n)),
     section(l10n.t('Names that are almost the same'), groupLines(nearDuplicates, l10n)),
-    section(l10n.t('Names not checked'), nameListLines(ignored, l10n), [
+    section(l10n.t('Names not checked'), nameListLines(ignoredNames, l10n), [
       l10n.t(
         'Kafka or a framework created these names, or your team excluded them from the naming convention.',
       ),
@@ -95,7 +95,7 @@ function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalize
     l10n.t('Suggestion'),
     l10n.t('Reason'),
   ];
-  const more =
+  const overflowLines =
     rows.length > maxRows
       ? [
           '',
@@ -106,7 +106,7 @@ function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalize
         ]
       : [];
   if (rows.length === 0) return `## ${l10n.t('Problems')}\n\n${l10n.t('No problems found.')}\n`;
-  return section(l10n.t('Problems'), [...table([header, ...rows.slice(0, maxRows)]), ...more]);
+  return section(l10n.t('Problems'), [...table([header, ...rows.slice(0, maxRows)]), ...overflowLines]);
 }
 
 function verdictText({ level, code: findingCode }: NamingFinding, l10n: FormattingLocalizer): string {
@@ -132,20 +132,22 @@ function formatReason(
   return l10n.t(template, ...values.map(inlineCode)).replace(/"(`+[^`]+`+)"/g, '$1');
 }
 
-function section(title: string, lines: readonly string[], before: readonly string[] = []): string {
-  const intro = before.flatMap((line) => [line, '']);
+function section(title: string, lines: readonly string[], introLines: readonly string[] = []): string {
+  const intro = introLines.flatMap((line) => [line, '']);
   return lines.length === 0 ? '' : [`## ${title}`, '', ...intro, ...lines, ''].join('\n');
 }
 
-function groupLines(all: readonly (readonly string[])[], l10n: FormattingLocalizer): readonly string[] {
-  const shown = all.slice(0, maxRows).map((names) => `- ${names.map(inlineCode).join(' · ')}`);
-  return [...shown, ...overflowNote(all.length - shown.length, l10n).map((text) => `- ${text}`)];
+function groupLines(groups: readonly (readonly string[])[], l10n: FormattingLocalizer): readonly string[] {
+  const lines = groups.slice(0, maxRows).map((names) => `- ${names.map(inlineCode).join(' · ')}`);
+  return [...lines, ...overflowNote(groups.length - lines.length, l10n).map((text) => `- ${text}`)];
 }
 
 function nameListLines(names: readonly string[], l10n: FormattingLocalizer): readonly string[] {
   if (names.length === 0) return [];
-  const shown = names.slice(0, maxListedNames);
-  return [[...shown.map(inlineCode), ...overflowNote(names.length - shown.length, l10n)].join(', ')];
+  const listedNames = names.slice(0, maxListedNames);
+  return [
+    [...listedNames.map(inlineCode), ...overflowNote(names.length - listedNames.length, l10n)].join(', '),
+  ];
 }
 
 function overflowNote(count: number, l10n: FormattingLocalizer): readonly string[] {

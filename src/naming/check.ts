@@ -41,9 +41,9 @@ export function checkTopicName(
   if (isPattern(name, context)) {
     return [];
   }
-  const illegal = validateTopicName(name);
-  if (illegal !== undefined) {
-    return [illegalFinding(name, illegal, convention, context)];
+  const validationError = validateTopicName(name);
+  if (validationError !== undefined) {
+    return [illegalFinding(name, validationError, convention, context)];
   }
   const findings = collisionFindings(name, context);
   const template = getNameTemplate(convention);
@@ -53,8 +53,13 @@ export function checkTopicName(
   const match = matchTemplate(name, template, context);
   const derivation = context.origin === undefined ? explainDerivedName(name) : context.origin.derivation;
   if (derivation !== undefined && match.suggestion !== name) {
-    const base = { level: 'convention', severity: convention.severity, start: 0, end: name.length } as const;
-    return [...findings, createFinding({ ...base, code: 'derived-name', sentence: derivation })];
+    const commonFields = {
+      level: 'convention',
+      severity: convention.severity,
+      start: 0,
+      end: name.length,
+    } as const;
+    return [...findings, createFinding({ ...commonFields, code: 'derived-name', sentence: derivation })];
   }
   return [
     ...findings,
@@ -130,9 +135,9 @@ export function getRulerSegments(
   ) {
     return [];
   }
-  return matchTemplate(name, template, context).slots.map(({ segment, text, state }) => ({
+  return matchTemplate(name, template, context).slots.map(({ segment, text: message, state }) => ({
     segment,
-    text,
+    text: message,
     state,
   }));
 }
@@ -173,7 +178,7 @@ function illegalFinding(
   convention: NamingConvention,
   context: NameContext,
 ): NamingFinding {
-  const suggestion = legalSuggestion(name, convention, context);
+  const suggestion = suggestValidName(name, convention, context);
   return createFinding({
     code: 'illegal',
     level: 'illegal',
@@ -186,35 +191,37 @@ function illegalFinding(
 }
 
 /** Suggests a conforming name if the words are sufficient for one, or else a name that is only valid. */
-function legalSuggestion(
+function suggestValidName(
   name: string,
   convention: NamingConvention,
   context: NameContext,
 ): string | undefined {
   // A placeholder cannot be filled in automatically.
-  const legal = findPlaceholder(name) === undefined ? toValidName(name) : '';
+  const validName = findPlaceholder(name) === undefined ? toValidName(name) : '';
   const template = convention.severity === 'off' ? undefined : getNameTemplate(convention);
-  if (legal === '' || template === undefined) {
-    return legal === '' ? undefined : legal;
+  if (validName === '' || template === undefined) {
+    return validName === '' ? undefined : validName;
   }
   // The module's service is not used, because a project without a convention only needs a valid name.
-  const { suggestion } = matchTemplate(legal, template, { service: context.service });
-  return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined ? suggestion : legal;
+  const { suggestion } = matchTemplate(validName, template, { service: context.service });
+  return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined
+    ? suggestion
+    : validName;
 }
 
 function collisionFindings(name: string, context: NameContext): readonly NamingFinding[] {
-  const other = findCollidingName(name, context.existing ?? []);
-  if (other === undefined) {
+  const collidingName = findCollidingName(name, context.existing ?? []);
+  if (collidingName === undefined) {
     return [];
   }
-  const text = sentence(
+  const message = sentence(
     '"{0}" collides with "{1}": Kafka replaces "." with "_" in metric names, so it does not allow both topics.',
     name,
-    other,
+    collidingName,
   );
   const span = { start: 0, end: name.length };
   return [
-    createFinding({ code: 'collision', level: 'collision', severity: 'warning', ...span, sentence: text }),
+    createFinding({ code: 'collision', level: 'collision', severity: 'warning', ...span, sentence: message }),
   ];
 }
 
@@ -225,38 +232,46 @@ function segmentFindings(
   severity: FindingSeverity,
 ): readonly NamingFinding[] {
   const { slots, environments, suggestion } = match;
-  const base = { level: 'convention', severity, suggestion } as const;
-  const whole = { start: 0, end: name.length };
-  const findings: NamingFinding[] = environments.map(({ text, start, end }) =>
+  const commonFields = { level: 'convention', severity, suggestion } as const;
+  const wholeNameSpan = { start: 0, end: name.length };
+  const findings: NamingFinding[] = environments.map(({ text: message, start, end }) =>
     createFinding({
-      ...base,
+      ...commonFields,
       code: 'environment',
       segment: 'environment',
       start,
       end,
       sentence: sentence(
         '"{0}" is an environment name. Remove it, so that the topic has the same name in every environment.',
-        text,
+        message,
       ),
     }),
   );
-  const missing = slots.filter((slot) => slot.state === 'added');
-  if (missing.length > 0) {
-    const text = sentence(
+  const missingSlots = slots.filter((slot) => slot.state === 'added');
+  if (missingSlots.length > 0) {
+    const message = sentence(
       '"{0}" is missing {1}. Expected format: {2}.',
       name,
-      segmentNames(missing),
+      formatSegmentNames(missingSlots),
       template.source,
     );
-    const segment = missing[0]?.segment;
-    findings.push(createFinding({ ...base, code: 'missing-segment', segment, ...whole, sentence: text }));
+    const segment = missingSlots[0]?.segment;
+    findings.push(
+      createFinding({
+        ...commonFields,
+        code: 'missing-segment',
+        segment,
+        ...wholeNameSpan,
+        sentence: message,
+      }),
+    );
   }
   for (const { source, state, segment, rule } of slots) {
     if (state === 'wrong' && source !== undefined) {
       const span = { start: source.start, end: source.end };
       findings.push(
         createFinding({
-          ...base,
+          ...commonFields,
           code: 'wrong-segment',
           segment,
           ...span,
@@ -266,17 +281,19 @@ function segmentFindings(
     }
   }
   if (findings.length === 0 && suggestion !== name) {
-    const text = sentence(
+    const message = sentence(
       '"{0}" has all segments, but not in the expected format {1}.',
       name,
       template.source,
     );
-    findings.push(createFinding({ ...base, code: 'segment-order', ...whole, sentence: text }));
+    findings.push(
+      createFinding({ ...commonFields, code: 'segment-order', ...wholeNameSpan, sentence: message }),
+    );
   }
   return findings;
 }
 
-function segmentNames(slots: readonly SegmentSlot[]): string {
+function formatSegmentNames(slots: readonly SegmentSlot[]): string {
   return slots.map((slot) => slot.segment).join(', ');
 }
 
@@ -285,40 +302,45 @@ function segmentNames(slots: readonly SegmentSlot[]): string {
  * conform.
  */
 function tenseFindings(name: string, match: TemplateMatch, template: NameTemplate): readonly NamingFinding[] {
-  const slot = match.slots.find(({ segment }) => segment === 'description');
-  const type = match.slots.find(({ rule }) => rule.kind === 'type');
-  if (slot?.source === undefined || type === undefined || match.suggestion !== name) {
+  const descriptionSlot = match.slots.find(({ segment }) => segment === 'description');
+  const typeSlot = match.slots.find(({ rule }) => rule.kind === 'type');
+  if (descriptionSlot?.source === undefined || typeSlot === undefined || match.suggestion !== name) {
     return [];
   }
-  const joiner = slot.rule.joiner;
-  const words = slot.text.split(joiner);
-  const change = (from: (word: string) => boolean, to: (word: string) => string | undefined) => {
-    const changed = words.map((word) => (from(word) ? to(word) : word));
-    const texts = match.slots.map((other) => (other === slot ? changed.join(joiner) : other.text));
-    return changed.includes(undefined) ? undefined : texts.join(template.separator);
+  const joiner = descriptionSlot.rule.joiner;
+  const words = descriptionSlot.text.split(joiner);
+  const suggestWithVerbs = (
+    shouldConvert: (word: string) => boolean,
+    convert: (word: string) => string | undefined,
+  ) => {
+    const convertedWords = words.map((word) => (shouldConvert(word) ? convert(word) : word));
+    const texts = match.slots.map((other) =>
+      other === descriptionSlot ? convertedWords.join(joiner) : other.text,
+    );
+    return convertedWords.includes(undefined) ? undefined : texts.join(template.separator);
   };
-  const span = { start: slot.source.start, end: slot.source.end };
-  const base = { level: 'convention', severity: 'hint', segment: 'description', ...span } as const;
-  const isCommand = type.text === 'cmd' || type.text === 'command';
+  const span = { start: descriptionSlot.source.start, end: descriptionSlot.source.end };
+  const commonFields = { level: 'convention', severity: 'hint', segment: 'description', ...span } as const;
+  const isCommand = typeSlot.text === 'cmd' || typeSlot.text === 'command';
   const describesResult =
     words.some(isPastTense) ||
     words.slice(1).some(isResult) ||
     (words.length > 1 && isExchange(words.at(-1) ?? ''));
-  if (type.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !describesResult) {
-    const text = sentence(
+  if (typeSlot.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !describesResult) {
+    const message = sentence(
       'Event names describe what happened, but "{0}" reads like a command. Use the past tense.',
-      slot.text,
+      descriptionSlot.text,
     );
-    const suggestion = change((word) => word === words[0], toPastTense);
-    return [createFinding({ ...base, code: 'event-imperative', sentence: text, suggestion })];
+    const suggestion = suggestWithVerbs((word) => word === words[0], toPastTense);
+    return [createFinding({ ...commonFields, code: 'event-imperative', sentence: message, suggestion })];
   }
   if (isCommand && isPastTense(words.at(-1) ?? '')) {
-    const text = sentence(
+    const message = sentence(
       'Command names describe what to do, but "{0}" reads like an event. Use the base form of the verb.',
-      slot.text,
+      descriptionSlot.text,
     );
-    const suggestion = change(isPastTense, toImperative);
-    return [createFinding({ ...base, code: 'command-past-tense', sentence: text, suggestion })];
+    const suggestion = suggestWithVerbs(isPastTense, toImperative);
+    return [createFinding({ ...commonFields, code: 'command-past-tense', sentence: message, suggestion })];
   }
   return [];
 }
@@ -330,16 +352,16 @@ function similarNameFindings(
 ): readonly NamingFinding[] {
   const others = context.existing ?? [];
   if (others.length === 0) return [];
-  const base = { level: 'convention', severity: 'information', start: 0, end: name.length } as const;
+  const commonFields = { level: 'convention', severity: 'information', start: 0, end: name.length } as const;
   const duplicate = findNearDuplicate(name, others);
-  const version = findOtherVersion(name, others);
+  const otherVersion = findOtherVersion(name, others);
   return [
     // Skip this finding if the similar name is already the suggestion.
     ...(duplicate === undefined || duplicate === suggestion
       ? []
       : [
           createFinding({
-            ...base,
+            ...commonFields,
             code: 'near-duplicate',
             sentence: sentence(
               normalizeSpelling(duplicate) === normalizeSpelling(name)
@@ -351,13 +373,13 @@ function similarNameFindings(
             suggestion: duplicate,
           }),
         ]),
-    ...(version === undefined
+    ...(otherVersion === undefined
       ? []
       : [
           createFinding({
-            ...base,
+            ...commonFields,
             code: 'several-versions',
-            sentence: sentence('Another version of "{1}" is also in use: "{0}".', version, name),
+            sentence: sentence('Another version of "{1}" is also in use: "{0}".', otherVersion, name),
           }),
         ]),
   ];

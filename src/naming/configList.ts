@@ -7,40 +7,42 @@ import { applyEdits, type Edit, findNodeAtLocation, modify, type Node, parseTree
 import { addTo } from '../base/multimap.ts';
 
 /** Returns the file text with the missing strings added to the list at `key`. */
-export function addToConfigList(text: string, key: string, added: readonly string[]): string {
+export function addToConfigList(text: string, key: string, newItems: readonly string[]): string {
   const root = parseTree(text, [], { allowTrailingComma: true });
   const list = root === undefined ? undefined : findNodeAtLocation(root, [key]);
   const elements = list?.children ?? [];
-  const missing = [...new Set(added)].filter((item) => !elements.some(({ value }) => value === item)).sort();
+  const missingItems = [...new Set(newItems)]
+    .filter((item) => !elements.some(({ value }) => value === item))
+    .sort();
   if (list === undefined || elements.length === 0) {
     const formattingOptions = { insertSpaces: true, tabSize: 2, eol: detectEol(text) };
-    return applyEdits(text, modify(text, [key], missing, { formattingOptions }));
+    return applyEdits(text, modify(text, [key], missingItems, { formattingOptions }));
   }
-  const byNext = new Map<Node | undefined, string[]>();
-  for (const item of missing) {
+  const itemsByNextElement = new Map<Node | undefined, string[]>();
+  for (const item of missingItems) {
     const next = elements.find(({ value }) => value > item);
-    addTo(byNext, next, item);
+    addTo(itemsByNextElement, next, item);
   }
-  const edits = [...byNext].flatMap(([next, texts]) =>
+  const edits = [...itemsByNextElement].flatMap(([next, texts]) =>
     next === undefined ? appendEdits(text, list, texts) : [insertBefore(text, list, next, texts)],
   );
   return applyEdits(text, edits);
 }
 
-function insertBefore(text: string, list: Node, next: Node, added: readonly string[]): Edit {
+function insertBefore(text: string, list: Node, next: Node, newItems: readonly string[]): Edit {
   const separator = elementSeparator(text, list);
-  const content = added.map((item) => `${JSON.stringify(item)},${separator}`).join('');
+  const content = newItems.map((item) => `${JSON.stringify(item)},${separator}`).join('');
   return { offset: next.offset, length: 0, content };
 }
 
 /** Appends after the last element and its comments. The element may already have a trailing comma. */
-function appendEdits(text: string, list: Node, added: readonly string[]): readonly Edit[] {
+function appendEdits(text: string, list: Node, newItems: readonly string[]): readonly Edit[] {
   const last = list.children?.at(-1);
   if (last === undefined) return [];
   const from = last.offset + last.length;
   const rest = text.slice(from, list.offset + list.length - 1);
   const separator = elementSeparator(text, list);
-  const content = added.map((item) => `${separator}${JSON.stringify(item)}`).join(',');
+  const content = newItems.map((item) => `${separator}${JSON.stringify(item)}`).join(',');
   const hasComma = rest.replaceAll(/\/\/.*|\/\*[\s\S]*?\*\//g, '').includes(',');
   return [
     ...(hasComma ? [] : [{ offset: from, length: 0, content: ',' }]),

@@ -53,7 +53,7 @@ export function unknownSegmentProblems(
   conventions: readonly NamingConvention[],
 ): readonly NamingConfigProblem[] {
   const rules = conventions.flatMap((convention) => getNameTemplate(convention)?.segments ?? []);
-  const known = [...new Set(rules.filter(({ kind }) => kind !== 'fixed').map(({ name }) => name))];
+  const knownNames = [...new Set(rules.filter(({ kind }) => kind !== 'fixed').map(({ name }) => name))];
   const root = parseTree(text);
   const overrides = root === undefined ? undefined : findNodeAtLocation(root, ['overrides']);
   return [root, ...(overrides?.children ?? [])].flatMap((object, index) => {
@@ -61,13 +61,13 @@ export function unknownSegmentProblems(
     const configPath = index === 0 ? 'segments' : `overrides[${index - 1}].segments`;
     return (content?.children ?? []).flatMap(({ children }) => {
       const key = children?.[0];
-      if (key === undefined || known.includes(key.value)) return [];
+      if (key === undefined || knownNames.includes(key.value)) return [];
       const message = sentence(
         'The template has no segment "{0}". Available segments: {1}.',
         key.value,
-        known.join(', '),
+        knownNames.join(', '),
       );
-      return [problem(key, `${configPath}.${key.value}`, message)];
+      return [problemAtNode(key, `${configPath}.${key.value}`, message)];
     });
   });
 }
@@ -113,39 +113,39 @@ function objectProblems(
     const [key, value] = children ?? [];
     if (key === undefined || value === undefined) return [];
     const name = String(key.value);
-    const at = path === '' ? name : `${path}.${name}`;
+    const propertyPath = path === '' ? name : `${path}.${name}`;
     const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
     if (check === undefined) {
-      const known = Object.keys(checks).filter((item) => item !== '$schema');
+      const knownNames = Object.keys(checks).filter((item) => item !== '$schema');
       return [
-        problem(
+        problemAtNode(
           key,
-          at,
-          sentence('Unknown property "{0}". Allowed properties: {1}.', name, known.join(', ')),
+          propertyPath,
+          sentence('Unknown property "{0}". Allowed properties: {1}.', name, knownNames.join(', ')),
         ),
       ];
     }
     const error = check(getNodeValue(value));
-    if (error !== undefined) return [problem(value, at, error)];
+    if (error !== undefined) return [problemAtNode(value, propertyPath, error)];
     return name === 'overrides'
-      ? (value.children ?? []).flatMap((item, index) => overrideProblems(item, `${at}[${index}]`))
+      ? (value.children ?? []).flatMap((item, index) => overrideProblems(item, `${propertyPath}[${index}]`))
       : [];
   });
 }
 
 function overrideProblems(node: Node, path: string): readonly NamingConfigProblem[] {
-  if (node.type !== 'object') return [problem(node, path, sentence('Expected an array of objects.'))];
-  const files = node.children?.some(({ children }) => children?.[0]?.value === 'files') ?? false;
-  if (!files) {
+  if (node.type !== 'object') return [problemAtNode(node, path, sentence('Expected an array of objects.'))];
+  const hasFiles = node.children?.some(({ children }) => children?.[0]?.value === 'files') ?? false;
+  if (!hasFiles) {
     const message = sentence(
       'An override must list the files it applies to, such as "files": ["legacy/**"].',
     );
-    return [problem(node, path, message)];
+    return [problemAtNode(node, path, message)];
   }
   return objectProblems(node, path, overrideKeys);
 }
 
-function problem({ offset, length }: Node, path: string, message: Sentence): NamingConfigProblem {
+function problemAtNode({ offset, length }: Node, path: string, message: Sentence): NamingConfigProblem {
   return { start: offset, end: offset + length, path, sentence: message };
 }
 

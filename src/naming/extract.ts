@@ -28,9 +28,9 @@ export function withoutEnvironments(parts: readonly NamePart[]): {
   readonly environments: readonly NamePart[];
   readonly parts: readonly NamePart[];
 } {
-  const [only] = parts;
-  if (parts.length === 1 && only !== undefined) {
-    return withoutEnvironmentWord(only);
+  const [firstPart] = parts;
+  if (parts.length === 1 && firstPart !== undefined) {
+    return withoutEnvironmentWord(firstPart);
   }
   const environments = parts.filter((part) => isEnvironment(part.text));
   return environments.length === parts.length
@@ -43,25 +43,25 @@ export function withoutEnvironments(parts: readonly NamePart[]): {
  * for environment names.
  */
 export function isNamespace(rule: SegmentRule, template: NameTemplate): boolean {
-  const free = template.segments.filter((segment) => segment.kind === 'free');
-  return rule.kind === 'free' && rule !== free.at(-1);
+  const freeSegments = template.segments.filter((segment) => segment.kind === 'free');
+  return rule.kind === 'free' && rule !== freeSegments.at(-1);
 }
 
 /** Splits the parts of a name into version, type and the rest. */
 export function extractKnownParts(allParts: readonly NamePart[], template: NameTemplate): ExtractedParts {
   const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), findRule(template, 'version'));
   const rule = findRule(template, 'type');
-  const fixed = template.segments.filter((segment) => segment.kind === 'fixed');
-  const parts = unversioned.filter((part) => !fixed.some((segment) => segment.allows(part.text)));
+  const fixedSegments = template.segments.filter((segment) => segment.kind === 'fixed');
+  const parts = unversioned.filter((part) => !fixedSegments.some((segment) => segment.allows(part.text)));
   if (rule === undefined) {
     return { version, type: undefined, before: parts, after: [] };
   }
   const index = typeIndex(parts, rule, template);
-  const whole = parts[index];
-  if (whole !== undefined) {
+  const typePart = parts[index];
+  if (typePart !== undefined) {
     return {
       version,
-      type: whole,
+      type: typePart,
       before: parts.slice(0, index),
       after: parts.slice(index + 1),
     };
@@ -103,19 +103,19 @@ function withoutEnvironmentWord(part: NamePart): {
   return { environments, parts: [rest] };
 }
 
-const noise = new Set(['topic', 'topics', 'kafka', 'queue']);
+const noiseWords = new Set(['topic', 'topics', 'kafka', 'queue']);
 
 /** Returns true for words such as "topic", which add no information to a topic name. */
 export function isNoise(text: string): boolean {
-  return noise.has(text.toLowerCase());
+  return noiseWords.has(text.toLowerCase());
 }
 
 function withoutNoise(parts: readonly NamePart[]): readonly NamePart[] {
   if (!parts.some(({ text }) => /topic|kafka|queue/i.test(text))) return parts;
   const remaining = parts.flatMap((part) => {
     const words = splitWords(part);
-    const meaningful = words.filter((word) => !isNoise(word.text));
-    const rest = meaningful.length === words.length ? part : wordsToPart(meaningful);
+    const meaningfulWords = words.filter((word) => !isNoise(word.text));
+    const rest = meaningfulWords.length === words.length ? part : wordsToPart(meaningfulWords);
     return rest === undefined ? [] : [rest];
   });
   return remaining.length > 0 ? remaining : parts;
@@ -130,10 +130,10 @@ function takeVersion(
     return { version: undefined, rest: parts };
   }
   const index = parts.findLastIndex((part) => /^v\d+$/i.test(part.text));
-  const digits = parts.length > 1 && /^\d+$/.test(last.text) ? parts.length - 1 : -1;
-  const whole = parts[index >= 0 ? index : digits];
-  if (whole !== undefined) {
-    return { version: whole, rest: parts.filter((part) => part !== whole) };
+  const numberIndex = parts.length > 1 && /^\d+$/.test(last.text) ? parts.length - 1 : -1;
+  const versionPart = parts[index >= 0 ? index : numberIndex];
+  if (versionPart !== undefined) {
+    return { version: versionPart, rest: parts.filter((part) => part !== versionPart) };
   }
   const words = splitWords(last);
   const word = words.findLast(({ text }) => /^v\d+$/i.test(text));
@@ -152,17 +152,17 @@ function takeVersion(
  * template.
  */
 function typeIndex(parts: readonly NamePart[], rule: SegmentRule, template: NameTemplate): number {
-  const expected = template.segments.indexOf(rule);
-  const atExpectedIndex = parts[expected];
+  const expectedIndex = template.segments.indexOf(rule);
+  const atExpectedIndex = parts[expectedIndex];
   if (atExpectedIndex !== undefined && rule.allows(atExpectedIndex.text)) {
-    return expected;
+    return expectedIndex;
   }
-  const exact = parts.findIndex((part) => rule.allows(part.text));
-  if (exact >= 0) {
-    return exact;
+  const exactIndex = parts.findIndex((part) => rule.allows(part.text));
+  if (exactIndex >= 0) {
+    return exactIndex;
   }
   const isMisspelledType = atExpectedIndex !== undefined && rule.repair(atExpectedIndex.text) !== undefined;
-  return isMisspelledType ? expected : parts.findIndex((part) => isTypeWord(part.text, rule));
+  return isMisspelledType ? expectedIndex : parts.findIndex((part) => isTypeWord(part.text, rule));
 }
 
 function isTypeWord(text: string, rule: SegmentRule): boolean {

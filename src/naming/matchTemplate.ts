@@ -56,18 +56,18 @@ export function matchTemplate(
     name.slice(0, marker.index) + template.separator.repeat(length) + name.slice(marker.index + length);
   const { slots, ...rest } = buildMatch(withoutMarker, template, context);
   const last = slots.at(-1);
-  const end = `${marker.groups?.joiner}${marker.groups?.word}`;
+  const markerSuffix = `${marker.groups?.joiner}${marker.groups?.word}`;
   return {
     ...rest,
-    slots: last === undefined ? slots : slots.with(-1, { ...last, text: last.text + end }),
-    suggestion: rest.suggestion + end,
+    slots: last === undefined ? slots : slots.with(-1, { ...last, text: last.text + markerSuffix }),
+    suggestion: rest.suggestion + markerSuffix,
   };
 }
 
 function buildMatch(name: string, template: NameTemplate, context: NameContext): TemplateMatch {
-  const all = splitAtSeparator(name, template.separator).map((piece) => ({ ...piece, whole: true }));
-  const { sources, environments } = matchSegments(all, template, context);
-  const slots = withPastOutcome(
+  const allParts = splitAtSeparator(name, template.separator).map((piece) => ({ ...piece, whole: true }));
+  const { sources, environments } = matchSegments(allParts, template, context);
+  const slots = withPastTenseDescription(
     template.segments.map((rule) => createSlot(rule, sources.get(rule), template, context, sources)),
     sources,
   );
@@ -78,7 +78,10 @@ function buildMatch(name: string, template: NameTemplate, context: NameContext):
  * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion does not trigger
  * a hint.
  */
-function withPastOutcome(slots: readonly SegmentSlot[], sources: SegmentSources): readonly SegmentSlot[] {
+function withPastTenseDescription(
+  slots: readonly SegmentSlot[],
+  sources: SegmentSources,
+): readonly SegmentSlot[] {
   const isEvent = slots.some(
     ({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event',
   );
@@ -106,15 +109,19 @@ interface SegmentMatch {
   readonly environments: readonly NamePart[];
 }
 
-function matchSegments(all: readonly NamePart[], template: NameTemplate, context: NameContext): SegmentMatch {
-  const byPosition = matchByPosition(all, template);
+function matchSegments(
+  allParts: readonly NamePart[],
+  template: NameTemplate,
+  context: NameContext,
+): SegmentMatch {
+  const byPosition = matchByPosition(allParts, template);
   if (byPosition !== undefined) {
-    const hides = ([rule, part]: readonly [SegmentRule, NamePart]) =>
-      hidesEnvironment(rule, part.text, template);
-    const environments = [...byPosition].filter(hides).map(([, part]) => part);
-    return { environments, sources: new Map([...byPosition].filter((entry) => !hides(entry))) };
+    const isEnvironmentEntry = ([rule, part]: readonly [SegmentRule, NamePart]) =>
+      isEnvironmentInNamespace(rule, part.text, template);
+    const environments = [...byPosition].filter(isEnvironmentEntry).map(([, part]) => part);
+    return { environments, sources: new Map([...byPosition].filter((entry) => !isEnvironmentEntry(entry))) };
   }
-  const { environments, parts } = withoutEnvironments(all);
+  const { environments, parts } = withoutEnvironments(allParts);
   return {
     environments,
     sources: matchByPosition(parts, template) ?? matchByContent(parts, template, context),
@@ -125,7 +132,7 @@ function matchSegments(all: readonly NamePart[], template: NameTemplate, context
  * Returns true if a namespace segment, such as the service or domain, is an environment name. A description
  * may be `test`.
  */
-function hidesEnvironment(rule: SegmentRule, text: string, template: NameTemplate): boolean {
+function isEnvironmentInNamespace(rule: SegmentRule, text: string, template: NameTemplate): boolean {
   return isEnvironment(text) && isNamespace(rule, template) && !rule.values.includes(text);
 }
 
@@ -139,17 +146,19 @@ function matchByPosition(parts: readonly NamePart[], template: NameTemplate): Se
   if (parts.length !== template.segments.length) {
     return undefined;
   }
-  const type = template.segments.findIndex((segment) => segment.kind === 'type');
+  const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
   // The parts are shifted if another part is the type or a noise word, or if the part at the type's position
   // belongs to the description.
-  const shifted = parts.some(({ text }, index) =>
-    index === type ? isAction(text.toLowerCase()) : template.segments[type]?.allows(text) || isNoise(text),
+  const isShifted = parts.some(({ text }, index) =>
+    index === typeIndex
+      ? isAction(text.toLowerCase())
+      : template.segments[typeIndex]?.allows(text) || isNoise(text),
   );
   const sources = new Map<SegmentRule, NamePart>();
   for (const [index, rule] of template.segments.entries()) {
     const part = parts[index];
     const isConstrained =
-      rule.kind === 'version' || rule.kind === 'fixed' || (rule.kind === 'type' && shifted);
+      rule.kind === 'version' || rule.kind === 'fixed' || (rule.kind === 'type' && isShifted);
     const fits =
       part !== undefined &&
       (rule.kind === 'fixed' ? rule.allows(part.text) : rule.repair(part.text) !== undefined);
@@ -201,7 +210,7 @@ function createSlot(
     segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
   const repaired = rule.repair(words) ?? guessSegment(rule, {}, sources);
   // A word such as `test` is not a service or a domain, so treat the segment as missing.
-  if (repaired !== undefined && hidesEnvironment(rule, repaired, template)) {
+  if (repaired !== undefined && isEnvironmentInNamespace(rule, repaired, template)) {
     return createSlot(rule, undefined, template, context, sources);
   }
   if (repaired === undefined) {

@@ -17,7 +17,7 @@ const hashBase = 1_000_003;
  */
 interface NameGroup {
   readonly names: Set<string>;
-  /** True if another group may contain similar names. Only then are this group's names added to `#byEdit`. */
+  /** True if another group may contain similar names. Only then are this group's names added to `#byDeletionVariant`. */
   hasSimilarGroup: boolean;
 }
 
@@ -26,7 +26,7 @@ export class NameIndex {
   /** The first group for each hash from `deletionHashes`. */
   readonly #firstGroups = new Map<number, NameGroup>();
   /** Names by their deletion variants, for the groups that have a similar group. */
-  readonly #byEdit = new Map<string, string[]>();
+  readonly #byDeletionVariant = new Map<string, string[]>();
   /** Names by normalized spelling. Colliding names also have the same spelling. */
   readonly #bySpelling = new Map<string, string[]>();
   /**
@@ -37,10 +37,10 @@ export class NameIndex {
 
   add(name: string): void {
     const letters = letterKey(name);
-    const group = this.#groups.get(letters) ?? this.#newGroup(letters);
+    const group = this.#groups.get(letters) ?? this.#createGroup(letters);
     if (group.names.has(name)) return;
     group.names.add(name);
-    if (group.hasSimilarGroup) this.#index(name);
+    if (group.hasSimilarGroup) this.#indexVariants(name);
     addTo(this.#bySpelling, normalizeSpelling(name), name);
     const stem = versionStem(name);
     if (stem !== undefined) {
@@ -54,34 +54,35 @@ export class NameIndex {
     const related = new Set(this.#bySpelling.get(normalizeSpelling(name)));
     for (const other of this.#versions.get(versionStem(name) ?? '') ?? []) related.add(other);
     const letters = letterKey(name);
-    if (this.#groups.get(letters)?.hasSimilarGroup ?? this.#activateSimilarGroups(deletionHashes(letters))) {
+    if (this.#groups.get(letters)?.hasSimilarGroup ?? this.#indexSimilarGroups(deletionHashes(letters))) {
       for (const key of deletionVariants(name)) {
-        for (const other of this.#byEdit.get(key) ?? []) if (letterKey(other) !== letters) related.add(other);
+        for (const other of this.#byDeletionVariant.get(key) ?? [])
+          if (letterKey(other) !== letters) related.add(other);
       }
     }
     return [...related].sort();
   }
 
-  #newGroup(letters: string): NameGroup {
+  #createGroup(letters: string): NameGroup {
     const hashes = deletionHashes(letters);
-    const group: NameGroup = { names: new Set(), hasSimilarGroup: this.#activateSimilarGroups(hashes) };
+    const group: NameGroup = { names: new Set(), hasSimilarGroup: this.#indexSimilarGroups(hashes) };
     this.#groups.set(letters, group);
     for (const hash of hashes) if (!this.#firstGroups.has(hash)) this.#firstGroups.set(hash, group);
     return group;
   }
 
   /** Indexes the names of all groups that have one of the hashes. Returns true if there is such a group. */
-  #activateSimilarGroups(hashes: readonly number[]): boolean {
+  #indexSimilarGroups(hashes: readonly number[]): boolean {
     const groups = hashes.flatMap((hash) => this.#firstGroups.get(hash) ?? []);
     for (const group of groups) {
-      if (!group.hasSimilarGroup) for (const name of group.names) this.#index(name);
+      if (!group.hasSimilarGroup) for (const name of group.names) this.#indexVariants(name);
       group.hasSimilarGroup = true;
     }
     return groups.length > 0;
   }
 
-  #index(name: string): void {
-    for (const key of deletionVariants(name)) addTo(this.#byEdit, key, name);
+  #indexVariants(name: string): void {
+    for (const key of deletionVariants(name)) addTo(this.#byDeletionVariant, key, name);
   }
 }
 
@@ -102,14 +103,14 @@ function deletionHashes(letters: string): readonly number[] {
     withoutFirst = (withoutFirst + Math.imul(letters.charCodeAt(index), power)) | 0;
     power = Math.imul(power, hashBase);
   }
-  const whole = (letters.charCodeAt(0) + Math.imul(withoutFirst, hashBase)) | 0;
-  const hashes = [whole, withoutFirst];
-  let without = withoutFirst;
+  const fullHash = (letters.charCodeAt(0) + Math.imul(withoutFirst, hashBase)) | 0;
+  const hashes = [fullHash, withoutFirst];
+  let withoutLetter = withoutFirst;
   power = 1;
   for (let index = 1; index < letters.length; index += 1) {
     const difference = letters.charCodeAt(index - 1) - letters.charCodeAt(index);
-    without = (without + Math.imul(difference, power)) | 0;
-    hashes.push(without);
+    withoutLetter = (withoutLetter + Math.imul(difference, power)) | 0;
+    hashes.push(withoutLetter);
     power = Math.imul(power, hashBase);
   }
   return hashes;
@@ -122,8 +123,8 @@ function deletionHashes(letters: string): readonly number[] {
 function deletionVariants(name: string): ReadonlySet<string> {
   const text = normalizeSpelling(name);
   if (text.length > maxLength) return new Set();
-  const edits = new Set([text]);
+  const variants = new Set([text]);
   for (let index = 0; index < text.length; index += 1)
-    edits.add(text.slice(0, index) + text.slice(index + 1));
-  return edits;
+    variants.add(text.slice(0, index) + text.slice(index + 1));
+  return variants;
 }

@@ -75,15 +75,15 @@ export class NameLinter {
     this.#isAdopted = evaluation.verdict === 'conforming';
   }
 
-  evaluate(used: UsedName): NameEvaluation {
-    const convention = this.#config.conventionFor(used.path);
+  evaluate(usedName: UsedName): NameEvaluation {
+    const convention = this.#config.conventionFor(usedName.path);
     const cache = this.#cache.get(convention) ?? new Map<string, NameEvaluation>();
     this.#cache.set(convention, cache);
-    const maxSeverity = this.#maxSeverity(used);
-    const key = `${maxSeverity} ${used.name}`;
-    const evaluation = cache.get(key) ?? this.#evaluate(used.name, convention, maxSeverity);
+    const maxSeverity = this.#maxSeverity(usedName);
+    const key = `${maxSeverity} ${usedName.name}`;
+    const evaluation = cache.get(key) ?? this.#evaluate(usedName.name, convention, maxSeverity);
     cache.set(key, evaluation);
-    const usageNotes = this.#usageFindings(used, convention, evaluation);
+    const usageNotes = this.#usageFindings(usedName, convention, evaluation);
     return usageNotes.length === 0
       ? evaluation
       : { ...evaluation, findings: [...evaluation.findings, ...usageNotes] };
@@ -91,15 +91,15 @@ export class NameLinter {
 
   /** Returns the findings about how a topic is used. They also apply to baseline names. */
   #usageFindings(
-    used: UsedName,
+    usedName: UsedName,
     convention: NamingConvention,
     { verdict }: NameEvaluation,
   ): readonly NamingFinding[] {
-    const { name, path, mention } = used;
-    if (used.oneSided === undefined && used.configured === undefined) return [];
+    const { name, path, mention } = usedName;
+    if (usedName.oneSided === undefined && usedName.configured === undefined) return [];
     const isExempt = mention || isTestPath(path) || verdict === 'illegal' || convention.severity === 'off';
     if (isExempt || isIgnored(name, convention, { service: this.#config.service })) return [];
-    return usageFindings(used, convention);
+    return usageFindings(usedName, convention);
   }
 
   #evaluate(name: string, convention: NamingConvention, maxSeverity: FindingSeverity): NameEvaluation {

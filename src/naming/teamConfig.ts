@@ -81,8 +81,8 @@ export function readTeamConfig(text: string, base: NamingConvention): TeamConfig
 
 /** Returns the convention for a file. The last matching override wins. `path` is relative and uses `/`. */
 export function conventionFor(config: TeamConfig, path: string): NamingConvention {
-  const inside = path !== '' && !path.startsWith('../') && !path.startsWith('/');
-  const override = inside ? config.overrides.findLast(({ appliesTo }) => appliesTo(path)) : undefined;
+  const isInsideFolder = path !== '' && !path.startsWith('../') && !path.startsWith('/');
+  const override = isInsideFolder ? config.overrides.findLast(({ appliesTo }) => appliesTo(path)) : undefined;
   return override?.convention ?? config.convention;
 }
 
@@ -125,7 +125,7 @@ function applyKeys(base: NamingConvention, keys: ConventionKeys): NamingConventi
     unusedTopics,
     differentDefaults,
   } = keys;
-  const start: NamingConvention = preset === undefined ? base : { ...base, ...preset };
+  const inheritedConvention: NamingConvention = preset === undefined ? base : { ...base, ...preset };
   const entries = Object.entries({
     template,
     types,
@@ -136,8 +136,8 @@ function applyKeys(base: NamingConvention, keys: ConventionKeys): NamingConventi
     differentDefaults,
   });
   return {
-    ...start,
+    ...inheritedConvention,
     ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)),
-    segments: { ...start.segments, ...segments },
+    segments: { ...inheritedConvention.segments, ...segments },
   };
 }

@@ -146,7 +146,7 @@ function completeSetting(context: CursorContext, data: ServiceData): readonly Co
 
 function completeChoices({ owner, part, location }: CursorContext): readonly CompletionSuggestion[] {
   return (findTerm(owner)?.choices ?? [])
-    .filter(({ only = location }) => only === location)
+    .filter(({ onlyIn = location }) => onlyIn === location)
     .map(({ text, description }) => ({
       label: text,
       kind: 'value',
@@ -203,30 +203,30 @@ function completeHeaders(
   { messages = [] }: ServiceData,
 ): readonly CompletionSuggestion[] {
   const { part, offset } = context;
-  const pairs = (text: string) =>
+  const parseHeaderPairs = (text: string) =>
     readHeaders(text).headers.map(({ key, value }) => [key.text, value.text] as const);
-  const used = [
-    ...valuesInOtherBlocks(context, 'headers').flatMap(pairs),
+  const knownHeaders = [
+    ...valuesInOtherBlocks(context, 'headers').flatMap(parseHeaderPairs),
     // Skip headers that the `headers:` syntax cannot express.
     ...messages
       .flatMap(({ headers }) => headers)
       .filter((pair) => !/[,\p{Cc}\uFFFD]|\{\{/u.test(pair.join(''))),
   ];
   const item = expandSpan(part, offset, /[^,]/);
-  const equals = textBefore(item, offset).indexOf('=');
-  if (equals !== -1) {
-    const values = used.filter(([name]) => name === item.text.slice(0, equals).trim());
+  const equalsIndex = textBefore(item, offset).indexOf('=');
+  if (equalsIndex !== -1) {
+    const values = knownHeaders.filter(([name]) => name === item.text.slice(0, equalsIndex).trim());
     return toSuggestions(
       values.map(([, value]) => value),
       'value',
-      sliceSpan(item, item.start + equals + 1),
+      sliceSpan(item, item.start + equalsIndex + 1),
     );
   }
   const span = expandSpan(item, offset, /[^\s=]/);
-  const present = new Map(pairs(part.text));
+  const existingHeaders = new Map(parseHeaderPairs(part.text));
   const retriggers = !item.text.includes('=');
-  return used
-    .filter(([name]) => name === span.text || !present.has(name))
+  return knownHeaders
+    .filter(([name]) => name === span.text || !existingHeaders.has(name))
     .map(([label, detail]) => ({
       label,
       kind: 'field',

@@ -28,10 +28,10 @@ export function completeJson(
   const fields = (path: readonly string[]) => fieldsAt(context, data, side, path);
   if (!token.isName) return completeSymbols(fields, token.path, span);
   const siblings = tokens.filter((other) => other !== token && other.isName && other.parent === token.parent);
-  const present = new Set(siblings.map(({ text }) => unquote(text)));
+  const existingNames = new Set(siblings.map(({ text }) => unquote(text)));
   const suffix = /^\s*:/.test(json.slice(token.end)) ? '' : ': ';
   return fields(token.path)
-    .filter(({ name }) => !present.has(name))
+    .filter(({ name }) => !existingNames.has(name))
     .map(({ name, type, symbols }) => {
       const label = JSON.stringify(name);
       const retriggers = suffix !== '' && data.schema !== undefined && symbols.length > 0;
@@ -58,11 +58,11 @@ export function completeFilter(context: CursorContext, data: ServiceData): reado
     const headers = (data.messages ?? []).map(({ headers }) => JSON.stringify(Object.fromEntries(headers)));
     return root === 'headers' ? inferFields(headers, path) : [];
   };
-  const [, compared, typed = ''] = /(?<![\w.])([\w.]+)\s*[=!]=\s*("[^"]*)?$/.exec(before) ?? [];
-  if (compared !== undefined) {
-    const rest = typed === '' ? '' : (/^[^"\s]*"/.exec(part.text.slice(before.length))?.[0] ?? '');
-    return completeSymbols(fields, compared.split('.'), {
-      start: offset - typed.length,
+  const [, comparedPath, typedValue = ''] = /(?<![\w.])([\w.]+)\s*[=!]=\s*("[^"]*)?$/.exec(before) ?? [];
+  if (comparedPath !== undefined) {
+    const rest = typedValue === '' ? '' : (/^[^"\s]*"/.exec(part.text.slice(before.length))?.[0] ?? '');
+    return completeSymbols(fields, comparedPath.split('.'), {
+      start: offset - typedValue.length,
       end: offset + rest.length,
     });
   }

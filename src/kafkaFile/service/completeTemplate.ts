@@ -20,7 +20,7 @@ export function completeTemplate(context: CursorContext, data: ServiceData): rea
   const { line, part } = context;
   const rest = sliceSpan(line, part.end).text;
   const hasArgumentsOrIndex = /^[([]/.test(rest);
-  const closing = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
+  const closingBraces = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
   const suggestions: readonly TemplateSuggestion[] = [
     ...completeVariables(context, data),
     ...(data.columns ?? []).map(
@@ -32,7 +32,7 @@ export function completeTemplate(context: CursorContext, data: ServiceData): rea
   return suggestions.map((suggestion) => ({
     ...suggestion,
     span: part,
-    insertText: (suggestion.insertText ?? suggestion.label) + (suggestion.retriggers ? '' : closing),
+    insertText: (suggestion.insertText ?? suggestion.label) + (suggestion.retriggers ? '' : closingBraces),
   }));
 }
 
@@ -41,10 +41,10 @@ function completeVariables(
   { file, index, line }: CursorContext,
   { environment }: ServiceData,
 ): readonly TemplateSuggestion[] {
-  const defined = definitionsAt(file, file.blocks[index])
+  const fileVariables = definitionsAt(file, file.blocks[index])
     .filter(({ name }) => name.start < line.start || name.start > line.end)
     .map(({ name, value }) => [name.text, value.text] as const);
-  return [...defined.reverse(), ...(environment ?? [])].map(([label, value = secretMask]) => ({
+  return [...fileVariables.reverse(), ...(environment ?? [])].map(([label, value = secretMask]) => ({
     label,
     kind: 'variable',
     detail: truncateText(value),

@@ -30,19 +30,19 @@ interface CursorTarget {
 }
 
 export function getCursorContext(file: KafkaFile, offset: number): CursorContext {
-  const next = file.blocks.findIndex(({ end }) => offset <= end);
-  const candidate = file.blocks[next];
-  const at = candidate !== undefined && candidate.start <= offset ? candidate : undefined;
+  const blockIndex = file.blocks.findIndex(({ end }) => offset <= end);
+  const candidate = file.blocks[blockIndex];
+  const positionedBlock = candidate !== undefined && candidate.start <= offset ? candidate : undefined;
   const line = expandSpan({ text: file.text, start: 0, end: file.text.length }, offset, /[^\r\n\uFEFF]/);
-  const target = targetAt(file, at, line, offset);
+  const target = targetAt(file, positionedBlock, line, offset);
   const takesTemplates = target.kind === 'value' || target.kind === 'setting' || target.kind === 'label';
   return {
     file,
     offset,
     line,
-    location: at?.block.kind ?? 'outside',
-    block: at?.block,
-    index: next === -1 ? file.blocks.length : next,
+    location: positionedBlock?.block.kind ?? 'outside',
+    block: positionedBlock?.block,
+    index: blockIndex === -1 ? file.blocks.length : blockIndex,
     ...target,
     ...(takesTemplates && templateAt(line, offset)),
   };
@@ -74,26 +74,29 @@ export function textBefore(outer: TextSpan, offset: number): string {
 
 function targetAt(
   file: KafkaFile,
-  at: PositionedBlock | undefined,
+  positionedBlock: PositionedBlock | undefined,
   line: TextSpan,
   offset: number,
 ): CursorTarget {
-  if (at?.start === line.start) {
-    const end = at.start + at.block.keyword.end;
+  if (positionedBlock?.start === line.start) {
+    const end = positionedBlock.start + positionedBlock.block.keyword.end;
     return offset <= end
       ? { kind: 'keyword', part: sliceSpan(line, line.start, end) }
       : { kind: 'label', part: restOfLine(line, end, offset) };
   }
   const isWord = /^[a-z-]*$/i.test(line.text);
-  if (at?.block.kind === 'producer' && at.block.valueLine !== undefined) {
-    const start = at.start + at.block.valueLine;
+  if (positionedBlock?.block.kind === 'producer' && positionedBlock.block.valueLineStart !== undefined) {
+    const start = positionedBlock.start + positionedBlock.block.valueLineStart;
     // The parser treats a property as the first line of the value until its ":" is typed.
     if (line.start > start || (line.start === start && !isWord)) {
-      return { kind: 'value', part: { text: file.text.slice(start, at.end), start, end: at.end } };
+      return {
+        kind: 'value',
+        part: { text: file.text.slice(start, positionedBlock.end), start, end: positionedBlock.end },
+      };
     }
   }
   if (line.text.startsWith('--')) return commentTargetAt(file, line, offset);
-  if (at === undefined) return { kind: isWord ? 'name' : 'comment', part: line };
+  if (positionedBlock === undefined) return { kind: isWord ? 'name' : 'comment', part: line };
   const colon = line.text.indexOf(':');
   if (colon === -1 || offset <= line.start + colon)
     return { kind: 'name', part: expandSpan(line, offset, /[\w-]/) };

@@ -22,7 +22,7 @@ export function renderExample(call: string, { now = 0, functions }: ServiceData)
 
 const exampleCache = new WeakMap<TemplateFunctions, ReadonlyMap<string, string | undefined>>();
 /** This function is excluded because it logs a warning on every call. */
-const deprecated = 'image.urlLoremFlickr';
+const deprecatedFunction = 'image.urlLoremFlickr';
 
 /**
  * Returns an example for every function, by name. The result is cached because there are hundreds of
@@ -34,7 +34,7 @@ export function getFunctionExamples(functions: TemplateFunctions): ReadonlyMap<s
     new Map(
       [...functions.modules]
         .flatMap(([module, methods]) => [...methods].map((method) => `${module}.${method}`))
-        .filter((name) => name !== deprecated)
+        .filter((name) => name !== deprecatedFunction)
         .sort()
         .map((name) => [name, renderExample(`{{${name}${sampleArguments[name] ?? ''}}}`, { functions })]),
     );

@@ -24,20 +24,20 @@ const maxDepth = 50;
 /** Tokenizes JSON. An object or array yields a value token whose text is the opening bracket. */
 export function tokenizeJson(json: string): readonly JsonToken[] {
   const result: JsonToken[] = [];
-  const open: { readonly start: number; readonly path: readonly string[] }[] = [];
+  const openBrackets: { readonly start: number; readonly path: readonly string[] }[] = [];
   let name = '';
-  let last = '';
+  let previousToken = '';
   for (const { index: start, 0: text } of json.slice(0, maxLength).matchAll(tokenPattern)) {
-    if (text === '}' || text === ']') open.pop();
+    if (text === '}' || text === ']') openBrackets.pop();
     else if (text !== ':' && text !== ',') {
-      const { start: parent = -1, path: parentPath = [] } = open.at(-1) ?? {};
-      const isName = json[parent] === '{' && last !== ':';
-      const path = last === ':' ? [...parentPath, name] : parentPath;
+      const { start: parent = -1, path: parentPath = [] } = openBrackets.at(-1) ?? {};
+      const isName = json[parent] === '{' && previousToken !== ':';
+      const path = previousToken === ':' ? [...parentPath, name] : parentPath;
       result.push({ text, start, end: start + text.length, isName, path, parent });
       if (isName) name = unquote(text);
-      if ((text === '{' || text === '[') && open.push({ start, path }) > maxDepth) break;
+      if ((text === '{' || text === '[') && openBrackets.push({ start, path }) > maxDepth) break;
     }
-    last = text;
+    previousToken = text;
   }
   return result;
 }
@@ -46,12 +46,14 @@ export function tokenizeJson(json: string): readonly JsonToken[] {
  * Infers the fields at a path from sample texts. A field's first value is shown as its type, and its string
  * values become its symbols.
  */
-export function inferFields(texts: readonly string[], at: readonly string[]): readonly SchemaField[] {
+export function inferFields(texts: readonly string[], parentPath: readonly string[]): readonly SchemaField[] {
   const values = texts
     .flatMap(tokenizeJson)
     .filter(
       ({ isName, path }) =>
-        !isName && path.length === at.length + 1 && at.every((name, index) => name === path[index]),
+        !isName &&
+        path.length === parentPath.length + 1 &&
+        parentPath.every((name, index) => name === path[index]),
     );
   const fields = new Map<string, SchemaField & { readonly symbols: string[] }>();
   for (const { path, text } of values) {

@@ -16,11 +16,11 @@ export function getOutline(file: KafkaFile): readonly OutlineItem[] {
       const title = value.text.split('=')[0]?.trim();
       return kind && title ? [{ kind, name: title, detail: `@${name.text}`, start, end }] : [];
     });
-  const blocks = file.blocks.flatMap((at, index) => {
-    const { kind, label } = at.block;
+  const blocks = file.blocks.flatMap((positionedBlock, index) => {
+    const { kind, label } = positionedBlock.block;
     const name = `${kind.toUpperCase()} ${label.text}`.trim();
-    const detail = findProperty(at.block, 'topic')?.value.text ?? '';
-    return [...itemsAbove(index), { kind, name, detail, ...trimSpanEnd(file, at) }];
+    const detail = findProperty(positionedBlock.block, 'topic')?.value.text ?? '';
+    return [...itemsAbove(index), { kind, name, detail, ...trimSpanEnd(file, positionedBlock) }];
   });
   return [...blocks, ...itemsAbove(file.blocks.length)];
 }
@@ -30,26 +30,28 @@ export function getOutline(file: KafkaFile): readonly OutlineItem[] {
  * range except the first.
  */
 export function getFoldingRanges(file: KafkaFile): readonly Span[] {
-  return file.blocks.flatMap((at) => {
-    const whole = trimSpanEnd(file, at);
-    if (!/[\r\n]/.test(file.text.slice(whole.start, whole.end))) return [];
-    const value = at.block.kind === 'producer' ? at.block.value : undefined;
-    const inner = value && bracketFolds(value.text).map((span) => shiftSpan(span, at.start + value.start));
-    return [whole, ...(inner ?? [])];
+  return file.blocks.flatMap((positionedBlock) => {
+    const blockRange = trimSpanEnd(file, positionedBlock);
+    if (!/[\r\n]/.test(file.text.slice(blockRange.start, blockRange.end))) return [];
+    const value = positionedBlock.block.kind === 'producer' ? positionedBlock.block.value : undefined;
+    const valueRanges =
+      value && bracketFolds(value.text).map((span) => shiftSpan(span, positionedBlock.start + value.start));
+    return [blockRange, ...(valueRanges ?? [])];
   });
 }
 
 /** Returns the ranges of objects and arrays. The line with the closing bracket stays visible. */
 function bracketFolds(json: string): readonly Span[] {
   const spans: Span[] = [];
-  const open: { readonly start: number; readonly line: number }[] = [];
+  const openBrackets: { readonly start: number; readonly line: number }[] = [];
   let line = 0;
   let lineEnd = 0;
   for (const { index, 0: token } of json.matchAll(/"(?:[^"\\\r\n]|\\.){0,10000}"?|[{}[\]]|\r\n?|\n/g)) {
-    if (token === '{' || token === '[') open.push({ start: index, line });
+    if (token === '{' || token === '[') openBrackets.push({ start: index, line });
     else if (token === '}' || token === ']') {
-      const opened = open.pop();
-      if (opened !== undefined && line - opened.line > 1) spans.push({ start: opened.start, end: lineEnd });
+      const openingBracket = openBrackets.pop();
+      if (openingBracket !== undefined && line - openingBracket.line > 1)
+        spans.push({ start: openingBracket.start, end: lineEnd });
     } else if (!token.startsWith('"')) {
       line += 1;
       lineEnd = index;

@@ -27,8 +27,8 @@ export const invalidNameMessage =
 /** Parses a definition such as `-- @var region = eu`. */
 export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinition> {
   const { text, start, end } = pragma.value;
-  const equals = text.indexOf('=');
-  if (equals < 1)
+  const equalsIndex = text.indexOf('=');
+  if (equalsIndex < 1)
     return {
       problem: createProblem(
         'variable',
@@ -38,7 +38,7 @@ export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinitio
         '-- @var name = value',
       ),
     };
-  const [left, right] = [text.slice(0, equals).trimEnd(), text.slice(equals + 1).trimStart()];
+  const [left, right] = [text.slice(0, equalsIndex).trimEnd(), text.slice(equalsIndex + 1).trimStart()];
   const name = { text: left, start, end: start + left.length };
   return isVariableName(left)
     ? {
@@ -61,18 +61,22 @@ export function clusterAt(file: KafkaFile, block?: PositionedBlock): string | un
 }
 
 /** Returns the pragmas with this name that apply to a block, starting with the file-level ones. */
-export function pragmasAt(file: KafkaFile, at: PositionedBlock | undefined, name: string): readonly Pragma[] {
-  const { top, indexes } = getFileIndex(file);
+export function pragmasAt(
+  file: KafkaFile,
+  positionedBlock: PositionedBlock | undefined,
+  name: string,
+): readonly Pragma[] {
+  const { topPragmas, blockIndexes } = getFileIndex(file);
   const hasName = (pragma: Pragma): boolean => pragma.name.text === name;
-  if (at === undefined) return top.filter(hasName);
-  const { start, block } = at;
-  const index = indexes.get(start) ?? 0;
-  const inside = block.pragmas.filter(hasName).map((pragma) => ({
+  if (positionedBlock === undefined) return topPragmas.filter(hasName);
+  const { start, block } = positionedBlock;
+  const index = blockIndexes.get(start) ?? 0;
+  const blockPragmas = block.pragmas.filter(hasName).map((pragma) => ({
     ...shiftSpan(pragma, start),
     name: shiftSpan(pragma.name, start),
     value: shiftSpan(pragma.value, start),
   }));
-  return [...top, ...(index === 0 ? [] : pragmasAbove(file, index)), ...inside].filter(hasName);
+  return [...topPragmas, ...(index === 0 ? [] : pragmasAbove(file, index)), ...blockPragmas].filter(hasName);
 }
 
 /** Returns the start offset of the first PRODUCER block with each name. */
@@ -88,9 +92,9 @@ export function producerOffsetsByName(file: KafkaFile): ReadonlyMap<string, numb
 
 /** Data that is cached per file, so that it is not computed again for each block. */
 interface FileIndex {
-  readonly top: readonly Pragma[];
+  readonly topPragmas: readonly Pragma[];
   /** Block indexes by start offset. */
-  readonly indexes: ReadonlyMap<number, number>;
+  readonly blockIndexes: ReadonlyMap<number, number>;
   producers?: ReadonlyMap<string, number>;
 }
 
@@ -98,8 +102,8 @@ const fileIndexCache = new WeakMap<KafkaFile, FileIndex>();
 
 function getFileIndex(file: KafkaFile): FileIndex {
   const fileIndex = fileIndexCache.get(file) ?? {
-    top: pragmasAbove(file, 0),
-    indexes: new Map(file.blocks.map(({ start }, index) => [start, index])),
+    topPragmas: pragmasAbove(file, 0),
+    blockIndexes: new Map(file.blocks.map(({ start }, index) => [start, index])),
   };
   fileIndexCache.set(file, fileIndex);
   return fileIndex;

@@ -34,7 +34,7 @@ export function variableProblems(
 ): readonly KafkaFileProblem[] {
   if (!mayHaveVariables(file.text)) return [];
   const definitionProblems = sectionsWithVariables(file)
-    .flatMap((at) => ownDefinitions(file, at))
+    .flatMap((positionedBlock) => ownDefinitions(file, positionedBlock))
     .flatMap((result) => {
       if ('problem' in result) return [result.problem];
       const { text, start } = result.value.value;
@@ -63,12 +63,12 @@ export function undefinedVariableProblems(
   externalNames: readonly string[],
 ): readonly KafkaFileProblem[] {
   return usesIn(file).flatMap((use) => {
-    const { name, path, at, usage, start } = use;
+    const { name, path, at: positionedBlock, usage, start } = use;
     if (path.length > 0 || name === 'row' || name === 'env') return [];
-    const visible = definitionsAt(file, at).filter(
+    const visibleDefinitions = definitionsAt(file, positionedBlock).filter(
       ({ value }) => usage !== 'definition' || value.end <= start,
     );
-    const names = [...externalNames, ...visible.map((item) => item.name.text)];
+    const names = [...externalNames, ...visibleDefinitions.map((item) => item.name.text)];
     if (names.includes(name)) return [];
     const template = '"{0}" is not a defined variable, so it is published as plain text.';
     const error = mayBeText(use)
@@ -80,10 +80,10 @@ export function undefinedVariableProblems(
 
 /** Reports `{{row.x}}` if the block's data file has no such column. */
 export function unknownColumnProblems(
-  at: PositionedBlock,
+  positionedBlock: PositionedBlock,
   columns: readonly string[],
 ): readonly KafkaFileProblem[] {
-  return usesInBlock(at).flatMap((use) => {
+  return usesInBlock(positionedBlock).flatMap((use) => {
     const [column] = use.path;
     if (use.name !== 'row' || column === undefined || columns.length === 0 || columns.includes(column))
       return [];
@@ -119,25 +119,27 @@ function sectionsWithVariables({ text, blocks }: KafkaFile): readonly (Positione
   ];
 }
 
-function ownDefinitions(file: KafkaFile, at: PositionedBlock | undefined) {
-  const inherited = at === undefined ? 0 : pragmasAt(file, undefined, 'var').length;
-  return pragmasAt(file, at, 'var').slice(inherited).map(readDefinition);
+function ownDefinitions(file: KafkaFile, positionedBlock: PositionedBlock | undefined) {
+  const inheritedCount = positionedBlock === undefined ? 0 : pragmasAt(file, undefined, 'var').length;
+  return pragmasAt(file, positionedBlock, 'var').slice(inheritedCount).map(readDefinition);
 }
 
 function usesIn(file: KafkaFile): readonly VariableUse[] {
   if (!mayHaveVariables(file.text)) return [];
-  return sectionsWithVariables(file).flatMap((at) => [
-    ...ownDefinitions(file, at).flatMap((result) =>
-      'value' in result ? usesInText(result.value.value, at, 'definition') : [],
+  return sectionsWithVariables(file).flatMap((positionedBlock) => [
+    ...ownDefinitions(file, positionedBlock).flatMap((result) =>
+      'value' in result ? usesInText(result.value.value, positionedBlock, 'definition') : [],
     ),
-    ...(at === undefined ? [] : usesInBlock(at)),
+    ...(positionedBlock === undefined ? [] : usesInBlock(positionedBlock)),
   ]);
 }
 
-function usesInBlock(at: PositionedBlock): readonly VariableUse[] {
-  const { block, start } = at;
+function usesInBlock(positionedBlock: PositionedBlock): readonly VariableUse[] {
+  const { block, start } = positionedBlock;
   const uses = (usage: VariableUse['usage'], texts: readonly (TextSpan | undefined)[]) =>
-    texts.flatMap((text) => (text === undefined ? [] : usesInText(shiftSpan(text, start), at, usage)));
+    texts.flatMap((text) =>
+      text === undefined ? [] : usesInText(shiftSpan(text, start), positionedBlock, usage),
+    );
   if (block.kind === 'consumer') {
     const lines = [
       ...block.properties,
@@ -158,12 +160,12 @@ function usesInBlock(at: PositionedBlock): readonly VariableUse[] {
 
 function usesInText(
   text: TextSpan,
-  at: PositionedBlock | undefined,
+  positionedBlock: PositionedBlock | undefined,
   usage: VariableUse['usage'],
 ): readonly VariableUse[] {
   return parseTemplate(text.text, true).calls.flatMap((call) => {
     if (call.kind !== 'reference') return [];
     const { start, end } = isVerbatim(text) ? shiftSpan(call, text.start) : text;
-    return [{ ...call, start, end, at, usage }];
+    return [{ ...call, start, end, at: positionedBlock, usage }];
   });
 }

@@ -24,14 +24,14 @@ const pathSegment =
   /\.([\p{L}\p{N}_-]{1,100})|\[(\d{1,9})\]|\["([^"\r\n]{0,200})"\]|\['([^'\r\n]{0,200})'\]/gu;
 const reference = new RegExp(String.raw`\{\{(${name})((?:${pathSegment.source}){0,30})\}\}`, 'uy');
 
-const variableHint = new RegExp(
+const mayHaveVariablesPattern = new RegExp(
   String.raw`@var|\{\{(?:(?:env|row)\b|${name}(?:\}\}|\[|\.(?:${resultParts.join('|')})\b))`,
   'u',
 );
 
 /** A fast check. Returns false only if the text neither defines nor uses a variable. */
 export function mayHaveVariables(text: string): boolean {
-  return variableHint.test(text);
+  return mayHaveVariablesPattern.test(text);
 }
 
 export function isVariableName(text: string): boolean {

@@ -26,19 +26,22 @@ export function renderMessage(
   now: number,
 ): ValueOrProblem<RenderedMessage> {
   const { functions } = scope.variables;
-  const fill = (template: Template, data?: JsonNode): ValueOrProblem<string> => {
-    const bound = bindVariables(template, { ...scope, row: data });
-    if ('problem' in bound) return bound;
+  const renderField = (template: Template, data?: JsonNode): ValueOrProblem<string> => {
+    const boundTemplate = bindVariables(template, { ...scope, row: data });
+    if ('problem' in boundTemplate) return boundTemplate;
     if (template.calls.some(({ kind }) => kind === 'function')) functions?.seed(seed);
-    return tryRendering(() => renderTemplate(bound.value, now, functions));
+    return tryRendering(() => renderTemplate(boundTemplate.value, now, functions));
   };
-  const rowText = row !== undefined && 'template' in row ? fill(row.template) : undefined;
+  const rowText = row !== undefined && 'template' in row ? renderField(row.template) : undefined;
   if (rowText !== undefined && 'problem' in rowText) return rowText;
   const data =
     row !== undefined && 'data' in row
       ? row.data
       : rowText && (parseJson(rowText.value).node ?? stringNode(rowText.value));
-  const text = renderText(plan, (template) => (template === plan.value && rowText) || fill(template, data));
+  const text = renderText(
+    plan,
+    (template) => (template === plan.value && rowText) || renderField(template, data),
+  );
   if ('problem' in text) return text;
   const record = encodeRecord(plan, text.value);
   return 'problem' in record ? record : { value: { record: record.value, text: text.value } };

@@ -33,10 +33,12 @@ export function substituteText(
   quoting: Quoting = 'none',
 ): ValueOrProblem<string> {
   if (!text.includes('{{')) return { value: text };
-  const bound = bindText(text, scope, quoting);
+  const boundTemplate = bindText(text, scope, quoting);
   const { functions, now, seed } = scope.variables;
   functions?.seed(seed);
-  return 'problem' in bound ? bound : tryRendering(() => renderTemplate(bound.value, now, functions));
+  return 'problem' in boundTemplate
+    ? boundTemplate
+    : tryRendering(() => renderTemplate(boundTemplate.value, now, functions));
 }
 
 /** Returns `json` if the template starts like a JSON object, array or string. */
@@ -116,8 +118,8 @@ export function unknownReferenceProblem(reference: VariableReference): KafkaFile
 
 function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOrProblem<Template> {
   const template = parseTemplate(text, true);
-  const unknown = unknownCallProblems(template, scope.variables.functions ?? { modules: new Map() });
-  const error = [...template.problems, ...unknown].find(
+  const unknownCalls = unknownCallProblems(template, scope.variables.functions ?? { modules: new Map() });
+  const error = [...template.problems, ...unknownCalls].find(
     ({ severity }) => severity === 'error' || quoting === 'expression',
   );
   return error === undefined
@@ -144,13 +146,13 @@ function mustBeJson(
 const quotes: Readonly<Record<Quoting, string>> = { none: '', json: '"', expression: `"'` };
 
 /** Returns the quote character that is still open after a text, or '' if there is none. */
-function trackOpenQuote(text: string, before: string, quoting: Quoting): string {
-  let open = before;
-  for (const [mark] of text.matchAll(/\\.|["']/g)) {
-    if (mark === open) open = '';
-    else if (open === '' && quotes[quoting].includes(mark)) open = mark;
+function trackOpenQuote(text: string, initialQuote: string, quoting: Quoting): string {
+  let openQuote = initialQuote;
+  for (const [token] of text.matchAll(/\\.|["']/g)) {
+    if (token === openQuote) openQuote = '';
+    else if (openQuote === '' && quotes[quoting].includes(token)) openQuote = token;
   }
-  return open;
+  return openQuote;
 }
 
 /** Resolves a reference. Returns undefined if the name is unknown. */
