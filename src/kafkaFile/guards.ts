@@ -1,6 +1,7 @@
 /**
- * Finds `-- @cluster:` guards that do not protect the intended block: they are misspelled, belong to the
- * consumer above, or come after the last block.
+ * Finds cluster guards that do not protect the intended block. A guard is a `-- @cluster:` line, which
+ * restricts a block to one cluster. It has no effect on the block if it is misspelled, belongs to the
+ * consumer above, or comes after the last block.
  */
 import { pragmasAbove } from './outerPragmas.ts';
 import { readPragma } from './parse.ts';

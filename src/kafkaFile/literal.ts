@@ -1,6 +1,7 @@
 /**
- * Escapes template syntax: `{{'{{name}}'}}` renders as `{{name}}`. This is used when an existing message is
- * published again. The quoted text contains the braces and their content, but never `'}}`.
+ * Escapes template syntax: `{{'{{name}}'}}` renders as `{{name}}`. Escaping is needed when an existing
+ * message is published again. The text between the quotes includes the escaped braces, and never contains
+ * `'}}`.
  */
 import type { Span } from './syntax.ts';
 

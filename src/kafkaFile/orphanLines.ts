@@ -52,8 +52,8 @@ function gapProblems(gap: string): readonly KafkaFileProblem[] {
     else if (malformed !== undefined) problems.push(malformed);
     if (text.startsWith('--') || text.trim() === '') continue;
     const mistypedHeader = checkMistypedHeader(line);
-    // Prose does not start with seven capital letters. Other spellings are only reported if a property
-    // follows.
+    // A line that starts with seven capital letters is not prose, so it is always reported. Other mistyped
+    // headers are only reported if a property follows.
     const isClearlyHeader = mistypedHeader !== undefined && /^[A-Z]{7}/.test(text);
     if (isClearlyHeader) problems.push(mistypedHeader);
     const name = mistypedHeader === undefined ? readNamedLine(text)?.name : undefined;

@@ -103,7 +103,7 @@ function detachString(slice: string): string {
 
 /**
  * A block that is parsed on first access. Only the most recently parsed block caches its parts, because a
- * large file has tens of thousands of blocks, and parsing and retaining them all is slow.
+ * large file has tens of thousands of blocks, and retaining the parts of all of them is slow.
  */
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
   static #lastParsed: LazyBlock<KafkaFileBlock> | undefined;

@@ -314,8 +314,8 @@ function resolveTopic(
 }
 
 /**
- * Converts the offsets of a problem from the field to the block. If the field is not verbatim (it came from
- * JSON), the whole field is marked.
+ * Makes the offsets of a problem relative to the block instead of the field. If the field was decoded from a
+ * JSON pragma, its offsets do not match the file, so the problem covers the whole field.
  */
 function relocateProblem(text: TextSpan, original: KafkaFileProblem): KafkaFileProblem {
   const { start, end } = text;

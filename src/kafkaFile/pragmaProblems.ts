@@ -1,7 +1,7 @@
 /**
- * Reports pragmas that have no effect because they are mistyped or misplaced. For a guard, an expectation or
- * a step this is an error, because the block could run on the wrong cluster or a test could pass without its
- * check.
+ * Reports pragmas that have no effect because they are mistyped or misplaced. For `@cluster`, `@expect` and
+ * `@do`, the problem is an error, because the block could run on the wrong cluster or a test could pass
+ * without its check.
  */
 import {
   createProblem,

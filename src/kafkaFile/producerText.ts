@@ -203,8 +203,8 @@ function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly
   if (isSafeValue(value)) {
     return [...format, ...(hasStrayLines(value) ? [''] : []), value];
   }
-  // A value that the parser would misread is written as base64, which other tools also support. That is not
-  // possible for a template.
+  // A value that the parser would misread is written as base64, which other tools also support. A template
+  // cannot be written as base64, so it becomes a `@value` pragma.
   const bytes =
     isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? renderToBytes(value) : undefined;
   if (bytes !== undefined) return ['value-format: string(base64)', base64(bytes)];

@@ -20,11 +20,11 @@ import { producerProperties } from './vocabulary.ts';
 /** A line that was probably intended as a property or a comment. */
 interface StrayLine {
   readonly problem: KafkaFileProblem;
-  /** False if the line could also be part of a message that consists of similar lines. */
+  /** False if the line could also be real message content, such as a line of YAML. */
   readonly isCertain: boolean;
 }
 
-/** More lines than any realistic list of properties. The limit keeps multi-megabyte values fast. */
+/** No real block has this many property lines. The limit keeps the check fast for multi-megabyte values. */
 const maxLines = 50;
 
 /**

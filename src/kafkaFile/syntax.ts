@@ -49,7 +49,7 @@ export interface BlockDiagnostics {
 export interface ProducerBlock extends Block {
   readonly kind: 'producer';
   readonly value: TextSpan | undefined;
-  /** The start of the value's first line, before trimming. */
+  /** The offset at which the value's first line starts, including any leading whitespace. */
   readonly valueLineStart: number | undefined;
   readonly hasBlankLineAboveValue: boolean;
 }

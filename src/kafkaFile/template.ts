@@ -228,7 +228,7 @@ function findOpeningBraces(text: string, from: number): number {
   return open;
 }
 
-/** Longer than any handwritten call. The limit keeps multi-megabyte lines fast. */
+/** No handwritten call is this long. The limit keeps parsing fast for multi-megabyte lines. */
 const maxCallLength = 500;
 /**
  * Reports `}}` without a matching `{{`. Nested JSON objects also end this way, so it is only an error after

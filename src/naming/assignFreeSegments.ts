@@ -1,7 +1,7 @@
 /**
- * Assigns the remaining parts of a name to the free segments of the template. For example, `orderCreated`
- * becomes domain `order` and description `created`. It guesses from positions and verbs, so it is only used
- * for suggestions.
+ * Assigns the remaining parts of a name to the template's free segments, whose words the team chooses. For
+ * example, `orderCreated` becomes domain `order` and description `created`. The assignment is a guess from
+ * positions and verbs, so it is only used for suggestions.
  */
 import type { NameContext } from './convention.ts';
 import { type ExtractedParts, type NamePart, wordsToPart } from './extract.ts';
@@ -123,8 +123,8 @@ export function effectiveService({ service, origin }: NameContext): string | und
 }
 
 /**
- * Only the configured service counts. A module is often named after its domain: `order` publishes
- * `order-created`.
+ * Returns true if the part is the configured service. A service that was guessed from a module name does not
+ * count, because a module is often named after its domain: `order` publishes `order-created`.
  */
 function isService(part: NamePart | undefined, { service }: NameContext): boolean {
   return part !== undefined && service !== undefined && joinWords(part.text, '-') === joinWords(service, '-');

@@ -83,8 +83,8 @@ function namesWithFinding(auditedNames: readonly AuditedName[], code: string): r
 }
 
 /**
- * Groups names by key and drops groups of one. These occur when the other version of a name is ignored by the
- * convention.
+ * Groups names by key and drops groups of one. Such a group occurs when the convention ignores the other
+ * version of a name.
  */
 function groupNames(
   names: readonly string[],

@@ -100,7 +100,7 @@ export function evaluateName(
   return { findings, verdict };
 }
 
-/** Derives the verdict from findings that were computed with a severity of at least warning. */
+/** Derives the verdict from findings. They must come from a convention whose severity is warning or error. */
 function verdictFromFindings(
   findings: readonly NamingFinding[],
   name: string,
@@ -119,8 +119,9 @@ function verdictFromFindings(
 }
 
 /**
- * Returns the segments of the suggested name, for the ruler below a form field. All are `kept` if the name
- * conforms. The result is empty if the name is invalid, ignored or empty, or if the template is invalid.
+ * Returns the segments of the suggested name. The Publish form shows them below its topic field, in a row
+ * called the ruler. If the name conforms, all segments have the state `kept`. The result is empty if the name
+ * is invalid, ignored or empty, or if the template is invalid.
  */
 export function getRulerSegments(
   name: string,
@@ -190,19 +191,23 @@ function illegalFinding(
   });
 }
 
-/** Suggests a conforming name if the words are sufficient for one, or else a name that is only valid. */
+/**
+ * Suggests a replacement for an invalid name. The suggestion follows the convention if the name has words for
+ * all segments. Otherwise it is only valid in Kafka.
+ */
 function suggestValidName(
   name: string,
   convention: NamingConvention,
   context: NameContext,
 ): string | undefined {
-  // A placeholder cannot be filled in automatically.
+  // A name with a placeholder gets no suggestion, because the value of the placeholder is unknown.
   const validName = findPlaceholder(name) === undefined ? toValidName(name) : '';
   const template = convention.severity === 'off' ? undefined : getNameTemplate(convention);
   if (validName === '' || template === undefined) {
     return validName === '' ? undefined : validName;
   }
-  // The module's service is not used, because a project without a convention only needs a valid name.
+  // Use only the configured service, not one guessed from the module. A project that has configured nothing
+  // only needs a valid name.
   const { suggestion } = matchTemplate(validName, template, { service: context.service });
   return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined
     ? suggestion

@@ -111,7 +111,10 @@ export interface NamingFinding {
   readonly suggestion?: string;
 }
 
-/** One segment of the suggested name, shown in the ruler below the topic field of the Publish form. */
+/**
+ * One segment of the suggested name. The Publish form shows the segments below its topic field, in a row
+ * called the ruler.
+ */
 export interface RulerSegment {
   readonly segment: string;
   /** The suggested text, or a placeholder in angle brackets if it cannot be guessed. */

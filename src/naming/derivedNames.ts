@@ -16,7 +16,10 @@ export interface ConnectorRule {
   readonly path: string;
 }
 
-/** The part of a pattern that matches the value which the connector takes from a row. */
+/**
+ * The part of a pattern that matches a value which the connector reads from a database row to choose the
+ * topic.
+ */
 export const routedValue = '[\\w-]+';
 
 const connectorPath =

@@ -1,7 +1,7 @@
 /**
  * Matches a topic name against the template. For each segment it finds the actual and the expected text, and
- * joins them into a suggested name. The ruler and the suggestion both use the result. Severity is decided
- * elsewhere.
+ * it joins the expected texts into a suggested name. Findings and the segment display of the Publish form
+ * both use the result. Severity is decided elsewhere.
  */
 
 import { assignFreeSegments, effectiveService } from './assignFreeSegments.ts';
@@ -93,7 +93,10 @@ function withPastTenseDescription(
   );
 }
 
-/** Returns true for `order-complete`, but not for `complete-order`. */
+/**
+ * Returns true if the name ends in a verb that describes an outcome, as in `order-complete`. Returns false
+ * for `complete-order`.
+ */
 function endsInOutcome(sources: SegmentSources): boolean {
   const parts = [...sources].filter(([{ kind }]) => kind === 'free').map(([, part]) => part);
   const last = parts.toSorted((a, b) => a.end - b.end).at(-1);

@@ -12,12 +12,15 @@ const maxLength = 250;
 const hashBase = 1_000_003;
 
 /**
- * Names with the same letters, such as shards, versions and other spellings. They are not typos of each
- * other.
+ * Names that have the same letters and differ only in digits, separators or case, such as shards and
+ * versions. They are not typos of each other.
  */
 interface NameGroup {
   readonly names: Set<string>;
-  /** True if another group may contain similar names. Only then are this group's names added to `#byDeletionVariant`. */
+  /**
+   * True if another group may contain similar names. Only then are this group's names added to
+   * `#byDeletionVariant`.
+   */
   hasSimilarGroup: boolean;
 }
 

@@ -50,8 +50,8 @@ export class NameLinter {
   /** True if the convention is in use, because a team config exists or at least one name conforms. */
   #isAdopted: boolean;
   /**
-   * Results that ignore other names, by convention. They are collected until the first conforming name is
-   * added.
+   * The results of checking each name without comparing it with other names, by convention. They are
+   * collected until the first conforming name is added.
    */
   readonly #standaloneResults = new Map<NamingConvention, Map<string, NameEvaluation>>();
   /** Cached results by convention. */

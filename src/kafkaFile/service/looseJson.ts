@@ -43,8 +43,8 @@ export function tokenizeJson(json: string): readonly JsonToken[] {
 }
 
 /**
- * Infers the fields at a path from sample texts. A field's first value is shown as its type, and its string
- * values become its symbols.
+ * Infers the fields at a path from sample texts. Samples have no types, so `type` holds the field's first
+ * value, and `symbols` holds its string values.
  */
 export function inferFields(texts: readonly string[], parentPath: readonly string[]): readonly SchemaField[] {
   const values = texts

@@ -8,8 +8,8 @@ import type { MessageText, VariableScope } from './scope.ts';
 import { bindVariables } from './substitute.ts';
 
 /**
- * The input for one message: a row of a data file, or a line or array item of the block's value. Only the
- * latter is a template.
+ * The input for one message. It is either the data of a row in a file, or a template for one line or array
+ * item of the block's value.
  */
 export type MessageRow = { readonly line: number; readonly data: JsonNode } | { readonly template: Template };
 

@@ -103,7 +103,7 @@ function maskEscapedSecret(text: string, secret: string): string {
     .join(secretMask);
 }
 
-/** A shorter prefix reveals nothing and would match by chance. */
+/** A shorter prefix of a secret reveals nothing, and would match other text by chance. */
 const minPrefixLength = 4;
 
 /** Masks the start of a secret at the end of a truncated excerpt. */

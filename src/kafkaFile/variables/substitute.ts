@@ -208,7 +208,10 @@ function resolveVariable(name: string, scope: VariableScope): ValueOrProblem<str
   );
 }
 
-/** Limits the growth of variables that repeat each other, which can double with every line. */
+/**
+ * Limits the length of a variable. If each variable uses the previous one twice, the length doubles with
+ * every line.
+ */
 const maxVariableLength = 10_000_000;
 
 function evaluateDefinition(
