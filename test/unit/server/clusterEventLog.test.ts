@@ -30,19 +30,19 @@ function startObservedCluster(configs: Readonly<Record<string, string>> = {}) {
   const controller = test.controllerId;
   const [second, third] = [1, 2, 3].filter((nodeId) => nodeId !== controller) as [number, number];
   test.createTopic('t', Array(6).fill([second, third, controller]));
-  return { test, events, look: poll, controller, second, third };
+  return { test, events, poll, controller, second, third };
 }
 
 describe('ClusterEventLog', () => {
   it('logs nothing when nothing changes', () => {
-    const { test, look: poll, controller } = startObservedCluster();
+    const { test, poll, controller } = startObservedCluster();
     assert.deepEqual(poll(), [`broker ${controller} is the controller`]);
     test.advance(10_000);
     assert.deepEqual(poll(), []);
   });
 
   it('logs the previous leader, the new leader and the reason', () => {
-    const { test, look: poll, second, third } = startObservedCluster();
+    const { test, poll, second, third } = startObservedCluster();
     poll();
     test.network.injectFault(second, { kind: 'isolated' });
     test.until('the broker is fenced', () => test.replica(third, 't').role === 'leader');
@@ -62,7 +62,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('distinguishes a stop from a crash', () => {
-    const { test, look: poll, second, third } = startObservedCluster();
+    const { test, poll, second, third } = startObservedCluster();
     poll();
     test.cluster.stopNode(second);
     test.until('the broker has stopped', () => test.cluster.nodeState(second) === 'stopped');
@@ -71,7 +71,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('logs the previous controller', () => {
-    const { test, look: poll, controller } = startObservedCluster();
+    const { test, poll, controller } = startObservedCluster();
     poll();
     test.cluster.killNode(controller);
     test.until('another controller is elected', () => test.controllerId !== -1);
@@ -81,7 +81,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('logs a restart if the leader came back before it was fenced', () => {
-    const { test, look: poll, second, third } = startObservedCluster();
+    const { test, poll, second, third } = startObservedCluster();
     poll();
     test.cluster.killNode(second);
     test.cluster.startNode(second);
@@ -94,7 +94,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('emits events for broker, partition and topic changes, and when the cluster is healthy again', () => {
-    const { test, events, look: poll, second, third } = startObservedCluster();
+    const { test, events, poll, second, third } = startObservedCluster();
     poll();
     events.length = 0;
     test.createTopic('u', [[second, third]]);
@@ -116,12 +116,9 @@ describe('ClusterEventLog', () => {
   });
 
   it('logs when the preferred leader takes its partitions back', () => {
-    const {
-      test,
-      look: poll,
-      second,
-      third,
-    } = startObservedCluster({ 'leader.imbalance.check.interval.seconds': '5' });
+    const { test, poll, second, third } = startObservedCluster({
+      'leader.imbalance.check.interval.seconds': '5',
+    });
     poll();
     test.cluster.stopNode(second);
     test.until('another broker leads', () => test.replica(third, 't', 5).role === 'leader');
@@ -136,7 +133,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('reports which client auto-created a topic, and whether the topic was deleted before', () => {
-    const { test, events, look: poll } = startObservedCluster({ 'auto.create.topics.enable': 'true' });
+    const { test, events, poll } = startObservedCluster({ 'auto.create.topics.enable': 'true' });
     poll();
     events.length = 0;
     const requestMetadata = (name: string): void => {
@@ -177,11 +174,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('does not attribute a topic to a client whose auto-creation failed', () => {
-    const {
-      test,
-      events,
-      look: poll,
-    } = startObservedCluster({
+    const { test, events, poll } = startObservedCluster({
       'auto.create.topics.enable': 'true',
       'default.replication.factor': '5',
     });
@@ -196,7 +189,7 @@ describe('ClusterEventLog', () => {
   });
 
   it('reports a topic that was deleted and recreated between two polls', () => {
-    const { test, events, look: poll } = startObservedCluster();
+    const { test, events, poll } = startObservedCluster();
     poll();
     events.length = 0;
     test.request(test.controllerId, deleteTopicsApi, {
