@@ -80,7 +80,7 @@ describe('runControlCommand', () => {
     ],
     [
       'fault 3 JoinGroup cut',
-      'fault 3 {"api":"JoinGroup","effect":{"kind":"cut"}}',
+      'fault 3 {"api":"JoinGroup","effect":{"kind":"disconnect"}}',
       'fault on 3: JoinGroup cut\n',
     ],
     ['heal 2', 'heal 2', 'healed 2\n'],
