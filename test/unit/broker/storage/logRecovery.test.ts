@@ -185,11 +185,11 @@ describe('recoverLog', () => {
       const log = recover(files, repairs, new LogCopies(others));
       const contents = readContents(open(log));
       const checkCrashSafety = (): void => checkRepairs(repairs, contents, new LogCopies(others));
-      return { ...log, contents, survivesCrashes: checkCrashSafety };
+      return { ...log, contents, checkCrashSafety };
     };
 
     it('loses only the corrupt batch, and keeps the batches after it', () => {
-      const { contents, repairs, survivesCrashes: checkCrashSafety } = recovered(flipBit(second, 70));
+      const { contents, repairs, checkCrashSafety } = recovered(flipBit(second, 70));
       checkCrashSafety();
       const lost = whole.batches.filter((batch) => !contents.batches.includes(batch));
       assert.equal(lost.length, 1);
@@ -236,11 +236,7 @@ describe('recoverLog', () => {
         remove(first),
       ];
       for (const damage of damages) {
-        const { contents, survivesCrashes: checkCrashSafety } = recovered(
-          damage,
-          flipBit(second, 10),
-          noDamage,
-        );
+        const { contents, checkCrashSafety } = recovered(damage, flipBit(second, 10), noDamage);
         assert.deepEqual(contents, whole);
         checkCrashSafety();
       }
