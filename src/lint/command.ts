@@ -96,7 +96,7 @@ export async function runLintCommand(
     for (const { path, detail } of report.unreadableTargets)
       writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
     if (report.unreadableTargets.length > 0) return 3;
-    const findings = report.names.flatMap((checkNames) => checkNames.findings);
+    const findings = report.names.flatMap((checked) => checked.findings);
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
     if (error instanceof UsageError) {
@@ -182,26 +182,26 @@ async function lintPaths(
   scan: Scanner['scan'],
   configFile: string | undefined,
 ): Promise<LintReport> {
-  const explicit = configFile === undefined ? undefined : await loadConfig(configFile);
-  const loaded = new Map<string, LoadedConfig>();
+  const explicitConfig = configFile === undefined ? undefined : await loadConfig(configFile);
+  const configsByFile = new Map<string, LoadedConfig>();
   const targets: LintTarget[] = [];
   for (const argument of paths) {
     const isFile = await isFilePath(argument);
     const folder = isFile ? dirname(resolve(argument)) : resolve(argument);
-    const config = explicit ?? (await findNearestConfig(folder, loaded));
+    const config = explicitConfig ?? (await findNearestConfig(folder, configsByFile));
     const scanOptions = isFile ? { paths: [basename(argument)] } : {};
     targets.push({ argument, folder, isFile, result: await scan(folder, scanOptions), config });
   }
   const configs = [...new Set(targets.map(({ config }) => config))];
   // A scan of single files cannot show that a topic has no producer or no consumer.
   const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
-  const oneSided = oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []);
+  const oneSidedByName = oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []);
   const origins = new TopicOrigins(targets.map(({ result }) => result));
   const names = configs.flatMap((config) =>
     checkNames(
       targets.filter((target) => target.config === config),
       config,
-      oneSided,
+      oneSidedByName,
       origins,
     ),
   );
@@ -236,7 +236,7 @@ function listSkippedPaths(target: LintTarget): readonly SkippedPath[] {
 function checkNames(
   targets: readonly LintTarget[],
   config: LoadedConfig | undefined,
-  oneSided: ReturnType<typeof oneSidedTopics>,
+  oneSidedByName: ReturnType<typeof oneSidedTopics>,
   origins: TopicOrigins,
 ): (CheckedName & { readonly argument: string })[] {
   const usages = targets.flatMap((target) =>
@@ -254,7 +254,7 @@ function checkNames(
         name: location.name,
         mention: location.mention,
         configured: location.configured,
-        oneSided: oneSided.get(location.name),
+        oneSided: oneSidedByName.get(location.name),
         path,
       }));
     }),
@@ -283,8 +283,8 @@ function toLintConfig(loaded: LoadedConfig | undefined): LintConfig {
 
 /** Returns the path for the report, which starts with the argument that the user typed. */
 function displayPath({ argument, isFile }: LintTarget, { path }: Pick<SkippedFile, 'path'>): string {
-  const start = argument.split(sep).join('/');
-  return isFile ? start : posix.join(start, path);
+  const argumentPath = argument.split(sep).join('/');
+  return isFile ? argumentPath : posix.join(argumentPath, path);
 }
 
 /** Like `displayPath`, but also works for the other files in the folder of a target that is a single file. */
@@ -314,11 +314,11 @@ async function isFilePath(path: string): Promise<boolean> {
 
 async function findNearestConfig(
   folder: string,
-  loaded: Map<string, LoadedConfig>,
+  configsByFile: Map<string, LoadedConfig>,
 ): Promise<LoadedConfig | undefined> {
   for (let current = folder; ; current = dirname(current)) {
     const file = join(current, teamConfigPath);
-    const cached = loaded.get(file);
+    const cached = configsByFile.get(file);
     if (cached !== undefined) return cached;
     const exists = await stat(file).then(
       (stats) => stats.isFile(),
@@ -326,7 +326,7 @@ async function findNearestConfig(
     );
     if (exists) {
       const config = await loadConfig(file);
-      loaded.set(file, config);
+      configsByFile.set(file, config);
       return config;
     }
     if (dirname(current) === current) return undefined;

@@ -29,7 +29,7 @@ const charactersPerStep = 4;
 /** A name is followed through at least this many wrappers in different files. */
 const maxRounds = 12;
 /** If heap usage exceeds this fraction of the limit, the scan ends with partial results. */
-const maxHeapShare = 0.85;
+const maxHeapFraction = 0.85;
 
 export interface AnalysisOptions {
   readonly grammars: Grammars;
@@ -54,7 +54,7 @@ export class FolderAnalysis {
   readonly #cache: AnalysisCache;
   readonly #contextKeys = new Map<SourceFile, string>();
   /** The files without a cached analysis at the start. Only these are worth parsing ahead. */
-  readonly #uncached: ReadonlySet<SourceFile>;
+  readonly #uncachedFiles: ReadonlySet<SourceFile>;
   #steps = 0;
   #parsedLength = 0;
 
@@ -64,7 +64,7 @@ export class FolderAnalysis {
     this.programs = new FolderPrograms(files, options.grammars);
     this.index = new CrossFileIndex(files);
     this.#cache = new AnalysisCache(this.programs);
-    this.#uncached = new Set(files.filter(({ record }) => record.analyses.length === 0));
+    this.#uncachedFiles = new Set(files.filter(({ record }) => record.analyses.length === 0));
   }
 
   /** The number of steps that this scan has used so far. Cached results use none. */
@@ -91,10 +91,10 @@ export class FolderAnalysis {
   async #analyseAll(): Promise<void> {
     const programs = this.#files.filter((file) => file.isProgram());
     // This order usually puts callers after the files that they call, so few files are parsed twice.
-    const ordered = programs.toSorted((a, b) => getLayer(a) - getLayer(b));
-    for (const layer of new Set(ordered.map(getLayer)))
-      await this.#analyseToFixedPoint(ordered.filter((file) => getLayer(file) <= layer));
-    await this.#analyseToFixedPoint(ordered, () => {
+    const orderedPrograms = programs.toSorted((a, b) => getLayer(a) - getLayer(b));
+    for (const layer of new Set(orderedPrograms.map(getLayer)))
+      await this.#analyseToFixedPoint(orderedPrograms.filter((file) => getLayer(file) <= layer));
+    await this.#analyseToFixedPoint(orderedPrograms, () => {
       for (const [{ path }, analysis] of this.results) this.index.addExternalUses(path, analysis);
     });
     const nonPrograms = this.#files.filter(({ family }) => family === undefined);
@@ -106,23 +106,23 @@ export class FolderAnalysis {
   async #analyseToFixedPoint(files: readonly ProgramFile[], beforeRound?: () => void): Promise<void> {
     for (let round = 0; ; round += 1) {
       beforeRound?.();
-      const outdated = files.filter((file) => this.#isOutdated(file));
-      if (outdated.length === 0) return;
+      const outdatedFiles = files.filter((file) => this.#isOutdated(file));
+      if (outdatedFiles.length === 0) return;
       if (round === maxRounds) {
-        for (const file of outdated) this.#problems.set(file, { path: file.path, reason: 'incomplete' });
+        for (const file of outdatedFiles) this.#problems.set(file, { path: file.path, reason: 'incomplete' });
         return;
       }
       const { grammars, backgroundParser } = this.#options;
-      const toParse = outdated.filter(
-        (file) => this.#uncached.has(file) && !this.programs.getRetained(file.path),
+      const filesToParse = outdatedFiles.filter(
+        (file) => this.#uncachedFiles.has(file) && !this.programs.getRetained(file.path),
       );
       const trees = new ParseAheadQueue(
-        toParse,
+        filesToParse,
         (file) => this.#getContext(file),
         grammars,
         backgroundParser,
       );
-      for (const file of outdated) {
+      for (const file of outdatedFiles) {
         const context = this.#getContext(file);
         this.#contextKeys.set(file, context.key);
         await this.#analyse(file, context.key, () => this.#analyseProgram(file, context, trees));
@@ -208,7 +208,7 @@ export class FolderAnalysis {
 
   #isOverBudget(): boolean {
     const { used_heap_size: usedBytes, heap_size_limit: limitBytes } = getHeapStatistics();
-    return this.steps >= this.#options.limits.maxStepsPerScan || usedBytes > limitBytes * maxHeapShare;
+    return this.steps >= this.#options.limits.maxStepsPerScan || usedBytes > limitBytes * maxHeapFraction;
   }
 }
 

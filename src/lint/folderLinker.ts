@@ -26,7 +26,7 @@ export class FolderLinker {
   /** The sinks that application code passes a topic to. */
   readonly #suppliedSinks = new Set<string>();
   /** The role and name of each use that is not a fallback. */
-  readonly #certainUses = new Set<string>();
+  readonly #nonFallbackUses = new Set<string>();
   /** The settings that programs use. Those programs determine whether the topic is read or written. */
   readonly #usedSettings = new Set<string>();
 
@@ -34,7 +34,7 @@ export class FolderLinker {
    * The roles of the settings that only a shared module uses. The use is attributed to the service that
    * defines the setting.
    */
-  readonly #sharedRoles = new Map<string, TopicRole[]>();
+  readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
 
   /** @param projects the folders with a build file, as relative paths with forward slashes */
   constructor(
@@ -59,13 +59,13 @@ export class FolderLinker {
       if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
       for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
       if (use.certainty === undefined)
-        for (const name of this.#resolveTopics(use)) this.#certainUses.add(`${use.role} ${name}`);
+        for (const name of this.#resolveTopics(use)) this.#nonFallbackUses.add(`${use.role} ${name}`);
     }
     for (const { setting: key, role, path, tentative } of uses) {
       if (key === undefined || role === undefined || tentative !== undefined) continue;
       for (const setting of this.#settings.lookUpInOtherServices(key, path))
         if (!this.#usedSettings.has(locationKey(setting)))
-          addTo(this.#sharedRoles, locationKey(setting), role);
+          addTo(this.#sharedModuleRoles, locationKey(setting), role);
     }
   }
 
@@ -75,13 +75,13 @@ export class FolderLinker {
    */
   linkNames(
     path: string,
-    analysed: readonly LocatedName[],
-    labelled: readonly LocatedName[],
+    analysedNames: readonly LocatedName[],
+    labelledNames: readonly LocatedName[],
   ): readonly LocatedName[] {
-    if (analysed.length + labelled.length === 0) return [];
-    const confirmed = [...labelled, ...analysed].filter((name) => this.#isTopic(name, path));
+    if (analysedNames.length + labelledNames.length === 0) return [];
+    const confirmedNames = [...labelledNames, ...analysedNames].filter((name) => this.#isTopic(name, path));
     const byPosition = new Map(
-      confirmed.map(({ tentative: _, ...name }) => [`${name.line} ${name.start} ${name.name}`, name]),
+      confirmedNames.map(({ tentative: _, ...name }) => [`${name.line} ${name.start} ${name.name}`, name]),
     );
     const names = [...byPosition.values()].sort((a, b) => a.line - b.line || a.start - b.start);
     return this.#settings.compareDefaults(path, names);
@@ -89,13 +89,15 @@ export class FolderLinker {
 
   /** Resolves the topic of each use. The name is empty if it is known only at run time. */
   linkUses(uses: readonly UnresolvedUse[]): readonly LocatedUse[] {
-    const resolved = uses
-      .flatMap((use) => this.#sharedRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use])
+    const resolvedUses = uses
+      .flatMap(
+        (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
+      )
       .map((use) => ({ use, topics: this.#resolveTopics(use) }));
     const linesWithTopic = new Set(
-      resolved.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
+      resolvedUses.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
     );
-    const locatedUses = resolved.flatMap(({ use, topics }) => {
+    const locatedUses = resolvedUses.flatMap(({ use, topics }) => {
       const { role, path, line, isAdministrative } = use;
       const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
@@ -106,14 +108,14 @@ export class FolderLinker {
 
   #resolveTopics(use: UnresolvedUse): readonly string[] {
     if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.path);
-    const configured = this.#findSettings(use).map(({ name }) => name);
-    if (configured.length > 0 || use.name === '') return [...new Set(configured)];
+    const configuredNames = this.#findSettings(use).map(({ name }) => name);
+    if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
     if (use.tentative === undefined) return [use.name];
-    const routed =
+    const routedNames =
       use.tentative === 'outbox'
         ? this.#outboxRoutes.map((route) => route.replace(routedValue, use.name))
         : [];
-    return [use.name, ...routed].filter((name) => this.#topics.has(name));
+    return [use.name, ...routedNames].filter((name) => this.#topics.has(name));
   }
 
   /** Resolves an injected `NewTopic`. This is possible only if its service declares exactly one topic. */
@@ -145,7 +147,7 @@ export class FolderLinker {
   }
 
   #isRedundant(use: UnresolvedUse, name: string): boolean {
-    if (use.certainty === 'fallback') return this.#certainUses.has(`${use.role} ${name}`);
+    if (use.certainty === 'fallback') return this.#nonFallbackUses.has(`${use.role} ${name}`);
     return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(locationKey(use));
   }
 }

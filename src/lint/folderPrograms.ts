@@ -37,9 +37,9 @@ export class FolderPrograms implements Project {
   readonly #outlinesByName = new Map<string, Outline[]>();
   readonly #indexedFamilies = new Set<LanguageFamily>();
   /** Ordered from the least to the most recently used. */
-  readonly #retained = new Map<string, ParsedFile>();
+  readonly #retainedFiles = new Map<string, ParsedFile>();
   #retainedLength = 0;
-  readonly #unparsable = new Set<string>();
+  readonly #unparsablePaths = new Set<string>();
   readonly #fingerprints = new Map<string, string>();
 
   constructor(files: readonly SourceFile[], grammars: Grammars) {
@@ -49,24 +49,24 @@ export class FolderPrograms implements Project {
 
   /** @throws GrammarNotLoaded if the file is in a language that has not been needed yet */
   read(path: string): ParsedFile | undefined {
-    const parsed = this.#retained.get(path) ?? this.#parse(path);
+    const parsed = this.#retainedFiles.get(path) ?? this.#parse(path);
     if (parsed !== undefined) this.retain(parsed);
     return parsed;
   }
 
   /** Returns the file's program if it is in memory and was not parsed from an excerpt. */
   getRetained(path: string): ParsedFile | undefined {
-    const parsed = this.#retained.get(path);
+    const parsed = this.#retainedFiles.get(path);
     return parsed !== undefined && isFullyParsed(parsed) ? parsed : undefined;
   }
 
   retain(parsed: ParsedFile): void {
     const { path } = parsed.importContext;
-    if (!this.#retained.delete(path)) this.#retainedLength += parsed.parsedLength;
-    this.#retained.set(path, parsed);
-    for (const [oldest, { parsedLength }] of this.#retained) {
-      if (this.#retainedLength <= maxRetainedLength || oldest === path) break;
-      this.#retained.delete(oldest);
+    if (!this.#retainedFiles.delete(path)) this.#retainedLength += parsed.parsedLength;
+    this.#retainedFiles.set(path, parsed);
+    for (const [oldestPath, { parsedLength }] of this.#retainedFiles) {
+      if (this.#retainedLength <= maxRetainedLength || oldestPath === path) break;
+      this.#retainedFiles.delete(oldestPath);
       this.#retainedLength -= parsedLength;
     }
   }
@@ -99,7 +99,7 @@ export class FolderPrograms implements Project {
   #parse(path: string): ParsedFile | undefined {
     const file = this.#files.get(path);
     const language = file?.language;
-    if (file === undefined || language === undefined || this.#unparsable.has(path)) return undefined;
+    if (file === undefined || language === undefined || this.#unparsablePaths.has(path)) return undefined;
     const text = file.readText();
     try {
       if (!isGenerated(text)) {
@@ -111,7 +111,7 @@ export class FolderPrograms implements Project {
     } catch (error) {
       if (error instanceof GrammarNotLoaded) throw error;
     }
-    this.#unparsable.add(path);
+    this.#unparsablePaths.add(path);
     return undefined;
   }
 

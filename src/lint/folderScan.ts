@@ -31,9 +31,9 @@ import { type SkippedFile, walkFiles } from './walk.ts';
  * Files are read with blocking calls, which are much faster for small files. The scan yields to other
  * requests after this many files.
  */
-const filesPerSlice = 64;
+const filesPerYield = 64;
 /** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
-const minCachedFiles = 200;
+const minFilesToCache = 200;
 /** A scan with fewer steps does not rewrite the disk cache. This many steps take about half a second. */
 const minStepsToSave = 200_000;
 
@@ -108,8 +108,8 @@ export class FolderScan {
   readonly #options: FolderScanOptions;
   #records: Map<string, FileRecord> | undefined;
   /** The last completed scan. Unsaved texts are analysed in its context. */
-  #lastScan: { readonly analysis: FolderAnalysis; readonly links: FolderLinker };
-  #running: Promise<unknown> | undefined;
+  #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker };
+  #latestScanPromise: Promise<unknown> | undefined;
 
   constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
     this.#folder = folder;
@@ -117,18 +117,18 @@ export class FolderScan {
     this.#options = options;
     this.#lastScan = {
       analysis: this.#createAnalysis([], async () => undefined),
-      links: new FolderLinker([], [], []),
+      linker: new FolderLinker([], [], []),
     };
   }
 
   /** Finds the names in a text that may not be saved yet. */
   async scanText(path: string, text: string): Promise<TextScanResult> {
-    const { links } = this.#lastScan;
+    const { linker } = this.#lastScan;
     const recogniser = findRecogniser(path);
     const analysis = toFileAnalysis(path, text, await this.#analyseText(path, text));
     return {
-      names: links.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
-      uses: links.linkUses(analysis.uses),
+      names: linker.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
+      uses: linker.linkUses(analysis.uses),
       skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }
@@ -139,37 +139,39 @@ export class FolderScan {
    */
   scan(options: ScanOptions = {}): Promise<FolderScanResult> {
     // Scans share the file records, so they run one after the other.
-    const names = Promise.allSettled([this.#running]).then(() => this.#scan(options));
-    this.#running = names;
-    return names;
+    const result = Promise.allSettled([this.#latestScanPromise]).then(() => this.#scan(options));
+    this.#latestScanPromise = result;
+    return result;
   }
 
   async #scan(options: ScanOptions): Promise<FolderScanResult> {
     const { signal, progress } = options;
     const { files, paths, projects, skipped, readCount } = await this.#listFiles(options);
-    const unfinished = new Set(files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])));
+    const unfinishedPaths = new Set(
+      files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])),
+    );
     const analysis = this.#createAnalysis(files, async (path) => {
       await setImmediate();
       signal?.throwIfAborted();
-      progress?.({ finished: paths.length - unfinished.size, total: paths.length, path });
-      unfinished.delete(path);
+      progress?.({ finished: paths.length - unfinishedPaths.size, total: paths.length, path });
+      unfinishedPaths.delete(path);
     });
     await analysis.run();
     progress?.({ finished: paths.length, total: paths.length });
-    if (paths.length >= minCachedFiles && (readCount >= minCachedFiles || analysis.steps >= minStepsToSave))
+    if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     const origins = readNameOrigins(this.#folder, { projects, paths });
-    const links = new FolderLinker([...analysis.results.values()], projects, origins.connectorRules);
-    this.#lastScan = { analysis, links };
+    const linker = new FolderLinker([...analysis.results.values()], projects, origins.connectorRules);
+    this.#lastScan = { analysis, linker };
     return {
       files: files.flatMap((file) => {
         const { path, record } = file;
-        const names = links.linkNames(path, analysis.results.get(file)?.names ?? [], record.labelledNames);
+        const names = linker.linkNames(path, analysis.results.get(file)?.names ?? [], record.labelledNames);
         return names.length === 0
           ? []
           : [{ path, names, ...(record.encoding && { encoding: record.encoding }) }];
       }),
-      uses: files.flatMap((file) => links.linkUses(analysis.results.get(file)?.uses ?? [])),
+      uses: files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? [])),
       projects,
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
@@ -200,7 +202,7 @@ export class FolderScan {
     for await (const path of selectedPaths ??
       walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
       seenCount += 1;
-      if (seenCount % filesPerSlice === 0) {
+      if (seenCount % filesPerYield === 0) {
         progress?.({ finished });
         await setImmediate();
         signal?.throwIfAborted();

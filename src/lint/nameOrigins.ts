@@ -22,12 +22,12 @@ export function readNameOrigins(
 ): NameOrigins {
   const modules = projects.map((project) => [project, readDeclaredNames(join(folder, project))] as const);
   // A folder that contains several modules is a project, even without a manifest or a repository.
-  const root = [
+  const rootNames = [
     ...findRootNames(resolve(folder)),
     ...(projects.length > 1 ? [basename(resolve(folder))] : []),
   ];
   return {
-    serviceNames: { ...Object.fromEntries(modules), '.': root },
+    serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
     connectorRules: paths
       .filter(mayDefineConnector)
       .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),

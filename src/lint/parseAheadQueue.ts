@@ -18,7 +18,7 @@ export interface PendingTree {
 }
 
 export class ParseAheadQueue {
-  readonly #upcoming: Iterator<ProgramFile>;
+  readonly #upcomingFiles: Iterator<ProgramFile>;
   readonly #getContext: (file: ProgramFile) => KeyedContext;
   readonly #parser: Parser;
   readonly #backgroundParser: Parser | undefined;
@@ -33,7 +33,7 @@ export class ParseAheadQueue {
     parser: Parser,
     backgroundParser: Parser | undefined,
   ) {
-    this.#upcoming = (backgroundParser === undefined || files.length < minFiles ? [] : files).values();
+    this.#upcomingFiles = (backgroundParser === undefined || files.length < minFiles ? [] : files).values();
     this.#getContext = getContext;
     this.#parser = parser;
     this.#backgroundParser = backgroundParser;
@@ -47,10 +47,10 @@ export class ParseAheadQueue {
     const queued = this.#queue.get(file);
     if (queued === undefined) return createPendingTree(file, context, this.#parser);
     // Drop the earlier files too, because the caller skipped them.
-    for (const [earlier, { text }] of this.#queue) {
-      this.#queue.delete(earlier);
+    for (const [queuedFile, { text }] of this.#queue) {
+      this.#queue.delete(queuedFile);
       this.#queuedLength -= text.length;
-      if (earlier === file) break;
+      if (queuedFile === file) break;
     }
     this.#fill();
     // If the context has grown since the file was queued, the excerpt may be too small.
@@ -64,7 +64,7 @@ export class ParseAheadQueue {
 
   #fill(): void {
     while (this.#backgroundParser !== undefined && this.#queuedLength < maxQueuedLength) {
-      const { value: file, done } = this.#upcoming.next();
+      const { value: file, done } = this.#upcomingFiles.next();
       if (done === true) return;
       const context = this.#getContext(file);
       const { text, excerpt, parse } = createPendingTree(file, context, this.#backgroundParser);

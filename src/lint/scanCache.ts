@@ -41,14 +41,14 @@ export class ScanCache {
 
   /** Does nothing if the directory is not writable. The next scan is then slower, but has the same result. */
   save(records: FileRecords): void {
-    const temporary = `${this.#file}.${process.pid}-${threadId}`;
+    const temporaryFile = `${this.#file}.${process.pid}-${threadId}`;
     try {
       const data = serialize(records);
       // The records contain parts of the user's sources.
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
-      writeFileSync(temporary, this.#createHeader(data), { mode: 0o600 });
-      writeFileSync(temporary, data, { flag: 'a' });
-      renameSync(temporary, this.#file);
+      writeFileSync(temporaryFile, this.#createHeader(data), { mode: 0o600 });
+      writeFileSync(temporaryFile, data, { flag: 'a' });
+      renameSync(temporaryFile, this.#file);
       this.#deleteOldFiles();
     } catch {
       // A later save deletes a temporary file that is left over.

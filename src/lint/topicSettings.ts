@@ -57,13 +57,13 @@ export class TopicSettings {
 
   /** Returns the settings that a key refers to in the program at `path`, or none if the key is ambiguous. */
   lookUp(key: string, path: string): readonly TopicSetting[] {
-    return this.#cached(`own ${key}`, path, () =>
+    return this.#getOrCompute(`own ${key}`, path, () =>
       key.startsWith(unknownPrefix) ? this.#lookUpSuffix(key, path) : this.#lookUpKey(key, path),
     );
   }
 
   /** Caches a lookup per folder, because the result does not depend on the file name. */
-  #cached(request: string, path: string, find: () => readonly TopicSetting[]): readonly TopicSetting[] {
+  #getOrCompute(request: string, path: string, find: () => readonly TopicSetting[]): readonly TopicSetting[] {
     const key = `${request} ${posix.dirname(path)}`;
     const settings = this.#lookups.get(key) ?? find();
     this.#lookups.set(key, settings);
@@ -83,11 +83,11 @@ export class TopicSettings {
       return fromConfigServer;
     // A module without configuration of its own belongs to the application next to it.
     const nearest = nearestFiles(path, matches);
-    const isOneApplication = isUniform(
+    const isOneApplication = haveSameKey(
       nearest,
       (setting) => `${this.#getService(setting.path)} ${getFileName(setting).replace(/[-.].*/, '')}`,
     );
-    return isOneApplication || isUniform(nearest, ({ name }) => name) ? nearest : [];
+    return isOneApplication || haveSameKey(nearest, ({ name }) => name) ? nearest : [];
   }
 
   /**
@@ -96,11 +96,11 @@ export class TopicSettings {
    */
   lookUpInOtherServices(key: string, path: string): readonly TopicSetting[] {
     if (this.#configuredServices.has(this.#getService(path)) || this.lookUp(key, path).length > 0) return [];
-    return this.#cached(`others ${key}`, path, () => {
+    return this.#getOrCompute(`others ${key}`, path, () => {
       const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
       const matches =
         suffix === undefined ? this.#findByKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
-      return isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
+      return haveSameKey(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
     });
   }
 
@@ -113,9 +113,9 @@ export class TopicSettings {
     return names.map((name) => {
       if (name.defaultOf === undefined) return name;
       const inService = this.#filterByService(path, this.#findByKey(name.defaultOf));
-      const [other] = inService;
-      const isSame = other === undefined || inService.some((setting) => setting.name === name.name);
-      return isSame ? name : { ...name, configured: { name: other.name, path: other.path } };
+      const [firstSetting] = inService;
+      const isSame = firstSetting === undefined || inService.some((setting) => setting.name === name.name);
+      return isSame ? name : { ...name, configured: { name: firstSetting.name, path: firstSetting.path } };
     });
   }
 
@@ -145,12 +145,12 @@ export class TopicSettings {
       this.#configuredServices.has(this.#getService(path)) ? inService : matches,
     );
     const inSection = nearest.filter((setting) => normaliseKey(setting.key).includes(normaliseKey(section)));
-    const best = inSection.length > 0 ? inSection : nearest;
-    const isOneSetting = isUniform(
-      best,
+    const bestMatches = inSection.length > 0 ? inSection : nearest;
+    const isOneSetting = haveSameKey(
+      bestMatches,
       (setting) => `${this.#getService(setting.path)} ${normaliseKey(setting.key)}`,
     );
-    return isOneSetting || isUniform(best, ({ name }) => name) ? best : [];
+    return isOneSetting || haveSameKey(bestMatches, ({ name }) => name) ? bestMatches : [];
   }
 
   #filterByService(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
@@ -207,6 +207,6 @@ function getFileName({ path }: TopicSetting): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-function isUniform(settings: readonly TopicSetting[], getKey: (setting: TopicSetting) => string): boolean {
+function haveSameKey(settings: readonly TopicSetting[], getKey: (setting: TopicSetting) => string): boolean {
   return new Set(settings.map(getKey)).size === 1;
 }

@@ -17,11 +17,11 @@ const { cacheDirectory, ownsProcess = false }: LintSetup = workerData;
 const grammars = createBundledGrammars(ownsProcess);
 const backgroundParser = ownsProcess ? new ParserThread(join(__dirname, 'parserWorker.cjs')) : undefined;
 const scans = new Map<string, FolderScan>();
-const running = new Map<number, AbortController>();
+const abortControllers = new Map<number, AbortController>();
 
 parentPort?.on('message', (request: LintRequest) => {
   if (request.kind === 'cancel') {
-    running.get(request.id)?.abort(new Error('cancelled'));
+    abortControllers.get(request.id)?.abort(new Error('cancelled'));
     return;
   }
   handleRequest(request).then(send, (error: unknown) => {
@@ -31,24 +31,24 @@ parentPort?.on('message', (request: LintRequest) => {
 
 async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>): Promise<LintResponse> {
   const { id, folder } = request;
-  const progress = (state: ScanProgress) => send({ kind: 'progress', id, folder, progress: state });
+  const reportProgress = (state: ScanProgress) => send({ kind: 'progress', id, folder, progress: state });
   if (request.kind === 'text') {
-    progress({ finished: 0, path: request.path });
+    reportProgress({ finished: 0, path: request.path });
     return { kind: 'found', id, result: await getFolderScan(folder).scanText(request.path, request.text) };
   }
   const { paths, excluded } = request;
   const controller = new AbortController();
-  running.set(id, controller);
+  abortControllers.set(id, controller);
   try {
     // A scan of single files must not replace the results for their folder.
     const scan = paths === undefined ? getFolderScan(folder) : new FolderScan(folder, grammars);
     return {
       kind: 'scanned',
       id,
-      result: await scan.scan({ paths, excluded, signal: controller.signal, progress }),
+      result: await scan.scan({ paths, excluded, signal: controller.signal, progress: reportProgress }),
     };
   } finally {
-    running.delete(id);
+    abortControllers.delete(id);
   }
 }
 

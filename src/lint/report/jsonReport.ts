@@ -35,14 +35,14 @@ export function formatJsonReport({ names, topics, skipped }: LintReport, all: bo
     named: named.map(toJsonLocation),
     unknownDirection: unknown.length === 0 ? undefined : unknown.map(toJsonLocation),
   }));
-  const unnamed = unknownTopics(topics);
+  const unknownTopicUses = unknownTopics(topics);
   const incomplete = skipped.filter(({ reason }) => reason === 'incomplete').map(({ path }) => path);
   const report = {
     names: includedNames.map(toJsonName),
     topics: topicEntries,
-    unknownTopics: unnamed && {
-      writes: unnamed.writes.map(toJsonLocation),
-      reads: unnamed.reads.map(toJsonLocation),
+    unknownTopics: unknownTopicUses && {
+      writes: unknownTopicUses.writes.map(toJsonLocation),
+      reads: unknownTopicUses.reads.map(toJsonLocation),
     },
     incomplete: incomplete.length === 0 ? undefined : incomplete,
   };

@@ -74,22 +74,23 @@ function formatName(listed: ListedName, layout: TerminalLayout): readonly string
       reference: group.flatMap((occurrence) => formatReference(occurrence, layout)).slice(0, 1),
     };
   });
-  const more = occurrences.length > maxOccurrences ? [`and ${occurrences.length - maxOccurrences} more`] : [];
+  const moreLabel =
+    occurrences.length > maxOccurrences ? [`and ${occurrences.length - maxOccurrences} more`] : [];
   const [singleFile] = files.length === 1 ? files : [];
   const summary =
-    singleFile === undefined ? `${occurrences.length} places` : [singleFile.location, ...more].join(' ');
+    singleFile === undefined ? `${occurrences.length} places` : [singleFile.location, ...moreLabel].join(' ');
   const { lines, detail } = fitToWidth(layout, (detail) => [
     [
       { gap: '', style: layout.style, text: escapeUnprintable(name) },
       { gap: '  ', style: 'dim', text: summary },
       ...formatProblems(listed, detail),
-      ...(detail.showsReferences && singleFile !== undefined ? singleFile.reference.map(dim) : []),
+      ...(detail.showsReferences && singleFile !== undefined ? singleFile.reference.map(dimSegment) : []),
     ],
   ]);
-  const locationLines = [...files.map(({ location, reference }) => [location, ...reference]), more];
-  const below =
+  const locationLines = [...files.map(({ location, reference }) => [location, ...reference]), moreLabel];
+  const linesBelow =
     singleFile === undefined ? locationLines : detail.showsReferences ? [] : [singleFile.reference];
-  return [...lines, ...below.flatMap((texts) => formatLocationLines(texts, layout))];
+  return [...lines, ...linesBelow.flatMap((texts) => formatLocationLines(texts, layout))];
 }
 
 /** Formats a location below a name, with the reference through which the name was found. */
@@ -98,16 +99,22 @@ function formatLocationLines(
   { columns, paint }: TerminalLayout,
 ): readonly string[] {
   if (first === undefined) return [];
-  return wrapSegments([{ gap: '', style: 'dim', text: `  ${first}` }, ...others.map(dim)], columns, paint);
+  return wrapSegments(
+    [{ gap: '', style: 'dim', text: `  ${first}` }, ...others.map(dimSegment)],
+    columns,
+    paint,
+  );
 }
 
 /** Formats the names of one file: the path, and then one line per name in aligned columns. */
 function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): readonly string[] {
   const rows = [...names].sort((a, b) => byPosition(a.occurrences[0], b.occurrences[0]));
-  const widest = (getText: (listed: ListedName) => string): number =>
+  const getMaxWidth = (getText: (listed: ListedName) => string): number =>
     rows.reduce((maxWidth, listed) => Math.max(maxWidth, displayWidth(getText(listed))), 0);
-  const positionWidth = widest(({ occurrences }) => occurrences.slice(0, 1).map(formatPosition).join(''));
-  const nameWidth = widest(({ name }) => escapeUnprintable(name));
+  const positionWidth = getMaxWidth(({ occurrences }) =>
+    occurrences.slice(0, 1).map(formatPosition).join(''),
+  );
+  const nameWidth = getMaxWidth(({ name }) => escapeUnprintable(name));
   const references = rows.map(({ occurrences }) =>
     occurrences.flatMap((occurrence) => formatReference(occurrence, layout)).slice(0, 1),
   );
@@ -116,11 +123,12 @@ function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): 
       const [first = '', ...others] = listed.occurrences.map(formatPosition);
       const name = escapeUnprintable(listed.name);
       const otherPositions = others.slice(0, maxOccurrences - 1).join(', ');
-      const more = others.length >= maxOccurrences ? ` and ${others.length - maxOccurrences + 1} more` : '';
+      const moreLabel =
+        others.length >= maxOccurrences ? ` and ${others.length - maxOccurrences + 1} more` : '';
       const [next, ...rest] = [
         ...formatProblems(listed, detail),
-        ...(otherPositions === '' ? [] : [dim(`also ${otherPositions}${more}`)]),
-        ...(detail.showsReferences ? (references[index] ?? []).map(dim) : []),
+        ...(otherPositions === '' ? [] : [dimSegment(`also ${otherPositions}${moreLabel}`)]),
+        ...(detail.showsReferences ? (references[index] ?? []).map(dimSegment) : []),
       ];
       const gap = ' '.repeat(nameWidth - displayWidth(name) + 2);
       return [
@@ -131,11 +139,11 @@ function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): 
     }),
   );
   const [reference, ...otherReferences] = detail.showsReferences ? [] : references.flat();
-  const more = otherReferences.length === 0 ? '' : ` and ${otherReferences.length} more`;
+  const moreLabel = otherReferences.length === 0 ? '' : ` and ${otherReferences.length} more`;
   return [
     escapeUnprintable(rows[0]?.occurrences[0]?.file ?? ''),
     ...lines,
-    ...formatLocationLines(reference === undefined ? [] : [`${reference}${more}`], layout),
+    ...formatLocationLines(reference === undefined ? [] : [`${reference}${moreLabel}`], layout),
   ];
 }
 
@@ -158,7 +166,7 @@ function byPosition(a: CheckedName | undefined, b: CheckedName | undefined): num
   return a.location.line - b.location.line || a.location.start - b.location.start;
 }
 
-function dim(text: string): LineSegment {
+function dimSegment(text: string): LineSegment {
   return { gap: '  ', style: 'dim', text };
 }
 
@@ -166,16 +174,24 @@ function formatProblems(
   { problems, suggestion }: ListedName,
   { showsImplied }: DetailLevel,
 ): readonly LineSegment[] {
-  const visible = problems.filter(({ isImpliedBySuggestion }) => showsImplied || !isImpliedBySuggestion);
+  const visibleProblems = problems.filter(
+    ({ isImpliedBySuggestion }) => showsImplied || !isImpliedBySuggestion,
+  );
   return [
-    ...visible.map(({ text }, index) => ({
+    ...visibleProblems.map(({ text }, index) => ({
       gap: index === 0 ? '  ' : ' ',
       style: undefined,
-      text: index < visible.length - 1 ? `${text};` : text,
+      text: index < visibleProblems.length - 1 ? `${text};` : text,
     })),
     ...(suggestion === undefined
       ? []
-      : [{ gap: visible.length === 0 ? '  ' : ' ', style: 'green', text: `→ ${suggestion}` } as const]),
+      : [
+          {
+            gap: visibleProblems.length === 0 ? '  ' : ' ',
+            style: 'green',
+            text: `→ ${suggestion}`,
+          } as const,
+        ]),
   ];
 }
 
@@ -191,23 +207,23 @@ function fitToWidth(
   { columns, paint }: TerminalLayout,
   buildLines: (detail: DetailLevel) => readonly (readonly LineSegment[])[],
 ): { readonly lines: readonly string[]; readonly detail: DetailLevel } {
-  const width = (parts: readonly LineSegment[]) =>
-    parts.reduce((sum, { gap, text }) => sum + gap.length + displayWidth(text), 0);
+  const measureWidth = (segments: readonly LineSegment[]) =>
+    segments.reduce((sum, { gap, text }) => sum + gap.length + displayWidth(text), 0);
   const detail =
-    detailLevels.find((listed) => buildLines(listed).every((parts) => width(parts) <= columns)) ??
+    detailLevels.find((level) => buildLines(level).every((segments) => measureWidth(segments) <= columns)) ??
     detailLevels[2];
-  return { detail, lines: buildLines(detail).flatMap((parts) => wrapSegments(parts, columns, paint)) };
+  return { detail, lines: buildLines(detail).flatMap((segments) => wrapSegments(segments, columns, paint)) };
 }
 
 /** Wraps segments that do not fit. Continuation lines are indented more than locations. */
 function wrapSegments(
-  parts: readonly LineSegment[],
+  segments: readonly LineSegment[],
   columns: number,
   paint: TerminalLayout['paint'],
 ): readonly string[] {
   const lines: string[] = [];
   let remainingWidth = 0;
-  for (const { gap, style, text } of parts) {
+  for (const { gap, style, text } of segments) {
     remainingWidth -= gap.length + displayWidth(text);
     if (remainingWidth >= 0) lines.push(lines.pop() + gap + paint(style, text));
     else {

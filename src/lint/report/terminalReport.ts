@@ -36,7 +36,9 @@ export interface TerminalReportOptions {
 type ReportSection = FindingSeverity | 'conforming' | 'ignored' | 'off';
 
 /** The sections, in the order in which they are printed. */
-const groups: Readonly<Record<ReportSection, { readonly title: string; readonly style: TextStyle }>> = {
+const sectionHeadings: Readonly<
+  Record<ReportSection, { readonly title: string; readonly style: TextStyle }>
+> = {
   error: { title: 'Errors', style: 'red' },
   warning: { title: 'Warnings', style: 'yellow' },
   information: { title: 'Information', style: 'cyan' },
@@ -45,13 +47,13 @@ const groups: Readonly<Record<ReportSection, { readonly title: string; readonly 
   conforming: { title: 'Conforming', style: 'green' },
   ignored: { title: 'Not checked', style: undefined },
 };
-const order = Object.keys(groups) as ReportSection[];
-const levels: readonly (FindingLevel | undefined)[] = ['illegal', 'collision', 'convention'];
+const sectionOrder = Object.keys(sectionHeadings) as ReportSection[];
+const levelOrder: readonly (FindingLevel | undefined)[] = ['illegal', 'collision', 'convention'];
 
 /** A name with its findings, and the occurrences that they apply to. */
 interface NameEntry {
   readonly name: string;
-  readonly group: ReportSection;
+  readonly section: ReportSection;
   readonly findings: readonly NamingFinding[];
   readonly occurrences: readonly CheckedName[];
 }
@@ -64,17 +66,17 @@ export function formatTerminalReport(
     terminal.isColoured && style !== undefined ? styleText(style, text, { validateStream: false }) : text;
   const skipsConvention = !failsOnInformation && hasNoConvention(report);
   const entries = groupByName(skipsConvention ? report.names.map(withoutConventionFindings) : report.names);
-  const shown = entries.filter(
+  const visibleEntries = entries.filter(
     ({ findings, occurrences }) =>
       all ||
       findings.length > 0 ||
       (skipsConvention && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
   );
   const shortPath = createPathShortener(report);
-  const sections = order.flatMap((group) => {
-    const members = shown.filter((entry) => entry.group === group);
+  const sections = sectionOrder.flatMap((group) => {
+    const members = visibleEntries.filter((entry) => entry.section === group);
     if (members.length === 0) return [];
-    const { title, style } = groups[group];
+    const { title, style } = sectionHeadings[group];
     const layout = { columns: terminal.columns, paint, style, shortPath };
     return [
       paint('bold', `${title}: ${members.length}`),
@@ -95,10 +97,10 @@ export function formatTerminalReport(
  * Returns true if some names have no team configuration, and none of those follows the default convention.
  */
 function hasNoConvention({ names }: LintReport): boolean {
-  const unconfigured = names.filter(({ hasTeamConfig }) => !hasTeamConfig);
+  const namesWithoutConfig = names.filter(({ hasTeamConfig }) => !hasTeamConfig);
   return (
-    unconfigured.length > 0 &&
-    !unconfigured.some(({ verdict, location }) => verdict === 'conforming' && !location.mention)
+    namesWithoutConfig.length > 0 &&
+    !namesWithoutConfig.some(({ verdict, location }) => verdict === 'conforming' && !location.mention)
   );
 }
 
@@ -153,31 +155,32 @@ function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
   }
   const entries = [...byName].map(([name, uses]) => {
     const group =
-      order.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
+      sectionOrder.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
     const findings = uses.find((checked) => getSection(checked) === group)?.findings ?? [];
     const occurrences = findings.length === 0 ? uses : uses.filter((checked) => checked.findings.length > 0);
     return { name, group, findings, occurrences };
   });
-  const rank = ({ findings }: NameEntry): number => levels.indexOf(findings[0]?.level);
+  const getRank = ({ findings }: NameEntry): number => levelOrder.indexOf(findings[0]?.level);
   return entries.sort(
-    (a, b) => rank(a) - rank(b) || b.occurrences.length - a.occurrences.length || (a.name < b.name ? -1 : 1),
+    (a, b) =>
+      getRank(a) - getRank(b) || b.occurrences.length - a.occurrences.length || (a.name < b.name ? -1 : 1),
   );
 }
 
 function getSection({ findings, verdict }: CheckedName): ReportSection {
-  const worst = order.find((group) => findings.some(({ severity }) => severity === group));
+  const worst = sectionOrder.find((group) => findings.some(({ severity }) => severity === group));
   return worst ?? (verdict === 'conforming' || verdict === 'ignored' ? verdict : 'off');
 }
 
 function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
-  const withSuggestion = findings.find(
+  const findingWithSuggestion = findings.find(
     ({ code, suggestion }) => code !== 'near-duplicate' && suggestion !== undefined,
   );
   const problems = findings.map((finding) => ({
     text: escapeUnprintable(formatShortMessage(finding)),
-    isImpliedBySuggestion: finding.code === 'missing-segment' && withSuggestion !== undefined,
+    isImpliedBySuggestion: finding.code === 'missing-segment' && findingWithSuggestion !== undefined,
   }));
-  return { name, problems, suggestion: withSuggestion?.suggestion, occurrences };
+  return { name, problems, suggestion: findingWithSuggestion?.suggestion, occurrences };
 }
 
 /**
@@ -197,8 +200,10 @@ const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => 
 function formatShortMessage({ code, message, sentence: { template, values } }: NamingFinding): string {
   // This finding has no suggestion, so the full message is needed.
   if (code === 'derived-name') return message;
-  const first = template.replace(/\.(?:\s.*)?$/, '').replace(/^[A-Z]/, (letter) => letter.toLowerCase());
-  return shortMessages[code]?.(values) ?? toEnglish({ template: first, values });
+  const firstSentence = template
+    .replace(/\.(?:\s.*)?$/, '')
+    .replace(/^[A-Z]/, (letter) => letter.toLowerCase());
+  return shortMessages[code]?.(values) ?? toEnglish({ template: firstSentence, values });
 }
 
 function formatSummary(
@@ -207,13 +212,13 @@ function formatSummary(
   seconds: number,
 ): readonly string[] {
   const formatCount = (count: number): string => count.toLocaleString('en');
-  const violating = entries.filter(({ occurrences }) => occurrences.some(isViolation)).length;
-  const conforming = entries.filter(({ occurrences }) =>
+  const violationCount = entries.filter(({ occurrences }) => occurrences.some(isViolation)).length;
+  const conformingCount = entries.filter(({ occurrences }) =>
     occurrences.every(({ verdict }) => verdict === 'conforming'),
   ).length;
-  const others = entries.length - violating - conforming;
+  const uncheckedCount = entries.length - violationCount - conformingCount;
   return [
-    `Topic names: ${formatCount(entries.length)}. Conforming: ${formatCount(conforming)}, not conforming: ${formatCount(violating)}, not checked: ${formatCount(others)}.`,
+    `Topic names: ${formatCount(entries.length)}. Conforming: ${formatCount(conformingCount)}, not conforming: ${formatCount(violationCount)}, not checked: ${formatCount(uncheckedCount)}.`,
     `Files read: ${formatCount(fileCount)} in ${seconds.toFixed(1)} s.`,
   ];
 }

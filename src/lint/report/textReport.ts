@@ -40,11 +40,12 @@ export function formatIncompleteLines({ skipped }: LintReport): readonly string[
 }
 
 function formatFileList(files: readonly SkippedFile[]): string {
-  const shown = files
+  const listedFiles = files
     .slice(0, 5)
     .map(({ path, detail }) => (detail === undefined ? path : `${path} (${detail})`));
-  const more = files.length > shown.length ? `, and ${files.length - shown.length} more` : '';
-  return shown.join(', ') + more;
+  const moreLabel =
+    files.length > listedFiles.length ? `, and ${files.length - listedFiles.length} more` : '';
+  return listedFiles.join(', ') + moreLabel;
 }
 
 function formatFindings({ file, location, findings, verdict }: CheckedName, all: boolean): readonly string[] {
@@ -57,12 +58,12 @@ function formatFindings({ file, location, findings, verdict }: CheckedName, all:
 }
 
 function formatSummary({ names, fileCount }: LintReport): string {
-  const files = new Set(names.map(({ file }) => file)).size;
+  const filesWithNames = new Set(names.map(({ file }) => file)).size;
   const findings = names.flatMap((checked) => checked.findings);
   const counts = Object.entries(plurals).flatMap(([severity, [singular, plural]]) => {
     const count = findings.filter((finding) => finding.severity === severity).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });
   const problemCounts = counts.length === 0 ? 'no problems' : counts.join(', ');
-  return `${names.length} topic names in ${files} of ${fileCount} files: ${problemCounts}`;
+  return `${names.length} topic names in ${filesWithNames} of ${fileCount} files: ${problemCounts}`;
 }

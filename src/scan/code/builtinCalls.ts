@@ -68,8 +68,8 @@ export function resolveBuiltinCall(
     return literals.flatMap((value) => resolveSplit(value, call, values));
   if (/^split$/i.test(name) && args.length === 2)
     return values.resolveArgument(call, 0).flatMap((value) => resolveSplit(value, call, values, 1));
-  const view = collectionViews.get(name);
-  if (view !== undefined) return resolveCollection(call, values).map(view);
+  const collectionView = collectionViews.get(name);
+  if (collectionView !== undefined) return resolveCollection(call, values).map(collectionView);
   if (formatCall.test(name)) return resolveFormat(call, values);
   if (joinCall.test(name)) return values.join(getJoinedParts(call, receivers, resolve));
   if (pairFactory.test(name) && args.length === 2) return [createPairFromArguments(call)];

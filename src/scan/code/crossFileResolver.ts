@@ -72,13 +72,13 @@ export class CrossFileResolver {
   /** Adds the analysed file, whose text may differ from the one on disk. */
   add(file: ParsedFile): OpenFile {
     const externalSymbols = new ExternalSymbols(file, this);
-    const open = {
+    const openFile = {
       ...file,
       externalSymbols,
       values: new ValueResolver(file.scopes, this.#budget, externalSymbols),
     };
-    this.#files.set(file.importContext.path, open);
-    return open;
+    this.#files.set(file.importContext.path, openFile);
+    return openFile;
   }
 
   open(path: string): OpenFile | undefined {
@@ -94,7 +94,7 @@ export class CrossFileResolver {
   /** Resolves an expression in the top-level scope of the file at `path`. */
   resolve(path: string, original: Expression): Resolution | undefined {
     const withoutArguments = mapArguments(original, () => unknownValue);
-    const generalKey = `${path} ${expressionKey(withoutArguments)}`;
+    const keyWithoutArguments = `${path} ${expressionKey(withoutArguments)}`;
     const expression = this.#nestedCalls < maxNestedCalls ? original : withoutArguments;
     const key = `${path} ${expressionKey(expression)}`;
     const cached = this.project.resolutions.get(key);
@@ -103,17 +103,17 @@ export class CrossFileResolver {
       return cached;
     }
     // The key has no arguments, so that a recursive function is a cycle even if its arguments change.
-    const file = this.#inProgress.has(generalKey) ? undefined : this.open(path);
+    const file = this.#inProgress.has(keyWithoutArguments) ? undefined : this.open(path);
     if (file === undefined) return undefined;
-    const addedDepth = Number(key !== generalKey);
-    const cutoffs = this.#budget.cutoffs;
-    this.#inProgress.add(generalKey);
+    const addedDepth = Number(key !== keyWithoutArguments);
+    const cutoffsBefore = this.#budget.cutoffs;
+    this.#inProgress.add(keyWithoutArguments);
     this.#nestedCalls += addedDepth;
     const values = resolveForExport(file, expression);
     this.#nestedCalls -= addedDepth;
-    this.#inProgress.delete(generalKey);
+    this.#inProgress.delete(keyWithoutArguments);
     const { dependencies } = file.externalSymbols;
-    const resolution = { values, dependencies, isPartial: this.#budget.cutoffs > cutoffs };
+    const resolution = { values, dependencies, isPartial: this.#budget.cutoffs > cutoffsBefore };
     if (!this.#budget.isExhausted) this.project.resolutions.set(key, resolution);
     return resolution;
   }
@@ -170,17 +170,17 @@ function resolveForExport(file: OpenFile, expression: Expression): readonly Expr
 }
 
 function exportValue(file: OpenFile, value: Expression, source: Expression): readonly Expression[] {
-  const element = (name: string): Expression =>
+  const exportMember = (name: string): Expression =>
     toExternalValue(file, { kind: 'member', object: source, name, offset: 0 });
   switch (value.kind) {
     case 'text':
       return [exportText(file, value, source)];
     case 'sequence': {
       const texts = file.values.resolveStrings(value).map((text) => exportText(file, text, source));
-      return [{ kind: 'sequence', items: texts.length > 0 ? texts : [element(anyElement)] }];
+      return [{ kind: 'sequence', items: texts.length > 0 ? texts : [exportMember(anyElement)] }];
     }
     case 'mapping': {
-      const entries = value.entries.map(({ key }) => ({ key, value: element(key) }));
+      const entries = value.entries.map(({ key }) => ({ key, value: exportMember(key) }));
       return entries.length === 0 ? [] : [{ kind: 'mapping', entries, offset: 0 }];
     }
     case 'external':

@@ -154,24 +154,24 @@ function declareParameters(
   const isLambda = functionNode.type === 'lambda_expression';
   const functionName = readName(field(functionNode, 'name'));
   // The receiver of an extension method is not among the arguments of its calls.
-  const shift = getExtendedType(functionNode) === undefined ? 0 : 1;
+  const receiverCount = getExtendedType(functionNode) === undefined ? 0 : 1;
   const parameterNodes = nodes.filter(({ type }) => type === 'parameter');
   const optionalCount = parameterNodes.filter((child) => findInitializer(child) !== undefined).length;
   const isVariadic = /\bparams\s/.test(nodes[0]?.parent?.text ?? '');
   const argumentCount = isVariadic
     ? undefined
-    : getArgumentCountRange(parameterNodes.length - shift, optionalCount, false);
+    : getArgumentCountRange(parameterNodes.length - receiverCount, optionalCount, false);
   for (const [index, child] of nodes.entries()) {
-    const fallback = findInitializer(child);
+    const defaultValue = findInitializer(child);
     const declaration = {
       name: child.type === 'implicit_parameter' ? child.text : textAt(child, 'name'),
       ...toScopeRange(functionNode),
       type: readType(field(child, 'type')),
       value:
-        fallback === undefined
+        defaultValue === undefined
           ? getCallbackArgument(findEnclosingCall(functionNode, read), index)
-          : read(fallback),
-      parameter: isLambda ? undefined : { functionName, index: index - shift, argumentCount },
+          : read(defaultValue),
+      parameter: isLambda ? undefined : { functionName, index: index - receiverCount, argumentCount },
     };
     collector.declare(declaration);
     // A record's parameters are its properties.

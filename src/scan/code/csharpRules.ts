@@ -12,7 +12,7 @@ import type { LibraryRule } from './rules.ts';
  */
 export const csharpLibraries = /kafka|^Streamiz\./i;
 
-const flow = /^KafkaFlow(?:\.|$)/;
+const kafkaFlowLibrary = /^KafkaFlow(?:\.|$)/;
 /** With a global `using`, only the call of `UsingKafka` identifies the library. */
 const massTransit = /^MassTransit(?:\.|$)|^UsingKafka$/;
 const streamiz = /^Streamiz\./;
@@ -102,11 +102,11 @@ const kafkaFlow: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:Topics?|ManualAssignPartitions)$/,
     topicAt: ['0+'],
-    library: flow,
+    library: kafkaFlowLibrary,
     role: 'reads',
   },
-  { form: 'call', name: /^DefaultTopic$/, topicAt: ['0+'], library: flow, role: 'writes' },
-  { form: 'call', name: /^CreateTopicIfNotExists$/, topicAt: ['0'], library: flow },
+  { form: 'call', name: /^DefaultTopic$/, topicAt: ['0+'], library: kafkaFlowLibrary, role: 'writes' },
+  { form: 'call', name: /^CreateTopicIfNotExists$/, topicAt: ['0'], library: kafkaFlowLibrary },
   // In the overloads without a topic, the first argument is the key.
   {
     form: 'call',
@@ -115,7 +115,7 @@ const kafkaFlow: readonly LibraryRule[] = [
     topicAt: ['0', 'topic'],
     arguments: [3, 6],
     unless: /header/i,
-    library: flow,
+    library: kafkaFlowLibrary,
   },
 ];
 

@@ -112,13 +112,16 @@ export const csharpSyntax = createSyntax({
 function readMemberAccess(node: SyntaxNode, read: ReadExpression): Expression {
   const receiver = field(node, 'expression');
   const property = readName(field(node, 'name'));
-  const direct = createMember(read(receiver), property, node.startIndex);
+  const directAccess = createMember(read(receiver), property, node.startIndex);
   const isOptionsValue =
     receiver?.type === 'member_access_expression' &&
     node.parent?.type !== 'invocation_expression' &&
     /^(?:Current)?Value$/.test(readName(field(receiver, 'name')));
-  if (!isOptionsValue) return direct;
-  return createChoice([direct, createMember(read(field(receiver, 'expression')), property, node.startIndex)]);
+  if (!isOptionsValue) return directAccess;
+  return createChoice([
+    directAccess,
+    createMember(read(field(receiver, 'expression')), property, node.startIndex),
+  ]);
 }
 
 /**
@@ -172,8 +175,8 @@ function readConstruction(
   const initializer = field(node, 'initializer') ?? findChild(node, 'initializer_expression');
   const initializerValue = initializer && readInitializer(initializer, read);
   const entries = initializerValue?.kind === 'mapping' ? initializerValue.entries : [];
-  const isProperties = entries.length > 0 && entries.every(({ keyLiteral }) => keyLiteral === undefined);
-  if (type === undefined || (initializerValue !== undefined && !isProperties)) return initializerValue;
+  const hasOnlyProperties = entries.length > 0 && entries.every(({ keyLiteral }) => keyLiteral === undefined);
+  if (type === undefined || (initializerValue !== undefined && !hasOnlyProperties)) return initializerValue;
   const properties = entries.map(({ key, value }): Argument => ({ name: key, value }));
   return createCall(read(type), [...readArguments(node, read), ...properties], node.startIndex, 'new');
 }
@@ -204,8 +207,17 @@ function toDictionaryEntry(key: Expression, value: Expression): MappingEntry {
   return { key: anyElement, keyLiteral: { kind: 'text', value: '', start: 0, end: 0 }, value };
 }
 
-const lists = new Set(['initializer_expression', 'element_binding_expression', 'collection_expression']);
-const betweenTypeAndValue = new Set([...lists, 'argument', 'variable_declarator', 'equals_value_clause']);
+const listNodeTypes = new Set([
+  'initializer_expression',
+  'element_binding_expression',
+  'collection_expression',
+]);
+const nodesBetweenTypeAndValue = new Set([
+  ...listNodeTypes,
+  'argument',
+  'variable_declarator',
+  'equals_value_clause',
+]);
 
 /**
  * Returns the type that `new("orders", 0)` creates: the type of the variable or property, or the element type
@@ -216,8 +228,8 @@ function findTargetType(node: SyntaxNode): SyntaxNode | undefined {
   for (let ancestor = node.parent; ancestor !== undefined; ancestor = ancestor.parent) {
     const type = field(ancestor, 'type');
     if (type !== undefined) return isElement ? findElementType(type) : type;
-    isElement ||= lists.has(ancestor.type);
-    if (!betweenTypeAndValue.has(ancestor.type)) return undefined;
+    isElement ||= listNodeTypes.has(ancestor.type);
+    if (!nodesBetweenTypeAndValue.has(ancestor.type)) return undefined;
   }
   return undefined;
 }

@@ -22,7 +22,7 @@ export function outlineKey(family: LanguageFamily, name: string): string {
 export class Dependencies {
   readonly #keys = new Set<string>();
   /** The sets that were added, with their size at that time. */
-  readonly #merged = new Map<ReadonlySet<string>, number>();
+  readonly #mergedSetSizes = new Map<ReadonlySet<string>, number>();
 
   /** A live view that grows with later lookups. */
   get keys(): ReadonlySet<string> {
@@ -34,9 +34,13 @@ export class Dependencies {
   }
 
   addAll(keys: ReadonlySet<string>): void {
-    if (keys === this.#keys || this.#keys.has(wholeProjectKey) || this.#merged.get(keys) === keys.size)
+    if (
+      keys === this.#keys ||
+      this.#keys.has(wholeProjectKey) ||
+      this.#mergedSetSizes.get(keys) === keys.size
+    )
       return;
-    this.#merged.set(keys, keys.size);
+    this.#mergedSetSizes.set(keys, keys.size);
     for (const key of keys) this.#add(key);
   }
 

@@ -59,31 +59,32 @@ export function wordPatterns(words: readonly string[], suffix = String.raw`(?![\
 function findRemovableCode(
   text: string,
   { methods, stringFields, otherCallables }: SourceLayout,
-  seeds: readonly RegExp[],
+  initialPatterns: readonly RegExp[],
 ): readonly OffsetRange[] | undefined {
   const patterns = [
-    ...seeds,
+    ...initialPatterns,
     ...wordPatterns(otherCallables),
     ...wordPatterns(stringFields, String.raw`\s*(?:=(?!=)|\+=|\.(?:add|put)\w*\()`),
   ];
-  const needed = new Set<MethodBody>();
-  let added: readonly RegExp[] = patterns;
-  for (let round = 0; added.length > 0; round += 1) {
+  const neededMethods = new Set<MethodBody>();
+  let newPatterns: readonly RegExp[] = patterns;
+  for (let round = 0; newPatterns.length > 0; round += 1) {
     if (round === maxCallerRounds) return undefined;
-    const current = added;
-    const matching = methods.filter(
-      (method) => !needed.has(method) && matchesAny(current, text.slice(method.start, method.end)),
+    const roundPatterns = newPatterns;
+    const matchingMethods = methods.filter(
+      (method) =>
+        !neededMethods.has(method) && matchesAny(roundPatterns, text.slice(method.start, method.end)),
     );
-    for (const method of matching) needed.add(method);
+    for (const method of matchingMethods) neededMethods.add(method);
     // The callers of a needed method may pass the topic to it.
-    added = wordPatterns(matching.flatMap(({ name, takesTopic }) => (takesTopic ? [name] : [])));
-    patterns.push(...added);
+    newPatterns = wordPatterns(matchingMethods.flatMap(({ name, takesTopic }) => (takesTopic ? [name] : [])));
+    patterns.push(...newPatterns);
   }
   return methods.flatMap((method): readonly OffsetRange[] => {
     const { start, end, mayReturnString, testStart } = method;
-    if (!needed.has(method) && testStart !== undefined) return [{ start: testStart, end: end + 1 }];
+    if (!neededMethods.has(method) && testStart !== undefined) return [{ start: testStart, end: end + 1 }];
     if (end - start < minBodyLength || mayReturnString) return [];
-    return needed.has(method) ? findRemovableStatements(text, method, patterns) : [method];
+    return neededMethods.has(method) ? findRemovableStatements(text, method, patterns) : [method];
   });
 }
 
@@ -96,17 +97,20 @@ function findRemovableStatements(
   method: MethodBody,
   patterns: readonly RegExp[],
 ): readonly OffsetRange[] {
-  const mentioned = new Set<string>();
+  const usedWords = new Set<string>();
   const removable: OffsetRange[] = [];
   let retainedEnd = method.end;
   for (const statement of method.statements.toReversed()) {
-    for (const word of text.slice(statement.end, retainedEnd).match(/[\w$]+/g) ?? []) mentioned.add(word);
+    for (const word of text.slice(statement.end, retainedEnd).match(/[\w$]+/g) ?? []) usedWords.add(word);
     const code = text.slice(statement.start, statement.end);
     const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
-    const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
+    const statementMatch = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
     // The tail of a statement with a lambda, or of a loop header, has unmatched parentheses and must stay.
     const isRemovable =
-      effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);
+      statementMatch !== null &&
+      !usedWords.has(statementMatch[1] ?? '') &&
+      isBalanced(code) &&
+      !matchesAny(patterns, code);
     if (isRemovable) removable.push({ start: statement.start, end: statement.end - 1 });
     retainedEnd = isRemovable ? statement.start : statement.end;
   }

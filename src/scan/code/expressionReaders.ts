@@ -45,10 +45,10 @@ export function createSyntax(tables: {
   readonly declarations: NodeTable<DeclarationReader>;
 }): LanguageSyntax {
   const readers = byType(tables.expressions);
-  const notes = byType(tables.declarations);
+  const declarationReaders = byType(tables.declarations);
   return {
     expression: (node, read) => readers.get(node.type)?.(node, read),
-    declarations: (node, collector, read) => notes.get(node.type)?.(node, collector, read),
+    declarations: (node, collector, read) => declarationReaders.get(node.type)?.(node, collector, read),
   };
 }
 
@@ -182,9 +182,9 @@ export type ArgumentsReader = (call: SyntaxNode, read: ReadExpression) => readon
  */
 export function argumentList(
   selector: ChildSelector | ((call: SyntaxNode) => SyntaxNode | undefined),
-  special: NodeTable<ArgumentsReader> = {},
+  specialReaders: NodeTable<ArgumentsReader> = {},
 ): ArgumentsReader {
-  const byNodeType = byType(special);
+  const byNodeType = byType(specialReaders);
   return (node, read) => {
     const listNode = typeof selector === 'function' ? selector(node) : childAt(node, selector);
     return namedChildren(listNode).flatMap(
@@ -256,12 +256,12 @@ export function choice(...options: readonly ChildSelector[]): ExpressionReader {
 
 /** Reads the arms of a `switch` or `match`. They are the nodes of the given types in the selected child. */
 export function arms(selector: ChildSelector | undefined, types: string): ExpressionReader {
-  const byNodeType = new Set(splitNodeTypes(types));
+  const armTypes = new Set(splitNodeTypes(types));
   return (node, read) => {
     const body = selector === undefined ? node : childAt(node, selector);
     return createChoice(
       namedChildren(body)
-        .filter(({ type }) => byNodeType.has(type))
+        .filter(({ type }) => armTypes.has(type))
         .map(read),
     );
   };
@@ -269,9 +269,9 @@ export function arms(selector: ChildSelector | undefined, types: string): Expres
 
 /** Reads a binary expression. An operator that is not in the table has an unknown value. */
 export function binary(operators: NodeTable<BinaryOperator>): ExpressionReader {
-  const byNodeType = byType(operators);
+  const byOperator = byType(operators);
   return (node, read) => {
-    const operator = byNodeType.get(textAt(node, 'operator'));
+    const operator = byOperator.get(textAt(node, 'operator'));
     return operator?.([read(field(node, 'left')), read(field(node, 'right'))], node.startIndex);
   };
 }
@@ -294,9 +294,9 @@ export const eitherOperator: BinaryOperator = (operands) => createChoice(operand
 export const rightOperator: BinaryOperator = ([, value]) => value;
 
 /** Converts `"orders.%s" % region` to a call of `format`. */
-export const formatOperator: BinaryOperator = ([template, fill], offset) => {
-  const values = fill.kind === 'sequence' ? fill.items : [fill];
-  const args = fill.kind === 'mapping' ? toArguments(fill.entries) : values.map((value) => ({ value }));
+export const formatOperator: BinaryOperator = ([template, operand], offset) => {
+  const values = operand.kind === 'sequence' ? operand.items : [operand];
+  const args = operand.kind === 'mapping' ? toArguments(operand.entries) : values.map((value) => ({ value }));
   return createCall(createMember(template, 'format', offset), args, offset);
 };
 
@@ -337,9 +337,9 @@ export function createCall(
   callee: Expression,
   args: readonly Argument[],
   offset: number,
-  reader: Call['form'] = 'call',
+  form: Call['form'] = 'call',
 ): Call {
-  return { kind: 'call', form: reader, callee, arguments: args, offset };
+  return { kind: 'call', form, callee, arguments: args, offset };
 }
 
 export function createChoice(options: readonly Expression[]): Expression {

@@ -57,7 +57,7 @@ export class ExternalSymbols {
     const root = findChainRoot(expression);
     if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
     return this.locateSymbol(root.name, findFirstMember(expression)).flatMap(({ path, names }) => {
-      const translated = translate(expression, names, (call) =>
+      const translated = translateChain(expression, names, (call) =>
         this.exportArguments(path, call, resolveStrings),
       );
       return translated === undefined ? [] : this.resolveIn(path, translated);
@@ -70,7 +70,7 @@ export class ExternalSymbols {
     const resolution = this.#resolver.resolve(path, expression);
     if (resolution === undefined) return [];
     this.#dependencies.addAll(resolution.dependencies);
-    return resolution.values.map((value) => this.#import(value));
+    return resolution.values.map((value) => this.#importValue(value));
   }
 
   /** Runs `read` on another file, and records its lookups as dependencies. */
@@ -96,13 +96,13 @@ export class ExternalSymbols {
     // Skip the arguments if the callee ignores them, because resolving an argument may open many more files.
     if (args.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
       return args.map(() => ({ value: unknownValue }));
-    const exported = (text: StringLiteral): StringLiteral => ({
+    const withOrigin = (text: StringLiteral): StringLiteral => ({
       ...text,
       origin: text.origin ?? { path: this.path, expression: text },
     });
     return args.map(({ name, value }) => ({
       name,
-      value: { kind: 'choice', options: resolveStrings(value).map(exported) },
+      value: { kind: 'choice', options: resolveStrings(value).map(withOrigin) },
     }));
   }
 
@@ -147,8 +147,9 @@ export class ExternalSymbols {
    * Clears the origin of this file's own literals. They can come back from another file, for example as the
    * result of a call.
    */
-  #import(value: Expression): Expression {
-    if (value.kind === 'sequence') return { ...value, items: value.items.map((item) => this.#import(item)) };
+  #importValue(value: Expression): Expression {
+    if (value.kind === 'sequence')
+      return { ...value, items: value.items.map((item) => this.#importValue(item)) };
     const isOwnText = value.kind === 'text' && value.origin?.path === this.path;
     return isOwnText ? { ...value, origin: undefined } : value;
   }
@@ -176,7 +177,7 @@ function findFirstMember(expression: Expression): string | undefined {
  * Replaces the root of a chain with its qualified name in another file. Returns undefined if the chain is
  * only that file's module.
  */
-function translate(
+function translateChain(
   expression: Expression,
   names: readonly string[],
   exportArguments: (call: Call) => readonly Argument[],
@@ -191,12 +192,12 @@ function translate(
     }
     case 'member': {
       const { name } = expression;
-      const object = translate(expression.object, names, exportArguments);
+      const object = translateChain(expression.object, names, exportArguments);
       if (object !== undefined) return { kind: 'member', object, name, offset };
       return expression.object.kind === 'reference' ? { kind: 'reference', name, offset } : undefined;
     }
     case 'call': {
-      const callee = translate(expression.callee, names, exportArguments);
+      const callee = translateChain(expression.callee, names, exportArguments);
       return callee && { ...expression, callee, arguments: exportArguments(expression), offset };
     }
     default:

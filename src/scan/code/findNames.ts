@@ -114,14 +114,14 @@ export function findNames(
       for (const piece of separator === undefined ? [text] : splitLiteral(text, separator))
         findings.add(piece, site);
     if (use === undefined) continue;
-    const exported =
+    const siteSinks =
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
-    for (const sink of exported) sinks.set(sinkId(sink), sink);
+    for (const sink of siteSinks) sinks.set(sinkId(sink), sink);
     // When a record is sent, its topic comes from the call that created the record.
-    const records = values
+    const recordOffsets = values
       .resolve(value)
       .flatMap((resolved) => (resolved.kind === 'call' ? [resolved.offset] : []));
-    findings.addUnknownUse(use, exported.map(sinkId), records);
+    findings.addUnknownUse(use, siteSinks.map(sinkId), recordOffsets);
   }
   for (const text of findSiblingConstants(program, (start) => findings.hasNameAt(start)))
     if (!findings.hasNameAt(text.start)) findings.add(text, {});

@@ -32,14 +32,14 @@ interface UnknownUse {
    * The offsets of the calls that may create the record. If one of them has a known topic, this use is not
    * unknown.
    */
-  readonly records: readonly number[];
+  readonly recordOffsets: readonly number[];
 }
 
 export class FindingsCollector {
   readonly #expand: (text: StringLiteral) => RecogniserResult;
   readonly #names = new Map<string, NameOccurrence>();
   /** The offsets of the names that are not tentative. */
-  readonly #certainStarts = new Set<number>();
+  readonly #confirmedNameStarts = new Set<number>();
   readonly #topicProperties = new Set<string>();
   readonly #uses = new Map<string, TopicUse>();
   readonly #externalLiterals = new Map<string, ExternalLiteral>();
@@ -73,30 +73,31 @@ export class FindingsCollector {
   }
 
   /** Records a use that is reported without a name, unless a call of `add` resolves it. */
-  addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], records: readonly number[]): void {
+  addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], recordOffsets: readonly number[]): void {
     if (use.certainty !== undefined || use.tentative !== undefined) return;
     const previous = this.#unknownUses.get(use.offset);
     this.#unknownUses.set(use.offset, {
       use,
       suppliedBy: [...(previous?.suppliedBy ?? []), ...suppliedBy],
-      records: [...(previous?.records ?? []), ...records],
+      recordOffsets: [...(previous?.recordOffsets ?? []), ...recordOffsets],
     });
   }
 
   hasNameAt(start: number): boolean {
-    return this.#certainStarts.has(start);
+    return this.#confirmedNameStarts.has(start);
   }
 
   result(): CollectedFindings {
-    const unknown = [...this.#unknownUses.values()]
+    const unresolvedUses = [...this.#unknownUses.values()]
       .filter(
-        ({ use, records }) => ![use.offset, ...records].some((offset) => this.#resolvedOffsets.has(offset)),
+        ({ use, recordOffsets }) =>
+          ![use.offset, ...recordOffsets].some((offset) => this.#resolvedOffsets.has(offset)),
       )
       .map(({ use, suppliedBy }) => ({ ...use, name: '', suppliedBy }));
     return {
       names: [...this.#names.values()].sort((a, b) => a.start - b.start),
       externalLiterals: [...this.#externalLiterals.values()],
-      uses: [...this.#uses.values(), ...unknown],
+      uses: [...this.#uses.values(), ...unresolvedUses],
       ...(this.#topicProperties.size === 0 ? {} : { topicProperties: [...this.#topicProperties] }),
     };
   }
@@ -104,7 +105,7 @@ export class FindingsCollector {
   #addName(name: NameOccurrence): void {
     // A literal may be a name itself and also a part of another one, as in `ORDERS + ".DLT"`.
     const key = `${name.start} ${name.name}`;
-    if (name.tentative === undefined) this.#certainStarts.add(name.start);
+    if (name.tentative === undefined) this.#confirmedNameStarts.add(name.start);
     if (name.tentative === undefined || !this.#names.has(key)) this.#names.set(key, name);
   }
 

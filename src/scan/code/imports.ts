@@ -110,11 +110,11 @@ function resolveImport(
   outlines: OutlineIndex,
 ): readonly SymbolLocation[] {
   const parts = splitModule(module, importer);
-  const [last = '', owner = ''] = parts.toReversed();
+  const [lastPart = '', owner = ''] = parts.toReversed();
   const matches = [
-    ...findInModule(parts.slice(0, -1), last, [last], importer, outlines),
+    ...findInModule(parts.slice(0, -1), lastPart, [lastPart], importer, outlines),
     ...(memberName === undefined ? [] : findInModule(parts, memberName, [], importer, outlines)),
-    ...findInModule(parts.slice(0, -2), owner, [owner, last], importer, outlines),
+    ...findInModule(parts.slice(0, -2), owner, [owner, lastPart], importer, outlines),
   ];
   if (matches.length > 0 || importer.family !== 'javascript') return matches;
   return findInModule(parts, defaultExport, [defaultExport], importer, outlines);

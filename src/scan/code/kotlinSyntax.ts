@@ -83,8 +83,8 @@ export const kotlinSyntax = createSyntax({
     infix_expression: (node, read) => {
       const [left, operator, right] = namedChildren(node);
       if (operator?.text !== 'to') return undefined;
-      const halves = [{ value: read(left) }, { value: read(right) }];
-      return createCall(createReference('Pair', node.startIndex), halves, node.startIndex, 'new');
+      const pairArguments = [{ value: read(left) }, { value: read(right) }];
+      return createCall(createReference('Pair', node.startIndex), pairArguments, node.startIndex, 'new');
     },
     binary_expression: binary({ '+': concatOperator, '?:': eitherOperator, '==': equalsOperator }),
     if_expression: (node, read) => createChoice(namedChildren(node).slice(1).map(read)),
@@ -199,9 +199,9 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
   const content = node.text.slice(quotes, -quotes);
   const interpolations = namedChildren(node).filter(({ type }) => type === 'interpolation');
   const parts: Expression[] = [];
-  let from = 0;
+  let literalStart = 0;
   const addLiteral = (end: number) => {
-    if (end > from) parts.push(createLiteral(content.slice(from, end), start + from));
+    if (end > literalStart) parts.push(createLiteral(content.slice(literalStart, end), start + literalStart));
   };
   for (const { 0: matchedText, 1: variableName, index } of content.matchAll(
     /(?<!\\)\$(?:\{[^}]*\}|([A-Za-z_]\w*))/g,
@@ -213,7 +213,7 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
         ? read(childAt(interpolation, 0))
         : createReference(variableName, start + index + 1),
     );
-    from = index + matchedText.length;
+    literalStart = index + matchedText.length;
   }
   if (parts.length === 0) return createLiteral(content, start);
   addLiteral(content.length);
@@ -249,9 +249,9 @@ function declareElementVariables(
     });
     return;
   }
-  for (const [index, half] of namedChildren(variable).entries())
+  for (const [index, component] of namedChildren(variable).entries())
     collector.declare({
-      name: readName(half),
+      name: readName(component),
       ...toScopeRange(scopeNode),
       value: createPairAccess(elements, index, offset),
     });
@@ -309,12 +309,12 @@ function declareClassParameters(
   for (const [index, child] of namedChildren(node).entries()) {
     const children = namedChildren(child);
     const nameIndex = children.findIndex(isName);
-    const fallback = children.slice(nameIndex + 1).find((child) => !nonValueTypes.has(child.type));
+    const defaultValue = children.slice(nameIndex + 1).find((child) => !nonValueTypes.has(child.type));
     collector.declare({
       name: children[nameIndex]?.text ?? '',
       ...scope,
       type: readType(child),
-      value: createOptionalChoice(readInjectedValue(child, read), fallback && read(fallback)),
+      value: createOptionalChoice(readInjectedValue(child, read), defaultValue && read(defaultValue)),
       parameter: { functionName: scope.owner ?? '', index },
     });
   }
@@ -355,14 +355,14 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
     body?.type === 'block' ? readReturnValues(node, 'return_expression', scopeFinder, read) : [read(body)];
   const nameNode = field(node, 'name');
   // The owner of an extension function is the type that it extends.
-  const extended = namedChildren(node).find(
+  const extendedType = namedChildren(node).find(
     ({ type, endIndex }) => type === 'user_type' && endIndex <= (nameNode?.startIndex ?? 0),
   );
   const scope = scopeFinder.enclosingScope(node);
   collector.declare({
     name: nameNode?.text ?? '',
     ...scope,
-    owner: extended === undefined ? scope.owner : simpleTypeName(extended.text),
+    owner: extendedType === undefined ? scope.owner : simpleTypeName(extendedType.text),
     type: namedChildren(node).find(
       ({ type, startIndex }) => nonValueTypes.has(type) && startIndex > (nameNode?.endIndex ?? 0),
     )?.text,

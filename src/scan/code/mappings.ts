@@ -58,7 +58,7 @@ export function createMapFromPairs({ arguments: args, offset }: Call, resolve: R
 function splitPair(item: Expression): readonly Expression[] {
   if (item.kind === 'sequence') return item.items.length === 2 ? item.items : [];
   if (item.kind !== 'mapping') return [];
-  return ['0', '1'].flatMap((half) => item.entries.find(({ key }) => key === half)?.value ?? []);
+  return ['0', '1'].flatMap((position) => item.entries.find(({ key }) => key === position)?.value ?? []);
 }
 
 function createEntry(key: Expression, value: Expression, resolve: Resolve): MappingEntry {

@@ -101,20 +101,22 @@ export class MemberResolver {
     const externalSymbols = this.#externalSymbols;
     if (externalSymbols === undefined) return [];
     const access = extendAccessPath(instance.access, toAccessStep(read));
-    const deferred = access === undefined ? [] : [{ ...instance, access }];
+    const deferredAccess = access === undefined ? [] : [{ ...instance, access }];
     if (instance.access.length > 0 && returnsReceiver(read)) return [instance];
-    if (instance.access.length > 0) return hasArguments(read) ? [] : deferred;
+    if (instance.access.length > 0) return hasArguments(read) ? [] : deferredAccess;
     const kind = externalSymbols.inspect(path, (file) => getMemberKind(file, owner, read.member.name));
     if (kind === 'missing' && (read.member.name === anyElement || returnsReceiver(read))) return [instance];
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
     // The enum declares all of its entries, but only the supplying code shows which one this instance is.
-    if (kind === 'enum') return deferred;
-    const declared = externalSymbols.resolveIn(
+    if (kind === 'enum') return deferredAccess;
+    const declaredValues = externalSymbols.resolveIn(
       path,
       this.#applyRead(path, { kind: 'reference', name: owner, offset: 0 }, read),
     );
-    return hasArguments(read) && kind !== 'abstract' ? declared : [...declared, ...deferred];
+    return hasArguments(read) && kind !== 'abstract'
+      ? declaredValues
+      : [...declaredValues, ...deferredAccess];
   }
 
   /**
@@ -123,29 +125,29 @@ export class MemberResolver {
    */
   #readInherited(instance: Instance, read: MemberRead, depth: number): ResolvedValues {
     const { path, owner } = instance;
-    const inHeader = (part: keyof ClassHeader): readonly Instance[] =>
+    const resolveHeaderTypes = (part: keyof ClassHeader): readonly Instance[] =>
       this.#externalSymbols?.inspect(path, ({ scopes, externalSymbols }) =>
         (scopes.getClassHeader(owner)?.[part] ?? []).flatMap((type) => externalSymbols.resolveType(type)),
       ) ?? [];
     // Go declares the methods of a struct in any file of its package.
-    const inPackage = this.#externalSymbols?.inspect(path, ({ importContext, externalSymbols }) =>
+    const packageInstances = this.#externalSymbols?.inspect(path, ({ importContext, externalSymbols }) =>
       importContext.family === 'go' && depth === 0
         ? [owner, read.member.name]
             .flatMap((name) => externalSymbols.locateSymbol(name))
             .map((file) => ({ ...instance, path: file.path }))
         : [],
     );
-    const inherited = [...inHeader('supertypes'), ...(inPackage ?? [])].flatMap((supertype) =>
-      this.#readInstance(supertype, read, depth + 1),
+    const inherited = [...resolveHeaderTypes('supertypes'), ...(packageInstances ?? [])].flatMap(
+      (supertype) => this.#readInstance(supertype, read, depth + 1),
     );
     if (inherited.length > 0 || !/^(?:find|save|where)/i.test(read.member.name)) return inherited;
     // The receiver may also be a library's `Repository<Outbox>`, which resolves to the row class itself.
-    return [instance, ...inHeader('typeArguments')];
+    return [instance, ...resolveHeaderTypes('typeArguments')];
   }
 
   #readSection(section: ConfigSection, read: MemberRead): ResolvedValues {
     const { member, call } = read;
-    const child = (name: string): ConfigSection => ({ ...section, keys: [...section.keys, name] });
+    const childSection = (name: string): ConfigSection => ({ ...section, keys: [...section.keys, name] });
     if (section.keys.length === maxSettingDepth || section.prefix === declaredTopic) return [section];
     if (
       call !== undefined &&
@@ -154,9 +156,9 @@ export class MemberResolver {
     )
       return this.#values
         .resolveArgument(call, 0)
-        .flatMap((key) => (key.kind === 'text' ? [child(key.value)] : []));
+        .flatMap((key) => (key.kind === 'text' ? [childSection(key.value)] : []));
     if (returnsReceiver(read) || /^(?:\*|\d+|(?:Current)?Value)$/.test(member.name)) return [section];
-    return hasArguments(read) ? [] : [child(toPropertyName(member.name))];
+    return hasArguments(read) ? [] : [childSection(toPropertyName(member.name))];
   }
 
   /** Applies the member access to an expression from another file. */

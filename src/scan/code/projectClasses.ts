@@ -54,11 +54,13 @@ export function takesPayloadFirst({ externalSymbols }: OpenFile, type: string, m
       const parameters = scopes
         .getParameters(method)
         .filter((declaration) => scopes.getParameterOwner(declaration) === owner);
-      const first = parameters.filter(({ parameter }) => parameter?.index === 0);
-      const topics = parameters.filter(({ name }) => /topic/i.test(name));
-      if (topics.length > 0)
-        return topics.every(({ parameter }) => parameter?.index !== 0) && first.length === 1;
-      return first.length > 0 && first.every(({ name }) => payloadParameter.test(name));
+      const firstParameters = parameters.filter(({ parameter }) => parameter?.index === 0);
+      const topicParameters = parameters.filter(({ name }) => /topic/i.test(name));
+      if (topicParameters.length > 0)
+        return (
+          topicParameters.every(({ parameter }) => parameter?.index !== 0) && firstParameters.length === 1
+        );
+      return firstParameters.length > 0 && firstParameters.every(({ name }) => payloadParameter.test(name));
     }),
   );
 }
@@ -71,10 +73,11 @@ function resolveObjects(
   { scopes, values, externalSymbols }: OpenFile,
   expression: Expression,
 ): readonly Expression[] {
-  const declared = scopes.getDeclarations(expression);
-  const types = declared.flatMap(({ type }) => type || []);
+  const declarations = scopes.getDeclarations(expression);
+  const types = declarations.flatMap(({ type }) => type || []);
   if (types.length > 0) return types.flatMap((type) => externalSymbols.resolveType(type));
-  const sources = declared.length === 0 ? [expression] : declared.map(({ value = unknownValue }) => value);
+  const sources =
+    declarations.length === 0 ? [expression] : declarations.map(({ value = unknownValue }) => value);
   return sources.flatMap((source) => (isSimple(source) ? values.resolve(source) : []));
 }
 

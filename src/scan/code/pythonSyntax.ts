@@ -121,8 +121,8 @@ const usesPyKafka = memoisePerFile(({ text }) => text.includes('pykafka'));
 
 /** Treats `producer.send.assert_called_once_with("orders")` as a call of `producer.send`. */
 function unwrapMockAssertion(callee: SyntaxNode | undefined): SyntaxNode | undefined {
-  const isAsserted = /^assert_(?:any_)?(?:call|await)\w*$/.test(textAt(callee, 'attribute'));
-  return isAsserted ? childAt(callee, 'object') : callee;
+  const isAssertion = /^assert_(?:any_)?(?:call|await)\w*$/.test(textAt(callee, 'attribute'));
+  return isAssertion ? childAt(callee, 'object') : callee;
 }
 
 const readArgumentList = argumentList('arguments', {
