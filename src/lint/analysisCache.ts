@@ -14,14 +14,14 @@ export interface CachedAnalysis {
 }
 
 /**
- * Lives for one scan. The entries are stored in each file's record, which is replaced when the content
- * changes.
+ * The cache for one scan. Its entries are stored in each file's `FileRecord`, which is replaced when the
+ * file's content changes.
  */
 export class AnalysisCache {
   readonly #programs: FolderPrograms;
   /**
-   * A scan may analyse a file with several contexts as the index grows. The next scan repeats those steps
-   * from the cache.
+   * The entries that this scan has used. A file may have several, because its context grows during a scan,
+   * and the next scan goes through the same contexts.
    */
   readonly #used = new Set<CachedAnalysis>();
   readonly #added = new Set<CachedAnalysis>();
@@ -53,8 +53,8 @@ export class AnalysisCache {
   }
 
   /**
-   * If a file changed during the scan, any new entry may be based on content that its fingerprint does not
-   * describe.
+   * Removes all entries that this scan added if a file changed during the scan. They may be based on content
+   * that their fingerprints do not describe.
    */
   discardUnreliable(files: readonly SourceFile[]): void {
     if (files.some(({ hasChanged }) => hasChanged)) retainEntries(files, (entry) => !this.#added.has(entry));

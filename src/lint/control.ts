@@ -1,6 +1,6 @@
 /**
- * The messages between the linter's thread and its host. This file contains only types, and is the only file
- * of `lint/` that `host/` and `ui/` may import.
+ * The messages between the linter's thread and the thread that starts it. This file contains only types, and
+ * is the only file of `lint/` that `host/` and `ui/` may import.
  */
 import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
 import type { LocatedName, LocatedUse } from './locatedName.ts';
@@ -23,7 +23,7 @@ export interface LintSetup {
 }
 
 /**
- * The host chooses `id`. Every request except `cancel` ends with a `found`, `scanned` or `failed` response
+ * The sender chooses `id`. Every request except `cancel` ends with a `found`, `scanned` or `failed` response
  * with that ID.
  */
 export type LintRequest =

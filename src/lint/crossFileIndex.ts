@@ -31,7 +31,10 @@ interface IndexedSink {
 }
 
 export class CrossFileIndex {
-  /** The sinks, by language family and then by the hash of the word that a calling file must contain. */
+  /**
+   * The sinks (see `scan/code/sinks.ts`), by language family and then by the hash of the word that a calling
+   * file must contain.
+   */
   readonly #sinks = new Map<LanguageFamily | undefined, Map<number, IndexedSink[]>>();
   /** A prefilter for `#sinks`, indexed by the low 16 bits of the word hash. */
   readonly #mayHaveSink = new Uint8Array(0x10000);
@@ -51,7 +54,8 @@ export class CrossFileIndex {
   add(path: string, { sinks, projectWideModules }: FileExports): void {
     for (const sink of sinks) this.#addSink(sink);
     const folder = findApplicationFolder(path);
-    // If the application also uses another message broker, a handler could belong to either one.
+    // Skip the modules if the application also uses another message broker, because its message handlers
+    // could then belong to either broker.
     if (
       projectWideModules.length === 0 ||
       this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))

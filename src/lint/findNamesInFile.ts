@@ -27,7 +27,9 @@ export interface FileFindings
   readonly skipReason?: TextSkipReason | undefined;
 }
 
-/** `source.path` is relative to the scanned folder. */
+/**
+ * Returns the names in the file and in its code examples. `source.path` is relative to the scanned folder.
+ */
 export async function findNamesInFile(
   parser: Parser,
   source: Omit<RecogniserInput, 'tree'>,

@@ -18,7 +18,10 @@ import { describeError, type SkippedFile } from './walk.ts';
 
 export interface ScanLimits {
   readonly maxStepsPerFile: number;
-  /** Includes the cost of parsing. A scan of apache/kafka uses about a sixth of the default. */
+  /**
+   * The limit for a whole scan, including the cost of parsing. A scan of apache/kafka uses about a sixth of
+   * the default.
+   */
   readonly maxStepsPerScan: number;
 }
 
@@ -26,7 +29,10 @@ export const defaultLimits: ScanLimits = { maxStepsPerFile, maxStepsPerScan: 100
 
 /** Parsing this many characters takes about as long as one step of the analysis. */
 const charactersPerStep = 4;
-/** A name is followed through at least this many wrappers in different files. */
+/**
+ * The maximum number of analysis rounds. Each round follows a name through at least one more wrapper in
+ * another file.
+ */
 const maxRounds = 12;
 /** If heap usage exceeds this fraction of the limit, the scan ends with partial results. */
 const maxHeapFraction = 0.85;

@@ -36,7 +36,7 @@ export class FolderPrograms implements Project {
   /** The outlines of the families in `#indexedFamilies`, by `outlineKey`. */
   readonly #outlinesByName = new Map<string, Outline[]>();
   readonly #indexedFamilies = new Set<LanguageFamily>();
-  /** Ordered from the least to the most recently used. */
+  /** The parsed files that are kept in memory, from the least to the most recently used. */
   readonly #retainedFiles = new Map<string, ParsedFile>();
   #retainedLength = 0;
   readonly #unparsablePaths = new Set<string>();

@@ -9,8 +9,8 @@ import type { GrammarName } from '../scan/recogniser.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
 /**
- * Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time
- * for Scala.
+ * The number of characters that tree-sitter reads at once. It copies a chunk each time it moves backwards, so
+ * its default of 5,000 doubles the parse time for Scala.
  */
 const chunkLength = 256;
 
@@ -99,7 +99,8 @@ function readChunk(text: string, index: number): string {
  */
 export function createBundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
-    // V8 needs half a gigabyte to optimise the one huge function of this grammar, and that saves no time.
+    // V8 needs half a gigabyte to optimise the one huge function of this grammar, and the optimised code
+    // saves no time.
     if (ownsProcess && file.includes('kotlin'))
       setFlagsFromString('--no-wasm-dynamic-tiering --no-wasm-tier-up');
     return join(__dirname, 'grammars', file);

@@ -39,8 +39,8 @@ const noRules: FolderIgnoreRules = {
 };
 
 /**
- * Returns the rules that a folder inherits from its parent folders in the repository. If they ignore the
- * folder itself, it returns no rules, because the user explicitly chose that folder.
+ * Returns the rules that a folder inherits from its parent folders in the repository. Returns no rules if the
+ * folder itself is ignored, because the user explicitly chose to scan it.
  */
 export async function loadInheritedRules(folder: string): Promise<FolderIgnoreRules> {
   let current = await findWorkTree(folder);
@@ -111,8 +111,8 @@ export function rulesForSubfolder(rules: FolderIgnoreRules, name: string): Folde
   if (matchesRules(rules, `${name}/`, false)) {
     return { ...rules, path, files: rules.files.filter(({ isGitIgnore }) => !isGitIgnore), isIgnored: true };
   }
-  // A deeper ignore file may have included the folder again. The outer files' patterns for that folder must
-  // then not hide its contents.
+  // An outer ignore file may ignore this folder while a deeper one includes it again. Negate the outer
+  // pattern, so that it does not hide the folder's contents.
   const files = rules.files.map((file) => {
     const folder = path.slice(file.basePathLength);
     if (!file.rules.test(folder).ignored) return file;

@@ -44,7 +44,7 @@ export class ScanCache {
     const temporaryFile = `${this.#file}.${process.pid}-${threadId}`;
     try {
       const data = serialize(records);
-      // The records contain parts of the user's sources.
+      // Only the owner may read the cache, because the records contain parts of the user's sources.
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       writeFileSync(temporaryFile, this.#createHeader(data), { mode: 0o600 });
       writeFileSync(temporaryFile, data, { flag: 'a' });

@@ -18,8 +18,8 @@ import { describeError, type SkippedFile } from './walk.ts';
 
 const maxFileBytes = 2 * 1024 * 1024;
 /**
- * The coarsest timestamp resolution of common file systems. A file that was modified more recently can change
- * again without a new timestamp.
+ * The coarsest timestamp resolution of common file systems. A file that was modified less than this long ago
+ * can change again without getting a new timestamp.
  */
 const timeResolutionMs = 2_000;
 

@@ -74,7 +74,7 @@ export class TopicSettings {
     const matches = this.#findByKey(key);
     const inService = this.#filterByService(path, matches);
     if (inService.length > 0) return inService;
-    // A configuration server has a file for each service.
+    // A configuration server has one file for each service, which is named after that service.
     const service = this.#getService(path).replace(/.*\//, '');
     const fromConfigServer = matches.filter(
       (setting) => service !== '' && getFileName(setting).startsWith(service),

@@ -94,7 +94,8 @@ export function formatTerminalReport(
 }
 
 /**
- * Returns true if some names have no team configuration, and none of those follows the default convention.
+ * Returns true if some names have no team configuration, and none of those names follows the default
+ * convention.
  */
 function hasNoConvention({ names }: LintReport): boolean {
   const namesWithoutConfig = names.filter(({ hasTeamConfig }) => !hasTeamConfig);

@@ -37,8 +37,8 @@ export function findEnclosingCall(callback: SyntaxNode, read: ReadExpression): C
 }
 
 /**
- * Returns the value of the callback parameter at `index`, or undefined if it is unknown. If `count` is 2, the
- * parameters are the halves of a pair.
+ * Returns the value of the callback parameter at `index`, or undefined if it is unknown. `count` is the
+ * number of parameters. Two parameters are treated as a key and a value.
  */
 export function getCallbackArgument(
   call: Call | undefined,
@@ -66,7 +66,9 @@ export function expandFunctionReference(call: Call): readonly Call[] {
   return value === undefined ? [] : [createCall(callback, [{ value }], call.offset)];
 }
 
-/** Creates an access to the first (0) or second (1) half of any map entry, or of any pair in a list. */
+/**
+ * Creates an access to the key (index 0) or the value (index 1) of any map entry, or of any pair in a list.
+ */
 export function createPairAccess(collection: Expression, index: number, offset: number): Expression {
   const options = [createMethodCall(collection, 'entries', [], offset), collection].map((list) =>
     createMember(createElementAccess(list, offset), String(index), offset),

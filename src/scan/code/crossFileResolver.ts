@@ -102,7 +102,7 @@ export class CrossFileResolver {
       if (cached.isPartial) this.#budget.recordCutoff();
       return cached;
     }
-    // The key has no arguments, so that a recursive function is a cycle even if its arguments change.
+    // Detect cycles by the key without arguments, so that recursion is detected even if the arguments change.
     const file = this.#inProgress.has(keyWithoutArguments) ? undefined : this.open(path);
     if (file === undefined) return undefined;
     const addedDepth = Number(key !== keyWithoutArguments);

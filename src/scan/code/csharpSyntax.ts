@@ -125,8 +125,8 @@ function readMemberAccess(node: SyntaxNode, read: ReadExpression): Expression {
 }
 
 /**
- * Reads `nameof(OrderPaid)` as a string. Its range covers the whole call, so that no fix replaces the symbol
- * with a topic name.
+ * Reads `nameof(OrderPaid)` as a string. Its range covers the whole call, so that no quick fix replaces the
+ * symbol with a topic name.
  */
 function readNameof(node: SyntaxNode): Expression | undefined {
   const value = textAt(node, 'function') === 'nameof' ? /(\w+)\s*\)$/.exec(node.text)?.[1] : undefined;

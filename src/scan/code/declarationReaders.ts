@@ -60,8 +60,8 @@ export function declareEnumEntry(
     const offset = node.startIndex;
     const entry = textAt(node, name);
     const start = childAt(node, name)?.startIndex ?? offset;
-    // The range ends before the identifier's last letter, so that no fix replaces the identifier with a topic
-    // name.
+    // The range deliberately omits the identifier's last letter. The source text then differs from the name,
+    // so no quick fix replaces the identifier with a topic name.
     const entryName: StringLiteral = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
     const value = {
       ...createCall(createReference(owner, offset), readArguments(node, read), offset, 'new'),

@@ -7,7 +7,7 @@ import type { LanguageFamily } from './outline.ts';
 
 /** The prefix of a key for the content of a file. All other keys come from `outlineKey`. */
 export const fileKeyPrefix = '/';
-/** The key for all programs of the project. It replaces a list that has grown too long. */
+/** The key for all programs of the project. It replaces all other keys when there are more than `maxKeys`. */
 export const wholeProjectKey = '*';
 const maxKeys = 1_000;
 

@@ -247,8 +247,8 @@ export function annotation(type: ChildSelector, readArguments = values): Express
 // Choices and operators
 
 /**
- * Reads alternatives, as in `isNew ? "created" : "changed"`. With one option it reads the result of a lambda,
- * which is not a declared function.
+ * Reads alternatives, as in `isNew ? "created" : "changed"`. With a single option, it reads the result of a
+ * lambda.
  */
 export function choice(...options: readonly ChildSelector[]): ExpressionReader {
   return (node, read) => createChoice(options.map((selector) => read(childAt(node, selector))));

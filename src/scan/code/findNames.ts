@@ -1,6 +1,7 @@
 /**
- * Finds the topic names of a program. It collects the topic sites from the library rules and from the sinks
- * of other files, and resolves each site to its literals. Some of those literals are in other files.
+ * Finds the topic names of a program. It collects the topic sites (the expressions that are used as topics)
+ * from the library rules and from the sinks of other files, and resolves each site to its literals. Some of
+ * those literals are in other files.
  */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { formatAccessPath } from './accessPath.ts';
@@ -172,7 +173,8 @@ function findSinks({ value, use }: TopicSite, file: OpenFile): readonly Sink[] {
     if (element.kind !== 'instance' && element.kind !== 'parameter') return [];
     if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
     if (element.kind === 'parameter') return [createWrapperSink(file, element, purpose) ?? []].flat();
-    // Another service may fill in a request, so this file's role does not apply to that code.
+    // Another service may create a request or DTO, so this file's role (reads or writes) does not apply to
+    // the code that sets its topic.
     const role = /(?:Request|Dto|DTO)$/.test(element.owner) ? undefined : purpose.role;
     return element.access.length > 0 ? [{ ...element, kind: 'property', purpose: { ...purpose, role } }] : [];
   });

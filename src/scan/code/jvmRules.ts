@@ -231,8 +231,8 @@ const streamsRules: readonly LibraryRule[] = [
   { form: 'call', name: /^addSource$/, first: notOffsetReset, topicAt: ['1+'], library: streams },
   { form: 'call', name: /^addSource$/, first: offsetReset, topicAt: ['2+'], library: streams },
   { form: 'call', name: /^addSink$/, topicAt: ['1'], library: streams },
-  // The method of `Topology` takes seven arguments, or eight with a timestamp extractor. That of
-  // `StreamsBuilder` takes fewer.
+  // `Topology.addGlobalStore` takes seven arguments, or eight with a timestamp extractor.
+  // `StreamsBuilder.addGlobalStore` takes fewer.
   { form: 'call', name: /^addGlobalStore$/, topicAt: ['1'], arguments: [4, 6], library: streams },
   { form: 'call', name: /^addGlobalStore$/, topicAt: ['4'], arguments: [7, 7], library: streams },
   { form: 'call', name: /^addGlobalStore$/, topicAt: ['5'], arguments: [8, 8], library: streams },

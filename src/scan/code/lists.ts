@@ -68,8 +68,8 @@ export function getJoinedParts(
 }
 
 /**
- * Creates a pair whose halves have the member names of all languages: `[0]`, `.key`, `.getValue()`,
- * `.second`.
+ * Creates a pair whose two values can be read by the member names of all languages: `[0]`, `.key`,
+ * `.getValue()`, `.second`.
  */
 export function createPair(left: Expression, right: Expression): Mapping {
   const toEntries = (names: readonly string[], value: Expression): readonly MappingEntry[] =>

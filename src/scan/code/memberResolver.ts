@@ -81,7 +81,7 @@ export class MemberResolver {
    */
   #readConstructed(creation: Call, read: MemberRead): ResolvedValues {
     const { member, call } = read;
-    // Without arguments, the object gets its values later or from a framework.
+    // An object that is created without arguments gets its values later, or from a framework.
     if (creation.form === 'new' && creation.arguments.length === 0)
       return (this.#externalSymbols?.resolveType(expressionText(creation.callee)) ?? []).flatMap((instance) =>
         this.#readInstance(instance, read, 0),
@@ -108,7 +108,8 @@ export class MemberResolver {
     if (kind === 'missing' && (read.member.name === anyElement || returnsReceiver(read))) return [instance];
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
-    // The enum declares all of its entries, but only the supplying code shows which one this instance is.
+    // The enum declares all of its entries, but only the code that supplies this instance shows which entry
+    // it is.
     if (kind === 'enum') return deferredAccess;
     const declaredValues = externalSymbols.resolveIn(
       path,

@@ -1,6 +1,7 @@
 /**
- * Finds outbox tables that a connector relays, so that no code in the project reads the topic from a row. A
- * value in such a row counts as a topic only if another file uses the same topic. See `UsePurpose.tentative`.
+ * Finds outbox tables. A connector may publish their rows, in which case no code in the project reads the
+ * topic from a row. A value in such a row therefore counts as a topic only if another file uses the same
+ * topic. See `UsePurpose.tentative`.
  */
 import { toPropertyKey } from './accessPath.ts';
 import type { OpenFile } from './crossFileResolver.ts';

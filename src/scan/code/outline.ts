@@ -1,6 +1,7 @@
 /**
- * An outline lists the symbols that a file may declare, and is built without parsing. It finds the file that
- * declares a constant among thousands. It may list too many names, but never misses a top-level declaration.
+ * An outline lists the symbols that a file may declare, and is built without parsing. Outlines are used to
+ * find which of thousands of files declares a constant. An outline may list too many names, but never misses
+ * a top-level declaration.
  */
 
 export interface Outline {
@@ -106,8 +107,8 @@ export function findClassHeaders(text: string): ReadonlyMap<string, ClassHeader>
   const headers = new Map<string, ClassHeader>();
   const findTypeNames = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
   for (const [, name = '', headerText = ''] of text.matchAll(classHeaders)) {
-    // Parentheses contain constructor parameters. Only in Python, where nothing follows them, do they contain
-    // the supertypes.
+    // Remove parentheses that are followed by more text, because they contain constructor parameters.
+    // Python's parentheses contain the supertypes, and nothing follows them.
     const [header = ''] = headerText.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
     const supertypes = findTypeNames(
       header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''),

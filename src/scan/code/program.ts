@@ -190,8 +190,8 @@ export interface Declaration {
   /** The offset at which the declaring node ends. `readProgram` sets it. */
   readonly end?: number;
   /**
-   * The offset at which the block around an assignment ends. The assignment has run in all code from `end` to
-   * there.
+   * The offset at which the block around an assignment ends. All code between `end` and this offset runs
+   * after the assignment.
    */
   readonly blockEnd?: number | undefined;
 }
