@@ -51,15 +51,15 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
     defaultPartitions: 3,
     defaultReplicationFactor: 3,
   };
-  let hasStrays = false;
+  let hasStrayDirectories = false;
   const log = (message: string, loss?: StorageLoss): void => {
     process.stderr.write(`eddy: ${message}\n`);
-    hasStrays ||= loss === 'movedAside';
+    hasStrayDirectories ||= loss === 'movedAside';
   };
-  const naming = new NamingGuard(log);
-  if (enforceNaming) naming.enforce({ convention: defaultConvention });
+  const namingGuard = new NamingGuard(log);
+  if (enforceNaming) namingGuard.enforce({ convention: defaultConvention });
   const server = await startCluster(options, {
-    createTopicPolicy: (name) => naming.validate(name),
+    createTopicPolicy: (name) => namingGuard.validate(name),
     onFailure: (error) => {
       process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
       process.exit(1);
@@ -71,7 +71,8 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
   process.stdout.write(`ready ${addresses.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
-  if (hasStrays) log('to restore the directories that were moved aside, start once with --restore-strays');
+  if (hasStrayDirectories)
+    log('to restore the directories that were moved aside, start once with --restore-strays');
   const stop = (): void => {
     server.close().then(
       () => process.exit(0),

@@ -51,11 +51,15 @@ export async function readClientConfig(
   if (!document.has('bootstrap.servers') && !document.has('metadata.broker.list'))
     throw new UsageError(`${path} has no bootstrap.servers. Add it, or use --bootstrap-servers`);
   const imported = await importAll(path, document, warn);
-  const saved = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
-  if (usesSasl(saved) && saved.mechanism?.match(/^(PLAIN|SCRAM)/) && saved.username === undefined)
+  const savedCluster = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
+  if (
+    usesSasl(savedCluster) &&
+    savedCluster.mechanism?.match(/^(PLAIN|SCRAM)/) &&
+    savedCluster.username === undefined
+  )
     throw new UsageError(`${path} has no user name. Set it in sasl.jaas.config`);
   const secrets = mergeSecrets({}, imported.secrets);
-  return await buildClusterProfile(saved, secrets, (file) => readFile(file, 'utf8'));
+  return await buildClusterProfile(savedCluster, secrets, (file) => readFile(file, 'utf8'));
 }
 
 /**
@@ -69,8 +73,8 @@ async function importAll(
 ): Promise<ImportedCluster> {
   const searchPaths = { directory: dirname(path), roots: [process.cwd()] };
   const report = (note: ImportNote): void => {
-    const where = 'key' in note ? document.get(note.key)?.where : undefined;
-    const message = formatImportNote(note, englishLocalizer, where || path);
+    const location = 'key' in note ? document.get(note.key)?.where : undefined;
+    const message = formatImportNote(note, englishLocalizer, location || path);
     if (fatalNoteKinds.has(note.kind)) throw new UsageError(message);
     if (note.kind !== 'notConnection') warn(message);
   };

@@ -40,8 +40,8 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
   options: Options,
 ) {
   try {
-    const all = { ...clusterOptions, ...options };
-    return parseArgs({ args: [...args], allowPositionals: true, options: all });
+    const allOptions = { ...clusterOptions, ...options };
+    return parseArgs({ args: [...args], allowPositionals: true, options: allOptions });
   } catch (error) {
     throw new UsageError(errorMessage(error));
   }

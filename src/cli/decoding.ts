@@ -48,13 +48,13 @@ export async function createDecoding(
   // decoder is faster.
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
   const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
-  const reported = new Set<string>();
+  const reportedReasons = new Set<string>();
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
-    for (const record of decoded) reportFailures(record, reported);
+    for (const record of decoded) reportFailures(record, reportedReasons);
     const { schemaProblem } = decoder;
-    if (schemaProblem !== undefined && !reported.has(schemaProblem)) {
-      reported.add(schemaProblem);
+    if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
+      reportedReasons.add(schemaProblem);
       printError(escapeUnprintable(schemaProblem));
     }
     return decoded;
@@ -62,12 +62,12 @@ export async function createDecoding(
   return { decode, forgetSchemas: () => decoder.forgetSchemas() };
 }
 
-function reportFailures({ partition, offset, decoded }: StoredRecord, reported: Set<string>): void {
+function reportFailures({ partition, offset, decoded }: StoredRecord, reportedReasons: Set<string>): void {
   for (const side of ['key', 'value'] as const) {
     const reason = decoded?.[side]?.reason;
-    if (reason === undefined || reported.has(reason) || reported.size > maxReasons) continue;
+    if (reason === undefined || reportedReasons.has(reason) || reportedReasons.size > maxReasons) continue;
     printError(
-      reported.add(reason).size > maxReasons
+      reportedReasons.add(reason).size > maxReasons
         ? 'more messages could not be decoded, for other reasons'
         : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,
     );

@@ -40,10 +40,10 @@ export async function loadLineEncoders(
     if (schema === undefined) continue;
     let origin = parseSchemaOrigin(schema);
     if (registry === undefined || options['no-schema-id']) {
-      const missing = options['no-schema-id']
+      const problem = options['no-schema-id']
         ? '--no-schema-id requires a schema file'
         : 'a subject requires --schema-registry URL';
-      if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${missing}`);
+      if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${problem}`);
       origin = { type: 'file', path: origin.path };
     }
     const context = {
@@ -115,10 +115,12 @@ function encodeSide(
  */
 function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
   if (!json.startsWith('"')) return encodeJson(json, encoder);
-  const inside: string = JSON.parse(json);
-  const [likely, other] = /^\s*[{[]/.test(inside) ? [inside, json] : [json, inside];
-  const first = encodeJson(likely, encoder);
-  const second = 'reason' in first ? encodeJson(other, encoder) : first;
+  const stringContent: string = JSON.parse(json);
+  const [likelyJson, fallbackJson] = /^\s*[{[]/.test(stringContent)
+    ? [stringContent, json]
+    : [json, stringContent];
+  const first = encodeJson(likelyJson, encoder);
+  const second = 'reason' in first ? encodeJson(fallbackJson, encoder) : first;
   return 'reason' in second ? first : second;
 }
 

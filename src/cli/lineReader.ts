@@ -27,7 +27,7 @@ export interface ParsedLines {
 export class LineReader {
   readonly #encoders: LineEncoders;
   #format: LineFormat | undefined;
-  #line = 0;
+  #lineNumber = 0;
 
   /** @param format if undefined, the format is detected from the first line */
   constructor(format: LineFormat | undefined, encoders: LineEncoders = new Map()) {
@@ -36,7 +36,7 @@ export class LineReader {
   }
 
   read(block: Buffer): ParsedLines {
-    return this.#line === 0 ? this.#readFirst(block) : this.#readNext(block);
+    return this.#lineNumber === 0 ? this.#readFirst(block) : this.#readNext(block);
   }
 
   /** Strips the byte order mark that editors and PowerShell may write. */
@@ -56,7 +56,7 @@ export class LineReader {
   #encodeValues(block: Buffer): ParsedLines {
     const messages: LineMessage[] = [];
     for (const bytes of splitLines(block)) {
-      const line = ++this.#line;
+      const line = ++this.#lineNumber;
       if (bytes.length === 0) continue;
       const encoded = encodeValueLine(bytes, this.#encoders);
       if ('reason' in encoded) return { messages, lineError: { line, ...encoded } };
@@ -66,20 +66,20 @@ export class LineReader {
   }
 
   #readValues(block: Buffer): readonly LineMessage[] {
-    return [...splitLines(block)].map((value) => ({ line: ++this.#line, value }));
+    return [...splitLines(block)].map((value) => ({ line: ++this.#lineNumber, value }));
   }
 
   #readJson(block: Buffer): ParsedLines {
     const messages: LineMessage[] = [];
     for (const text of decodeLines(block)) {
-      this.#line += 1;
+      this.#lineNumber += 1;
       if (text === '') continue;
-      const parsed = text === undefined ? notText : readJsonLine(text);
+      const parsed = text === undefined ? invalidUtf8Result : readJsonLine(text);
       if ('parseError' in parsed)
-        return { messages, lineError: { line: this.#line, reason: toEnglish(parsed.parseError) } };
+        return { messages, lineError: { line: this.#lineNumber, reason: toEnglish(parsed.parseError) } };
       const encoded = encodeMessageLine(text ?? '', parsed.message, this.#encoders);
-      if ('reason' in encoded) return { messages, lineError: { line: this.#line, ...encoded } };
-      messages.push({ line: this.#line, ...encoded });
+      if ('reason' in encoded) return { messages, lineError: { line: this.#lineNumber, ...encoded } };
+      messages.push({ line: this.#lineNumber, ...encoded });
     }
     return { messages };
   }
@@ -112,4 +112,4 @@ function firstLine(block: Buffer): string {
 }
 
 /** A JSON line must be UTF-8. Binary data is written as base64. */
-const notText = { parseError: { template: 'This is not valid UTF-8.', values: [] } } as const;
+const invalidUtf8Result = { parseError: { template: 'This is not valid UTF-8.', values: [] } } as const;

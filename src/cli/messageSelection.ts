@@ -32,8 +32,8 @@ export class MessageSelection {
 
   select(records: readonly StoredRecord[]): readonly StoredRecord[] {
     const { from, to, tests } = this.#query;
-    const isAll = from.kind !== 'time' && to.kind !== 'time' && tests.length === 0;
-    const matching = isAll ? records : records.filter((record) => this.#matches(record));
+    const selectsAll = from.kind !== 'time' && to.kind !== 'time' && tests.length === 0;
+    const matching = selectsAll ? records : records.filter((record) => this.#matches(record));
     const selected = matching.length > this.#remaining ? matching.slice(0, this.#remaining) : matching;
     this.#remaining -= selected.length;
     return selected;
@@ -63,9 +63,9 @@ export class MessageSelection {
       const result = test(record);
       if (result === false) return false;
       if (result !== true) {
-        const isKnown =
+        const hasOwnCount =
           this.#filterErrorCounts.has(result.reason) || this.#filterErrorCounts.size < maxReasons;
-        const reason = isKnown ? result.reason : 'for other reasons';
+        const reason = hasOwnCount ? result.reason : 'for other reasons';
         this.#filterErrorCounts.set(reason, (this.#filterErrorCounts.get(reason) ?? 0) + 1);
         return false;
       }

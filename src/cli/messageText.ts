@@ -18,9 +18,9 @@ type LineFormatter = (record: StoredRecord) => string;
 
 /** Returns a function that formats one line per record. */
 export function createTextFormatter(
-  screen: TerminalInfo | undefined,
+  terminal: TerminalInfo | undefined,
 ): (records: readonly StoredRecord[]) => string {
-  const formatLine = screen === undefined ? formatTabSeparated : createTerminalFormatter(screen);
+  const formatLine = terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal);
   return (records) => records.map((record) => `${formatLine(withDecodedJson(record))}\n`).join('');
 }
 
@@ -48,25 +48,25 @@ function formatTabSeparated({ timestamp, partition, offset, key, value }: Stored
 }
 
 /** Columns only grow, so most lines stay aligned. */
-function createTerminalFormatter(screen: TerminalInfo): LineFormatter {
+function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
   let positionWidth = 0;
   let keyWidth = 0;
   const styled = (style: 'dim' | 'cyan', text: string): string =>
-    screen.isColoured ? styleText(style, text, { validateStream: false }) : text;
+    terminal.isColoured ? styleText(style, text, { validateStream: false }) : text;
   return ({ timestamp, partition, offset, key, value }) => {
-    const { columns } = screen;
+    const { columns } = terminal;
     const time = columns < minColumnsForDate ? formatClockTime(timestamp) : formatDateTime(timestamp);
     const position = `${partition}:${offset}`;
     positionWidth = Math.max(positionWidth, position.length);
-    const name = truncateToWidth(formatKeyOrValue(key, columns), maxKeyWidth);
-    keyWidth = Math.max(keyWidth, displayWidth(name));
-    const start = truncateToWidth(`${time}  ${padToWidth(position, positionWidth)}  `, columns);
-    const middle = truncateToWidth(`${padToWidth(name, keyWidth)}  `, columns - start.length);
+    const keyText = truncateToWidth(formatKeyOrValue(key, columns), maxKeyWidth);
+    keyWidth = Math.max(keyWidth, displayWidth(keyText));
+    const prefix = truncateToWidth(`${time}  ${padToWidth(position, positionWidth)}  `, columns);
+    const keyColumn = truncateToWidth(`${padToWidth(keyText, keyWidth)}  `, columns - prefix.length);
     const text = truncateToWidth(
       formatKeyOrValue(value, columns),
-      columns - start.length - displayWidth(middle),
+      columns - prefix.length - displayWidth(keyColumn),
     );
-    return `${styled('dim', start)}${styled('cyan', middle)}${value === null ? styled('dim', text) : text}`;
+    return `${styled('dim', prefix)}${styled('cyan', keyColumn)}${value === null ? styled('dim', text) : text}`;
   };
 }
 
@@ -74,8 +74,11 @@ function createTerminalFormatter(screen: TerminalInfo): LineFormatter {
 function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY): string {
   if (bytes === null) return 'null';
   // A UTF-8 character has at most four bytes.
-  const shown = bytes.length > columns * 4 ? trimPartialCharacter(bytes.subarray(0, columns * 4)) : bytes;
-  return isReadableText(shown) ? escapeUnprintable(decodeUtf8(shown)) : `0x ${formatHex(bytes, maxHexBytes)}`;
+  const visibleBytes =
+    bytes.length > columns * 4 ? trimPartialCharacter(bytes.subarray(0, columns * 4)) : bytes;
+  return isReadableText(visibleBytes)
+    ? escapeUnprintable(decodeUtf8(visibleBytes))
+    : `0x ${formatHex(bytes, maxHexBytes)}`;
 }
 
 /** Formats in the local time zone, as in `2026-11-22 14:07:21.047`. */

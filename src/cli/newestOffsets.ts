@@ -3,7 +3,7 @@
  * transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
-import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
+import { NewestPlan, type RecordStamp } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';
@@ -19,38 +19,38 @@ export async function findNewestOffsets(
     count,
     offsets.map(({ partition, low, high }) => ({ partition, low, end: high, stable: high })),
   );
-  const marks: RecordMark[] = [];
+  const stamps: RecordStamp[] = [];
   for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
-    const batch = await readMarks(
+    const batch = await readRecordStamps(
       service,
       ranges.map((range) => ({ topic, ...range })),
     );
     plan.addResults(batch);
-    for (const mark of batch) marks.push(mark);
+    for (const stamp of batch) stamps.push(stamp);
   }
-  const starts = new Map<number, number>();
+  const startOffsets = new Map<number, number>();
   // Within a partition, the oldest message comes first.
-  for (const { partition, offset } of byAge(marks).slice(-count))
-    if (!starts.has(partition)) starts.set(partition, offset);
-  return starts;
+  for (const { partition, offset } of byAge(stamps).slice(-count))
+    if (!startOffsets.has(partition)) startOffsets.set(partition, offset);
+  return startOffsets;
 }
 
 /**
  * Collects only positions and timestamps, because the messages may not fit in memory. The caller reads the
  * selected ones again.
  */
-async function readMarks(
+async function readRecordStamps(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly BoundedRange[],
-): Promise<readonly RecordMark[]> {
-  const marks: RecordMark[] = [];
+): Promise<readonly RecordStamp[]> {
+  const stamps: RecordStamp[] = [];
   await readRanges(service, ranges, {
     partitionBytes: 512 * 1024,
     responseBytes: 4 * 1024 * 1024,
     take: (records) => {
-      for (const { partition, offset, timestamp } of records) marks.push({ partition, offset, timestamp });
+      for (const { partition, offset, timestamp } of records) stamps.push({ partition, offset, timestamp });
       return true;
     },
   });
-  return marks;
+  return stamps;
 }

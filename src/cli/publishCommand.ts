@@ -46,12 +46,13 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     keepsPartition: values['keep-partition'],
     format: values.format === undefined ? undefined : parseFormat(values.format, ['json', 'text']),
   };
-  const onDisk = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
+  const regularFile = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   return await withCluster(values, async (service, registry) => {
     const encoders = await loadLineEncoders(values, topic, registry);
-    const reader = (): LineReader => new LineReader(query.format, encoders);
-    const lineError = onDisk === undefined ? undefined : await findLineError(onDisk, reader());
-    if (lineError === undefined) return await publish(service, query, reader());
+    const createReader = (): LineReader => new LineReader(query.format, encoders);
+    const lineError =
+      regularFile === undefined ? undefined : await findLineError(regularFile, createReader());
+    if (lineError === undefined) return await publish(service, query, createReader());
     printError(`${query.file}:${lineError.line}: ${lineError.reason} No message was sent.`);
     return 1;
   });
@@ -96,8 +97,9 @@ async function publish(
   });
   await publisher.end();
   const { failure, sent } = publisher;
-  const isLine = failure?.line !== undefined;
-  if (failure !== undefined && !isLine && sent === 0 && isUnreachable(failure.error)) throw failure.error;
+  const hasRejectedLine = failure?.line !== undefined;
+  if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
+    throw failure.error;
   if (failure !== undefined) printError(formatFailure(failure, topic));
   else if (lineError !== undefined) printError(`line ${lineError.line}: ${lineError.reason}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
@@ -127,8 +129,10 @@ function isWrongTopic({ error }: StreamPublishFailure): boolean {
 
 function formatFailure({ error, line, first, last, sent }: StreamPublishFailure, topic: string): string {
   // If a specific line was rejected, the topic exists and only the partition is missing.
-  const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
-  const message = isPartition ? error.message : describeKafkaError(error, topic, englishLocalizer).message;
+  const isUnknownPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
+  const message = isUnknownPartition
+    ? error.message
+    : describeKafkaError(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;
   return first === last
     ? text

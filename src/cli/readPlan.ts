@@ -29,8 +29,8 @@ export async function planRead(service: ClusterService, query: ReadArguments): P
     const offset = Math.max(low, Math.min(starts.get(partition) ?? high, high));
     return { topic, partition, offset, until: Math.max(offset, until) };
   });
-  const withOffsets = new Set(offsets.map(({ partition }) => partition));
-  return { ranges, leaderless: partitions.filter((partition) => !withOffsets.has(partition)) };
+  const partitionsWithOffsets = new Set(offsets.map(({ partition }) => partition));
+  return { ranges, leaderless: partitions.filter((partition) => !partitionsWithOffsets.has(partition)) };
 }
 
 async function selectPartitions(
@@ -40,11 +40,13 @@ async function selectPartitions(
   const { topics } = await service.metadata();
   const info = topics.find(({ name }) => name === topic);
   if (info === undefined) throw new UsageError(`topic not found: ${topic}`);
-  const all = info.partitions.map(({ partition }) => partition);
-  const missing = [...(requested ?? [])].filter((partition) => !all.includes(partition));
+  const allPartitions = info.partitions.map(({ partition }) => partition);
+  const missing = [...(requested ?? [])].filter((partition) => !allPartitions.includes(partition));
   if (missing.length > 0)
-    throw new UsageError(`${topic} has no partition ${missing.join(', ')} (partition count: ${all.length})`);
-  return all.filter((partition) => requested?.has(partition) !== false);
+    throw new UsageError(
+      `${topic} has no partition ${missing.join(', ')} (partition count: ${allPartitions.length})`,
+    );
+  return allPartitions.filter((partition) => requested?.has(partition) !== false);
 }
 
 /**

@@ -32,7 +32,7 @@ export async function readRanges(
   { take, partitionBytes, responseBytes, ...handlers }: ReadingOptions,
 ): Promise<boolean> {
   let failure: KafkaError | undefined;
-  let progressAt = Date.now();
+  let lastProgressMs = Date.now();
   let isComplete = true;
   const reading = await service.read(
     { ranges, isolation: 'read_committed', maxBytes: responseBytes, maxPartitionBytes: partitionBytes },
@@ -41,11 +41,11 @@ export async function readRanges(
       onRecords: async (records) => {
         if (!(await take(records))) void reading.close();
         // The time is taken after the callback, because a slow output may have blocked it.
-        progressAt = Date.now();
+        lastProgressMs = Date.now();
       },
       onError: (error) => {
         if (error.name === 'OFFSET_OUT_OF_RANGE') isComplete = false;
-        else if (!error.retriable || Date.now() - progressAt > stallTimeoutMs) {
+        else if (!error.retriable || Date.now() - lastProgressMs > stallTimeoutMs) {
           failure ??= error;
           void reading.close();
         }

@@ -42,10 +42,10 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 async function run(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
   const isEmbedded = (values['bootstrap-servers'] ?? values.config) === undefined;
-  const misplaced = isEmbedded ? undefined : Object.keys(startOptions).find((name) => name in values);
-  if (misplaced !== undefined) {
+  const conflictingOption = isEmbedded ? undefined : Object.keys(startOptions).find((name) => name in values);
+  if (conflictingOption !== undefined) {
     throw new UsageError(
-      `--${misplaced} applies only to the embedded cluster and cannot be combined with --bootstrap-servers or --config`,
+      `--${conflictingOption} applies only to the embedded cluster and cannot be combined with --bootstrap-servers or --config`,
     );
   }
   const name = values.env ?? (isEmbedded ? 'embedded' : undefined);
@@ -102,8 +102,8 @@ async function runAll(
       });
       await writeStdout('\n');
     }
-    const all = files.flatMap(({ results }) => results);
-    await writeStdout(`${formatSummary(all)}\n`);
+    const allResults = files.flatMap(({ results }) => results);
+    await writeStdout(`${formatSummary(allResults)}\n`);
     if (
       inputs
         .flatMap(({ clusters }) => clusters)
@@ -113,13 +113,13 @@ async function runAll(
         'for "@cluster: NAME", select the cluster with --config or --bootstrap-servers, and add --env NAME',
       );
     }
-    return stop.signal.aborted ? interruptedExitCode : toExitCode(all);
+    return stop.signal.aborted ? interruptedExitCode : toExitCode(allResults);
   });
-  const unreached = inputs.slice(files.length).map(({ path }) => ({
+  const filesNotRun = inputs.slice(files.length).map(({ path }) => ({
     path,
     results: [notRunResult('Cluster', 'The cluster could not be used. See standard error for the reason.')],
   }));
-  return { code, files: [...files, ...unreached] };
+  return { code, files: [...files, ...filesNotRun] };
 }
 
 async function printResult(path: string, result: ActionResult): Promise<void> {

@@ -80,15 +80,15 @@ function readPem(file: string, option: string): string {
 
 function parseSasl(values: SecurityArguments): ListenerSecurity['sasl'] {
   const { sasl = [], user = [], 'max-reauth-ms': reauth } = values;
-  const chosen = sasl.map(parseMechanism);
-  const usesTokens = chosen.includes('OAUTHBEARER');
-  const usesPasswords = chosen.some((mechanism) => mechanism !== 'OAUTHBEARER');
+  const enabledMechanisms = sasl.map(parseMechanism);
+  const usesTokens = enabledMechanisms.includes('OAUTHBEARER');
+  const usesPasswords = enabledMechanisms.some((mechanism) => mechanism !== 'OAUTHBEARER');
   const tokenOption = findTokenOption(values);
   if (tokenOption !== undefined && !usesTokens)
     throw new UsageError(`--${tokenOption} requires --sasl oauthbearer`);
   if (user.length > 0 && !usesPasswords)
     throw new UsageError('--user requires --sasl plain, scram-sha-256 or scram-sha-512');
-  if (chosen.length === 0) return undefined;
+  if (enabledMechanisms.length === 0) return undefined;
   if (user.length === 0 && usesPasswords)
     throw new UsageError('--sasl requires at least one --user name:password');
   const maxReauthMs = Number(reauth ?? '0');
@@ -96,7 +96,7 @@ function parseSasl(values: SecurityArguments): ListenerSecurity['sasl'] {
     throw new UsageError(`--max-reauth-ms: expected a whole number of milliseconds, got ${reauth}`);
   }
   const tokens = usesTokens ? { tokens: parseTokens(values) } : {};
-  return { mechanisms: chosen, users: user.map(parseUser), maxReauthMs, ...tokens };
+  return { mechanisms: enabledMechanisms, users: user.map(parseUser), maxReauthMs, ...tokens };
 }
 
 function parseMechanism(text: string): SaslMechanismName {

@@ -3,7 +3,7 @@ import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { TerminalInfo } from './output.ts';
 
-const gap = 2;
+const columnGap = 2;
 /** The first column identifies the row, so it does not shrink below this width. */
 const minFirstColumnWidth = 16;
 
@@ -27,7 +27,7 @@ export function formatTable(
   const widths = heading.map((title, column) =>
     texts.reduce((max, row) => Math.max(max, displayWidth(row[column] ?? '')), title.length),
   );
-  const otherColumnsWidth = widths.slice(1).reduce((sum, width) => sum + width + gap, 0);
+  const otherColumnsWidth = widths.slice(1).reduce((sum, width) => sum + width + columnGap, 0);
   widths[0] = Math.min(widths[0] ?? 0, Math.max(minFirstColumnWidth, terminal.columns - otherColumnsWidth));
   const formatRow = (cells: readonly string[]): string => {
     const aligned = cells.map((cell, column) => {
@@ -35,9 +35,9 @@ export function formatTable(
       const text = truncateToWidth(cell, width);
       return isNumber[column] ? ' '.repeat(width - displayWidth(text)) + text : padToWidth(text, width);
     });
-    return truncateToWidth(aligned.join(' '.repeat(gap)).trimEnd(), terminal.columns);
+    return truncateToWidth(aligned.join(' '.repeat(columnGap)).trimEnd(), terminal.columns);
   };
   const title = formatRow(heading);
-  const first = terminal.isColoured ? styleText('dim', title, { validateStream: false }) : title;
-  return [first, ...texts.map(formatRow), ''].join('\n');
+  const headerLine = terminal.isColoured ? styleText('dim', title, { validateStream: false }) : title;
+  return [headerLine, ...texts.map(formatRow), ''].join('\n');
 }

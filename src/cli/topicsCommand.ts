@@ -26,14 +26,18 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
   const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
     const { topics } = await service.metadata();
-    const shown = topics.filter(({ internal }) => !internal).toSorted((a, b) => (a.name < b.name ? -1 : 1));
-    const offsets = await service.offsets(shown.map(({ name }) => name));
+    const userTopics = topics
+      .filter(({ internal }) => !internal)
+      .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    const offsets = await service.offsets(userTopics.map(({ name }) => name));
     const offsetSpans = new Map(groupByTopic(offsets).map(({ topic, items }) => [topic, items]));
-    const lines = shown.map((topic) =>
+    const topicRows = userTopics.map((topic) =>
       toTopicRow(topic, offsetSpans.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
     );
     await writeStdout(
-      format === 'json' ? lines.map((line) => `${JSON.stringify(line)}\n`).join('') : formatTopicTable(lines),
+      format === 'json'
+        ? topicRows.map((row) => `${JSON.stringify(row)}\n`).join('')
+        : formatTopicTable(topicRows),
     );
     return 0;
   });
@@ -52,8 +56,8 @@ export function toTopicRow({ name, partitions }: TopicInfo, offsetSpans: readonl
   };
 }
 
-function formatTopicTable(lines: readonly TopicRow[]): string {
-  const rows = lines.map(({ topic, partitions, replicas, messages }) => [
+function formatTopicTable(topicRows: readonly TopicRow[]): string {
+  const rows = topicRows.map(({ topic, partitions, replicas, messages }) => [
     topic,
     partitions,
     replicas,

@@ -19,7 +19,7 @@ import type {
   ReadOptions,
 } from './clusterService.ts';
 import { partitionKey } from './connection/metadata.ts';
-import { Wire } from './connection/wire.ts';
+import { ConnectionPool } from './connection/wire.ts';
 import { browse } from './consume/browse.ts';
 import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
@@ -188,9 +188,9 @@ export class ClusterClient implements ClusterService {
   }
 
   /** @throws {KafkaError} `CLOSED` */
-  #createWire(): Wire {
+  #createWire(): ConnectionPool {
     if (this.#closed) throw closedError();
-    return new Wire(this.profile, { clientId: this.#clientId });
+    return new ConnectionPool(this.profile, { clientId: this.#clientId });
   }
 
   #join(groupId: string, options: ConsumeOptions, handlers: ConsumeHandlers): Consumption {

@@ -126,11 +126,11 @@ async function probeAdvertised(
 async function probeServer(
   server: string,
   profile: ClusterProfile,
-  { lookup: find, timeoutMs }: DiagnoseOptions,
+  { lookup: lookUpHost, timeoutMs }: DiagnoseOptions,
 ): Promise<ConnectionFinding | undefined> {
   const { host, port } = parseBrokerAddress(server);
   const timeout = sleep(timeoutMs, 'silence', { ref: false });
-  const resolved = await Promise.race([find(host), timeout]).catch((error: unknown) => error);
+  const resolved = await Promise.race([lookUpHost(host), timeout]).catch((error: unknown) => error);
   if (resolved === 'silence') return { kind: 'dnsTimeout', server };
   if (resolved instanceof Error) return classifyDnsError(resolved, server);
   let socket: Socket | undefined;

@@ -7,7 +7,7 @@ import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
 import { describeAllTopics } from './connection/describeAllTopics.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
-import { Wire } from './connection/wire.ts';
+import { ConnectionPool } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';
@@ -17,12 +17,12 @@ const metadataMaxAgeMs = 500;
 const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
-  readonly wire: Wire;
+  readonly wire: ConnectionPool;
   /** Separate connections for DescribeQuorum, which blocks its connection while the quorum has no leader. */
-  readonly quorumWire: Wire;
+  readonly quorumWire: ConnectionPool;
   readonly sender: RecordSender;
-  readonly #produceWire: Wire;
-  readonly #controller: ControllerWatch;
+  readonly #produceWire: ConnectionPool;
+  readonly #controllerWatch: ControllerWatch;
   #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
 
   /**
@@ -30,16 +30,16 @@ export class OpenCluster {
    * @param hasMajority overrides the detection through the protocol, if the caller knows the state
    */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
-    this.wire = new Wire(profile, { clientId });
-    this.#produceWire = new Wire(profile, { clientId, requestTimeoutMs: 20_000 });
-    this.quorumWire = new Wire(profile, { clientId });
-    const majority = new MajorityWatch(this.wire, this.quorumWire);
-    this.sender = new RecordSender(this.#produceWire, hasMajority ?? (() => majority.hasMajority()));
-    this.#controller = new ControllerWatch(this.quorumWire, profile.bootstrapServers);
+    this.wire = new ConnectionPool(profile, { clientId });
+    this.#produceWire = new ConnectionPool(profile, { clientId, requestTimeoutMs: 20_000 });
+    this.quorumWire = new ConnectionPool(profile, { clientId });
+    const majorityWatch = new MajorityWatch(this.wire, this.quorumWire);
+    this.sender = new RecordSender(this.#produceWire, hasMajority ?? (() => majorityWatch.hasMajority()));
+    this.#controllerWatch = new ControllerWatch(this.quorumWire, profile.bootstrapServers);
   }
 
   async metadata(): Promise<ClusterInfo> {
-    const quorumLeader = await this.#controller.leader(this.wire.brokers);
+    const quorumLeader = await this.#controllerWatch.leader(this.wire.brokers);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // The controller has the newest metadata. A partitioned broker would keep returning stale data.
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
@@ -56,8 +56,10 @@ export class OpenCluster {
     );
     const controller =
       quorumLeader === undefined ? { hasQuorum: false as const } : toControllerFields(quorumLeader);
-    const silence = this.#controller.isSilent ? { controllerId: -1, isQuorumSilent: true } : {};
-    const cluster = { ...described, brokers, ...controller, ...silence };
+    const silentQuorumFields = this.#controllerWatch.isSilent
+      ? { controllerId: -1, isQuorumSilent: true }
+      : {};
+    const cluster = { ...described, brokers, ...controller, ...silentQuorumFields };
     this.#cached = { at: Date.now(), cluster };
     return cluster;
   }
@@ -103,8 +105,8 @@ export class OpenCluster {
    * Polls the metadata until `done` returns true or the timeout expires, because a change reaches the brokers
    * one by one. Errors are ignored, since the change has already succeeded.
    */
-  async waitForMetadata(done: (cluster: ClusterInfo) => boolean): Promise<void> {
-    const isSettled = () => this.metadata().then(done, () => false);
+  async waitForMetadata(isDone: (cluster: ClusterInfo) => boolean): Promise<void> {
+    const isSettled = () => this.metadata().then(isDone, () => false);
     await pollUntil(isSettled, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: this.wire.signal });
   }
 

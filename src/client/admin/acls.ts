@@ -8,8 +8,8 @@ import type { OpenCluster } from '../openCluster.ts';
 
 /** The codes of Kafka's ResourceType, PatternType, AclOperation and AclPermissionType. */
 const matchAny = 1;
-const [literal, prefixed] = [3, 4] as const;
-const [denied, allowed] = [2, 3] as const;
+const [literalPattern, prefixedPattern] = [3, 4] as const;
+const [denyPermission, allowPermission] = [2, 3] as const;
 const resourceTypes = [
   'unknown',
   'any',
@@ -57,12 +57,12 @@ export async function describeAcls(cluster: OpenCluster): Promise<readonly AclRe
     .map(({ resourceType, resourceName, patternType, acls }) => ({
       type: resourceTypes[resourceType] ?? 'unknown',
       name: resourceName,
-      isPrefix: patternType === prefixed,
+      isPrefix: patternType === prefixedPattern,
       rules: acls.map(({ principal, host, operation, permissionType }) => ({
         principal,
         host,
         operation: operations[operation] ?? 'Unknown',
-        isDenied: permissionType === denied,
+        isDenied: permissionType === denyPermission,
       })),
     }))
     .toSorted((a, b) => (a.type + a.name < b.type + b.name ? -1 : 1));
@@ -76,11 +76,11 @@ export async function createAcls(
   const creations = operationNames.map((name) => ({
     resourceType: resourceTypes.indexOf(target.type),
     resourceName: target.name,
-    resourcePatternType: target.isPrefix ? prefixed : literal,
+    resourcePatternType: target.isPrefix ? prefixedPattern : literalPattern,
     principal: target.principal,
     host: target.host,
     operation: operations.indexOf(name),
-    permissionType: target.isDenied ? denied : allowed,
+    permissionType: target.isDenied ? denyPermission : allowPermission,
   }));
   const { results } = await wire.request(createAclsApi, 'any', { creations });
   for (const { errorCode, errorMessage } of results)
@@ -91,11 +91,11 @@ export async function deleteAcls({ wire }: OpenCluster, target: AclTarget): Prom
   const filter = {
     resourceTypeFilter: resourceTypes.indexOf(target.type),
     resourceNameFilter: target.name,
-    patternTypeFilter: target.isPrefix ? prefixed : literal,
+    patternTypeFilter: target.isPrefix ? prefixedPattern : literalPattern,
     principalFilter: target.principal,
     hostFilter: target.host,
     operation: matchAny,
-    permissionType: target.isDenied ? denied : allowed,
+    permissionType: target.isDenied ? denyPermission : allowPermission,
   };
   const { filterResults } = await wire.request(deleteAclsApi, 'any', { filters: [filter] });
   for (const { errorCode, errorMessage } of filterResults)

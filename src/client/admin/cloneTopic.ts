@@ -45,7 +45,7 @@ const chunkBytes = 512 * 1024;
 /** The copy fails if the source keeps reporting errors and no record arrives for this long. */
 const stallTimeoutMs = 30_000;
 /** These configs refer to broker IDs of the source cluster. */
-const notCopied = /\.replication\.throttled\.replicas$/;
+const excludedConfigPattern = /\.replication\.throttled\.replicas$/;
 
 /**
  * Preserves the partition, key, value, headers and timestamp of each record. Offsets start at 0 and have no
@@ -59,7 +59,7 @@ export async function cloneTopic(options: CloneOptions): Promise<CloneResult> {
   const { ranges, failures } = await snapshotRanges(source);
   await createTarget(options, configs);
   const total = ranges.reduce((sum, range) => sum + range.until - range.offset, 0);
-  const copied = await copy(options, ranges, chunkLimit(configs), total);
+  const copied = await copy(options, ranges, getMaxChunkBytes(configs), total);
   return { ...copied, total, cancelled: signal?.aborted ?? false, failures };
 }
 
@@ -108,17 +108,19 @@ async function createTarget(options: CloneOptions, configs: readonly ConfigEntry
     name: target.topic,
     partitions: partitions.length,
     replicationFactor: Math.min(requested, brokers.length),
-    configs: Object.fromEntries(changedConfigs(configs)),
+    configs: Object.fromEntries(listConfigOverrides(configs)),
   });
 }
 
-function changedConfigs(configs: readonly ConfigEntry[]): readonly (readonly [string, string])[] {
+function listConfigOverrides(configs: readonly ConfigEntry[]): readonly (readonly [string, string])[] {
   return configs.flatMap(({ name, value, source }) =>
-    source === 'dynamic-topic' && value !== undefined && !notCopied.test(name) ? [[name, value]] : [],
+    source === 'dynamic-topic' && value !== undefined && !excludedConfigPattern.test(name)
+      ? [[name, value]]
+      : [],
   );
 }
 
-function chunkLimit(configs: readonly ConfigEntry[]): number {
+function getMaxChunkBytes(configs: readonly ConfigEntry[]): number {
   const maxMessageBytes = Number(
     configs.find(({ name }) => name === 'max.message.bytes')?.value ?? chunkBytes,
   );
@@ -128,14 +130,14 @@ function chunkLimit(configs: readonly ConfigEntry[]): number {
 async function copy(
   options: CloneOptions,
   ranges: readonly CopyRange[],
-  limit: number,
+  maxBytes: number,
   total: number,
 ): Promise<{ readonly records: number; readonly bytes: number }> {
   const { source, target, signal } = options;
   let records = 0;
   let bytes = 0;
   let failure: KafkaError | undefined;
-  let progressAt = Date.now();
+  let lastProgressMs = Date.now();
   let reading: Reading | undefined;
   const stop = (): void => void reading?.close();
   const fail = (error: KafkaError): void => {
@@ -149,14 +151,14 @@ async function copy(
     );
     records += chunk.length;
     bytes += chunk.reduce((sum, record) => sum + record.size, 0);
-    progressAt = Date.now();
+    lastProgressMs = Date.now();
     options.onProgress?.({ records, bytes, total });
   };
   reading = await source.service.read(
     { ranges, isolation: 'read_committed' },
     {
       onRecords: async (fetched) => {
-        for (const chunk of splitIntoChunks(fetched, limit)) {
+        for (const chunk of splitIntoChunks(fetched, maxBytes)) {
           if (signal?.aborted === true || failure !== undefined) return;
           await send(chunk).catch((error: unknown) => {
             if (signal?.aborted !== true) fail(toKafkaError(error));
@@ -164,7 +166,7 @@ async function copy(
         }
       },
       onError: (error) => {
-        if (isRecoverable(error) && Date.now() - progressAt < stallTimeoutMs) return;
+        if (isRecoverable(error) && Date.now() - lastProgressMs < stallTimeoutMs) return;
         fail(error);
       },
     },
@@ -188,13 +190,13 @@ function isRecoverable(error: KafkaError): boolean {
 /** Splits the records in order. Each chunk has at most `limit` bytes, or a single record. */
 export function* splitIntoChunks(
   records: readonly StoredRecord[],
-  limit: number,
+  maxBytes: number,
 ): Generator<readonly StoredRecord[]> {
   let chunk: StoredRecord[] = [];
   let bytes = 0;
   for (const record of records) {
     const size = record.size + recordOverheadBytes;
-    if (chunk.length > 0 && bytes + size > limit) {
+    if (chunk.length > 0 && bytes + size > maxBytes) {
       yield chunk;
       chunk = [];
       bytes = 0;

@@ -2,7 +2,7 @@
 
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import * as groups from '../groups/groupAdmin.ts';
 import * as shares from '../groups/shareOffsets.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -47,12 +47,12 @@ export function createAdminService(open: () => OpenCluster): AdminService {
 }
 
 /** Brokers reject an ApiVersions request without a software name and version. */
-const software = { clientSoftwareName: 'eddy', clientSoftwareVersion: 'unknown' };
+const clientSoftware = { clientSoftwareName: 'eddy', clientSoftwareVersion: 'unknown' };
 
 /** The level of a feature (KIP-584): 0 if it is off, undefined if the brokers do not support it. */
-async function featureLevel(wire: Wire, feature: string): Promise<number | undefined> {
-  const response = await wire.request(apiVersionsApi, 'any', software);
-  wire.check(response.errorCode);
-  if (!response.supportedFeatures.some(({ name }) => name === feature)) return undefined;
-  return response.finalizedFeatures.find(({ name }) => name === feature)?.maxVersionLevel ?? 0;
+async function featureLevel(wire: ConnectionPool, feature: string): Promise<number | undefined> {
+  const versions = await wire.request(apiVersionsApi, 'any', clientSoftware);
+  wire.check(versions.errorCode);
+  if (!versions.supportedFeatures.some(({ name }) => name === feature)) return undefined;
+  return versions.finalizedFeatures.find(({ name }) => name === feature)?.maxVersionLevel ?? 0;
 }

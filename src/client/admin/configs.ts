@@ -13,7 +13,7 @@ import type {
   ValidateOption,
 } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
@@ -91,7 +91,7 @@ export async function describeBrokerConfigs(
   await Promise.all(
     brokers.map(async (id) => {
       try {
-        const address = await brokerAddress(open, id);
+        const address = await findBrokerAddress(open, id);
         const [result] = await describe(open.wire, address, resourceTypes.broker, [`${id}`], options);
         const permission = { operation: 'DescribeConfigs' } as const;
         open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
@@ -132,7 +132,7 @@ export async function alterBrokerConfigs(
   options: ValidateOption = {},
 ): Promise<void> {
   // Only the broker itself can validate a dynamic change to its own configs.
-  const destination = broker === 'all' ? 'any' : await brokerAddress(open, broker);
+  const destination = broker === 'all' ? 'any' : await findBrokerAddress(open, broker);
   const resourceName = broker === 'all' ? '' : `${broker}`;
   await alter(open.wire, destination, { resourceType: resourceTypes.broker, resourceName }, change, options);
 }
@@ -161,7 +161,7 @@ export function toConfigEntries(configs: DescribeResult['configs']): readonly Co
 }
 
 async function describe(
-  wire: Wire,
+  wire: ConnectionPool,
   destination: BrokerAddress | 'any',
   resourceType: DescribeResult['resourceType'],
   names: readonly string[],
@@ -186,7 +186,7 @@ type Alteration = Encodable<typeof incrementalAlterConfigsApi.request>['resource
 
 /** Resolves when the change is visible to the next describe request. */
 async function alter(
-  wire: Wire,
+  wire: ConnectionPool,
   destination: BrokerAddress | 'any',
   resource: Resource,
   change: ConfigChange,
@@ -223,7 +223,7 @@ async function alter(
  * wait ends at the timeout.
  */
 async function waitForPropagation(
-  wire: Wire,
+  wire: ConnectionPool,
   destination: BrokerAddress | 'any',
   { resourceType, resourceName }: Resource,
   change: ConfigChange,
@@ -246,7 +246,7 @@ async function waitForPropagation(
   await pollUntil(isApplied, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: wire.signal });
 }
 
-async function brokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {
+async function findBrokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {
   const cluster = await open.cachedMetadata();
   const broker = cluster.brokers.find((candidate) => candidate.id === id);
   if (broker === undefined) {

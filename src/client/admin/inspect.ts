@@ -17,7 +17,7 @@ import type {
 } from '../adminService.ts';
 import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { consumerReplicaId, isolationLevels } from '../consume/offsets.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
@@ -27,7 +27,7 @@ import type { OpenCluster } from '../openCluster.ts';
 const specialTimestamps = { latest: -1, earliest: -2, 'max-timestamp': -3 } as const;
 /** Older brokers treat the special value as an ordinary, very early timestamp. */
 const minMaxTimestampVersion = 7;
-const describeCluster = { operation: 'Describe' } as const;
+const describeClusterPermission = { operation: 'Describe' } as const;
 const metadataTopic = '__cluster_metadata';
 
 export async function offsetsForTimes(
@@ -69,7 +69,7 @@ export async function describeQuorum(open: OpenCluster): Promise<QuorumInfo> {
   const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
   return await open.withController(async (controller) => {
     const response = await open.quorumWire.request(describeQuorumApi, controller, { topics });
-    open.wire.check(response.errorCode, response.errorMessage, describeCluster);
+    open.wire.check(response.errorCode, response.errorMessage, describeClusterPermission);
     const quorum = response.topics[0]?.partitions[0];
     open.wire.check(quorum?.errorCode ?? -1, quorum?.errorMessage);
     return toQuorumInfo(quorum as Quorum);
@@ -126,7 +126,7 @@ export async function describeLogDirs(
     cluster.brokers.map(async (broker) => {
       try {
         const response = await open.wire.request(describeLogDirsApi, broker, { topics: request ?? null });
-        open.wire.check(response.errorCode, undefined, describeCluster);
+        open.wire.check(response.errorCode, undefined, describeClusterPermission);
         values.set(
           broker.id,
           response.results.map((result) => toLogDir(open.wire, result)),
@@ -162,7 +162,7 @@ export async function describeProducers(
 }
 
 function toLogDir(
-  wire: Wire,
+  wire: ConnectionPool,
   result: Decoded<typeof describeLogDirsApi.response>['results'][number],
 ): LogDir {
   return {

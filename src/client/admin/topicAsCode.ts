@@ -107,13 +107,13 @@ function shellQuote(text: string): string {
  * at either end.
  */
 function kubernetesName(name: string): string {
-  const allowed = name
+  const sanitized = name
     .toLowerCase()
     .replaceAll(/[^a-z0-9.-]/g, '-')
     .replaceAll(/[.-]*\.[.-]*/g, '.')
     .slice(0, 253)
     .replaceAll(/^[.-]+|[.-]+$/g, '');
-  return allowed === '' ? 'topic' : allowed;
+  return sanitized === '' ? 'topic' : sanitized;
 }
 
 /** Quotes a Kubernetes name if YAML could parse it as a number, date or boolean. */
@@ -127,8 +127,8 @@ function yamlValue(value: string): string {
 }
 
 function hclIdentifier(name: string): string {
-  const allowed = name.replaceAll(/[^A-Za-z0-9_-]/g, '_');
-  return /^[A-Za-z_]/.test(allowed) ? allowed : `_${allowed}`;
+  const sanitized = name.replaceAll(/[^A-Za-z0-9_-]/g, '_');
+  return /^[A-Za-z_]/.test(sanitized) ? sanitized : `_${sanitized}`;
 }
 
 /** HCL uses JSON's escapes. In addition, `${` and `%{` must be escaped because they start templates. */

@@ -6,7 +6,7 @@ import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
 import { listTransactionsApi } from '../../protocol/messages/listTransactions.ts';
 import type { OpenTransaction } from '../adminService.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -44,7 +44,7 @@ export async function describeOpenTransactions(
 }
 
 async function listOpenTransactions(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerInfo,
   minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
@@ -81,7 +81,7 @@ export async function abortTransaction({ wire }: OpenCluster, transactionalId: s
   });
 }
 
-async function fenceProducer(wire: Wire, transactionalId: string): Promise<void> {
+async function fenceProducer(wire: ConnectionPool, transactionalId: string): Promise<void> {
   const permission = { operation: 'Write', transactionalId } as const;
   const coordinator = await wire.request(findCoordinatorApi, 'any', {
     key: transactionalId,

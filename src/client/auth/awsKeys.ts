@@ -71,11 +71,11 @@ function assertNotExpired(expiration = ''): void {
 const maxListedProfiles = 20;
 
 function noSuchProfile(name: string, names: readonly string[]): Error {
-  const listed =
+  const profileList =
     names.slice(0, maxListedProfiles).join(', ') + (names.length > maxListedProfiles ? ', …' : '');
   const hint =
     names.length === 0
       ? `There is none in ~/.aws. Create it with: aws configure --profile ${name}`
-      : `Choose one of these: ${listed}.`;
+      : `Choose one of these: ${profileList}.`;
   return localError('AUTHENTICATION', `The AWS profile "${name}" does not exist. ${hint}`);
 }

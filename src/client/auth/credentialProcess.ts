@@ -19,9 +19,9 @@ const cacheByCommand = new Map<string, ExpiringCache<AwsKeys>>();
  * again.
  */
 export async function getProcessCredentials(command: string, profile: string): Promise<AwsKeys> {
-  const keys = cacheByCommand.get(command) ?? new ExpiringCache(() => run(command, profile));
-  cacheByCommand.set(command, keys);
-  return await keys.get();
+  const cache = cacheByCommand.get(command) ?? new ExpiringCache(() => run(command, profile));
+  cacheByCommand.set(command, cache);
+  return await cache.get();
 }
 
 async function run(

@@ -22,14 +22,14 @@ const failureTtlMs = 1_000;
  */
 export async function getBearerToken(sasl: BearerOptions): Promise<string> {
   if ('token' in sasl) return sasl.token;
-  const token =
+  const cache =
     tokenCaches.get(sasl) ??
     new ExpiringCache(async () => {
       const value = await fetchToken(sasl);
       return { value, expiresAtMs: readExpiry(value) };
     }, failureTtlMs);
-  tokenCaches.set(sasl, token);
-  return await token.get();
+  tokenCaches.set(sasl, cache);
+  return await cache.get();
 }
 
 /**

@@ -117,8 +117,8 @@ export class BrokerConnection {
     body: Encodable<A['request']>,
     expectsResponse = true,
   ): Promise<Decoded<A['response']>> {
-    const throttled = this.#throttledUntilMs - performance.now();
-    if (throttled > 0) await sleep(throttled);
+    const throttleDelayMs = this.#throttledUntilMs - performance.now();
+    if (throttleDelayMs > 0) await sleep(throttleDelayMs);
     if (this.#closeReason !== undefined) throw toKafkaError(this.#closeReason);
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
@@ -164,16 +164,16 @@ export class BrokerConnection {
    */
   #awaitResponse(correlationId: number, timeoutMs: number, timeoutMessage: string): Promise<Buffer> {
     return new Promise((resolve, reject) => {
-      const deadline = setTimeout(() => {
+      const timer = setTimeout(() => {
         this.#end(localError('NETWORK', `${timeoutMessage} within ${timeoutMs / 1000} s.`));
       }, timeoutMs);
       this.#pending.set(correlationId, {
         resolve: (frame) => {
-          clearTimeout(deadline);
+          clearTimeout(timer);
           resolve(frame);
         },
         reject: (error) => {
-          clearTimeout(deadline);
+          clearTimeout(timer);
           reject(toKafkaError(error));
         },
       });
@@ -238,12 +238,13 @@ export class BrokerConnection {
     }
     const version = this.version(saslAuthenticateApi) ?? 0;
     await logIn(sasl, host, async (authBytes) => {
-      const answer = await this.request(saslAuthenticateApi, version, { authBytes });
-      if (answer.errorCode !== errorCodes.NONE) throw brokerError(answer.errorCode, answer.errorMessage);
-      if (answer.sessionLifetimeMs > 0) {
-        this.#sessionExpiresAtMs = Date.now() + answer.sessionLifetimeMs * sessionRenewalFraction;
+      const response = await this.request(saslAuthenticateApi, version, { authBytes });
+      if (response.errorCode !== errorCodes.NONE)
+        throw brokerError(response.errorCode, response.errorMessage);
+      if (response.sessionLifetimeMs > 0) {
+        this.#sessionExpiresAtMs = Date.now() + response.sessionLifetimeMs * sessionRenewalFraction;
       }
-      return answer.authBytes;
+      return response.authBytes;
     });
   }
 }
@@ -261,6 +262,6 @@ function openSocket(
 }
 
 function readThrottleTimeMs(response: unknown): number {
-  const throttled = (response as { readonly throttleTimeMs?: number }).throttleTimeMs;
-  return throttled ?? 0;
+  const throttleTimeMs = (response as { readonly throttleTimeMs?: number }).throttleTimeMs;
+  return throttleTimeMs ?? 0;
 }

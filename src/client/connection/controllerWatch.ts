@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
-import { parseBrokerAddress, type Wire } from './wire.ts';
+import { type ConnectionPool, parseBrokerAddress } from './wire.ts';
 
 /**
  * How long a caller waits for a response. The first wait is longer, because there is no controller to show
@@ -27,7 +27,7 @@ interface QuorumLeader {
 }
 
 export class ControllerWatch {
-  readonly #wire: Wire;
+  readonly #wire: ConnectionPool;
   readonly #servers: readonly string[];
   /** The last response of each server. A server in a network partition may keep reporting a stale leader. */
   readonly #leaderByServer = new Map<string, QuorumLeader | 'unsupported'>();
@@ -39,7 +39,7 @@ export class ControllerWatch {
   #noLeaderSinceMs: number | undefined;
 
   /** @param servers the `host:port` addresses to query, as long as at least one is reachable */
-  constructor(wire: Wire, servers: readonly string[]) {
+  constructor(wire: ConnectionPool, servers: readonly string[]) {
     this.#wire = wire;
     this.#servers = servers;
   }
@@ -51,11 +51,11 @@ export class ControllerWatch {
    */
   async leader(brokers: readonly BrokerAddress[]): Promise<number | 'denied' | undefined> {
     if (!this.#isDenied) {
-      const before = this.#serversToQuery(brokers);
-      await this.#awaitFirstResponse(before);
+      const initialServers = this.#serversToQuery(brokers);
+      await this.#awaitFirstResponse(initialServers);
       // This round may have shown that all bootstrap servers are down.
-      const after = this.#serversToQuery(brokers);
-      if (after.length > before.length) await this.#awaitFirstResponse(after);
+      const currentServers = this.#serversToQuery(brokers);
+      if (currentServers.length > initialServers.length) await this.#awaitFirstResponse(currentServers);
     }
     const leaders = this.#serversToQuery(brokers).flatMap((server) => this.#leaderByServer.get(server) ?? []);
     const newest = latestLeader(leaders.filter((leader) => leader !== 'unsupported'));

@@ -7,7 +7,7 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ClusterInfo, TopicInfo } from '../model.ts';
 import { describeCluster, toClusterInfo, toTopicInfo } from './metadata.ts';
-import type { Wire } from './wire.ts';
+import type { ConnectionPool } from './wire.ts';
 
 /** The broker's default for `max.request.partition.size.limit`. */
 const partitionsPerPage = 2_000;
@@ -18,7 +18,7 @@ type Page = Decoded<typeof describeTopicPartitionsApi.response>;
  * Never creates a topic.
  * @throws {KafkaError} if no broker responds
  */
-export async function describeAllTopics(wire: Wire): Promise<ClusterInfo> {
+export async function describeAllTopics(wire: ConnectionPool): Promise<ClusterInfo> {
   if (!(await wire.supports(describeTopicPartitionsApi))) return (await describeCluster(wire, null)).cluster;
   const [response, topics] = await Promise.all([
     wire.request(metadataApi, 'any', { topics: [], allowAutoTopicCreation: false }),
@@ -28,7 +28,7 @@ export async function describeAllTopics(wire: Wire): Promise<ClusterInfo> {
   return toClusterInfo(response, topics);
 }
 
-async function fetchAllPages(wire: Wire): Promise<readonly TopicInfo[]> {
+async function fetchAllPages(wire: ConnectionPool): Promise<readonly TopicInfo[]> {
   const topics: TopicInfo[] = [];
   let cursor: Page['nextCursor'] = null;
   do {
@@ -44,7 +44,7 @@ async function fetchAllPages(wire: Wire): Promise<readonly TopicInfo[]> {
 }
 
 /** Topics are sorted by name, and the last topic of a page may continue on the next page. */
-function appendTopic(topics: TopicInfo[], wire: Wire, topic: Page['topics'][number]): void {
+function appendTopic(topics: TopicInfo[], wire: ConnectionPool, topic: Page['topics'][number]): void {
   if (topic.errorCode !== 0 || topic.name === null) return;
   const info = toTopicInfo(wire, topic.name, topic);
   const last = topics.at(-1);

@@ -8,7 +8,7 @@ import { type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 import { findPartitionLeader, findTopicInfo, groupByBroker, partitionKey } from './metadata.ts';
-import type { Wire } from './wire.ts';
+import type { ConnectionPool } from './wire.ts';
 
 const retryLimits = { maxAttempts: 4, delayMs: 250 };
 const unknownTopicOrPartition = 3;
@@ -92,7 +92,7 @@ interface TopicResponse<Result> {
  * @param operation the ACL operation that the request requires on the topic
  */
 export function toPartitionResults<Result, Item extends object>(
-  wire: Wire,
+  wire: ConnectionPool,
   topics: readonly TopicResponse<Result>[],
   operation: Operation,
   toItem: (result: Result) => Item,

@@ -8,28 +8,28 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { isEddyCluster } from './metadata.ts';
-import type { Wire } from './wire.ts';
+import type { ConnectionPool } from './wire.ts';
 
 /** Shorter delays are ignored, to leave time for electing a new controller. */
-const maxSilenceMs = 200;
+const maxQuorumDelayMs = 200;
 const pollIntervalMs = 100;
 /** Polling stops if `hasMajority` is not called for this long. */
 const idleTimeoutMs = 1_000;
 
 export class MajorityWatch {
-  readonly #wire: Wire;
-  readonly #quorumWire: Wire;
+  readonly #wire: ConnectionPool;
+  readonly #quorumWire: ConnectionPool;
   #isWatching = false;
   #lastCheckMs = 0;
   /** The start of the pending DescribeQuorum requests. Undefined once a broker has reported a leader. */
   #queryStartMs: number | undefined;
   /** A Metadata request that was sent this long after the pending DescribeQuorum has already completed. */
-  #silenceMs = 0;
+  #quorumDelayMs = 0;
 
   /**
    * @param quorumWire separate connections, because a stalled DescribeQuorum blocks the requests behind it
    */
-  constructor(wire: Wire, quorumWire: Wire) {
+  constructor(wire: ConnectionPool, quorumWire: ConnectionPool) {
     this.#wire = wire;
     this.#quorumWire = quorumWire;
   }
@@ -38,7 +38,7 @@ export class MajorityWatch {
   hasMajority(): boolean {
     this.#lastCheckMs = performance.now();
     if (!this.#isWatching) void this.#watch();
-    return this.#silenceMs < maxSilenceMs;
+    return this.#quorumDelayMs < maxQuorumDelayMs;
   }
 
   async #watch(): Promise<void> {
@@ -46,7 +46,7 @@ export class MajorityWatch {
     while (performance.now() - this.#lastCheckMs < idleTimeoutMs) {
       if (this.#queryStartMs === undefined) void this.#queryQuorum();
       await sleep(pollIntervalMs);
-      await this.#measureSilence().catch(() => {});
+      await this.#measureQuorumDelay().catch(() => {});
     }
     this.#isWatching = false;
   }
@@ -61,16 +61,16 @@ export class MajorityWatch {
     });
     await Promise.any(responses).catch(() => {});
     this.#queryStartMs = undefined;
-    this.#silenceMs = 0;
+    this.#quorumDelayMs = 0;
   }
 
   /** @throws {KafkaError} if no broker responds, which is no evidence about the majority */
-  async #measureSilence(): Promise<void> {
+  async #measureQuorumDelay(): Promise<void> {
     const queryStartMs = this.#queryStartMs;
     if (queryStartMs === undefined) return;
     const elapsedMs = performance.now() - queryStartMs;
     const { clusterId } = await this.#wire.request(metadataApi, 'any', { topics: [] });
     if (this.#queryStartMs === queryStartMs && isEddyCluster({ clusterId: clusterId ?? '' }))
-      this.#silenceMs = elapsedMs;
+      this.#quorumDelayMs = elapsedMs;
   }
 }

@@ -7,7 +7,7 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { brokerError, type KafkaError, type Operation } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionInfo, TopicInfo } from '../model.ts';
-import type { Wire } from './wire.ts';
+import type { ConnectionPool } from './wire.ts';
 
 type MetadataResponse = Decoded<typeof metadataApi.response>;
 
@@ -22,7 +22,7 @@ export interface ClusterDescription {
  * @throws {KafkaError} if no broker responds
  */
 export async function describeCluster(
-  wire: Wire,
+  wire: ConnectionPool,
   topics: readonly string[] | null,
   allowAutoCreation = false,
 ): Promise<ClusterDescription> {
@@ -162,7 +162,7 @@ interface DescribedTopic {
   }[];
 }
 
-export function toTopicInfo(wire: Wire, name: string, topic: DescribedTopic): TopicInfo {
+export function toTopicInfo(wire: ConnectionPool, name: string, topic: DescribedTopic): TopicInfo {
   const partitions = topic.partitions.map((partition) => ({
     partition: partition.partitionIndex,
     leader: partition.leaderId,

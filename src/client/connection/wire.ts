@@ -8,7 +8,7 @@ import { brokerError, type KafkaError, localError, type Permission, toKafkaError
 import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 
-interface WireOptions {
+interface ConnectionPoolOptions {
   readonly clientId: string;
   /** The connection is closed if a response takes longer than this. Defaults to 10 seconds. */
   readonly requestTimeoutMs?: number;
@@ -29,9 +29,9 @@ const maxVersions: Readonly<Record<string, number>> = {
  */
 const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 
-export class Wire {
+export class ConnectionPool {
   readonly #profile: ClusterProfile;
-  readonly #options: WireOptions;
+  readonly #options: ConnectionPoolOptions;
   readonly #connections = new Map<string, BrokerConnection>();
   readonly #unreachable = new Set<string>();
   readonly #closing = new AbortController();
@@ -41,7 +41,7 @@ export class Wire {
   preferred: BrokerAddress | undefined;
   #lastReached: BrokerAddress | undefined;
 
-  constructor(profile: ClusterProfile, options: WireOptions) {
+  constructor(profile: ClusterProfile, options: ConnectionPoolOptions) {
     this.#profile = profile;
     this.#options = options;
     // Any number of requests may wait for a retry at the same time.
@@ -55,11 +55,11 @@ export class Wire {
    */
   async request<A extends Api>(
     api: A,
-    to: BrokerAddress | 'any',
+    destination: BrokerAddress | 'any',
     body: Encodable<A['request']>,
   ): Promise<Decoded<A['response']>> {
     try {
-      const connection = await this.#connection(to);
+      const connection = await this.#connection(destination);
       return await connection.request(api, negotiateVersion(connection, api), body);
     } catch (error) {
       throw toKafkaError(error);
@@ -69,10 +69,10 @@ export class Wire {
   /** Sends a request that has no response. Resolves once the request is written. */
   async sendWithoutResponse<A extends Api>(
     api: A,
-    to: BrokerAddress,
+    destination: BrokerAddress,
     body: Encodable<A['request']>,
   ): Promise<void> {
-    const connection = await this.#connection(to);
+    const connection = await this.#connection(destination);
     await connection.request(api, negotiateVersion(connection, api), body, false);
   }
 
@@ -80,8 +80,8 @@ export class Wire {
    * Returns the version that `request` would use, so that callers can adapt the body to older brokers. Throws
    * like `request`.
    */
-  async version(api: Api, to: BrokerAddress | 'any'): Promise<number> {
-    return negotiateVersion(await this.#connection(to), api);
+  async version(api: Api, destination: BrokerAddress | 'any'): Promise<number> {
+    return negotiateVersion(await this.#connection(destination), api);
   }
 
   /**
@@ -139,13 +139,13 @@ export class Wire {
     this.#connections.clear();
   }
 
-  async #connection(to: BrokerAddress | 'any'): Promise<BrokerConnection> {
-    const addresses = to === 'any' ? this.#candidateAddresses() : [to];
+  async #connection(destination: BrokerAddress | 'any'): Promise<BrokerConnection> {
+    const addresses = destination === 'any' ? this.#candidateAddresses() : [destination];
     let failure: unknown = localError('NETWORK', 'The cluster has no address.');
     for (const address of addresses) {
       try {
         const connection = await this.#connectTo(address);
-        if (to === 'any') this.#lastReached = address;
+        if (destination === 'any') this.#lastReached = address;
         return connection;
       } catch (error) {
         failure = error;

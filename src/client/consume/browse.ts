@@ -4,7 +4,7 @@
  */
 import type { ConsumeHandlers, ConsumeOptions, Consumption } from '../clusterService.ts';
 import { describeCluster, topicError } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import type { PartitionOffset } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';
@@ -16,7 +16,7 @@ const isolation = 'read_committed';
  * @throws {KafkaError} `UNKNOWN_TOPIC_OR_PARTITION` if a topic does not exist
  */
 export async function browse(
-  wire: Wire,
+  wire: ConnectionPool,
   options: ConsumeOptions,
   handlers: ConsumeHandlers,
 ): Promise<Consumption> {
@@ -31,7 +31,10 @@ export async function browse(
   }
 }
 
-async function resolveStartOffsets(wire: Wire, options: ConsumeOptions): Promise<readonly PartitionOffset[]> {
+async function resolveStartOffsets(
+  wire: ConnectionPool,
+  options: ConsumeOptions,
+): Promise<readonly PartitionOffset[]> {
   const { cluster, errors } = await describeCluster(wire, options.topics);
   for (const [topic, error] of errors) {
     throw topicError(error, topic, 'Read');

@@ -17,7 +17,7 @@ import {
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
 import { isolationLevels, listOffsets } from './offsets.ts';
@@ -87,23 +87,23 @@ interface PartitionRecords {
 }
 
 export class FetchLoop {
-  readonly #wire: Wire;
+  readonly #wire: ConnectionPool;
   readonly #handlers: FetchHandlers;
   readonly #options: FetchOptions;
-  readonly #running = new Map<number, Promise<void>>();
+  readonly #brokerLoops = new Map<number, Promise<void>>();
   #positions: ReadonlyMap<string, FetchPosition> = new Map();
   #cluster: ClusterInfo | undefined;
   #refreshing: Promise<void> | undefined;
   #responseCount = 0;
   /** Wake-up callbacks of the broker loops whose partitions are all paused. */
-  #waiting: (() => void)[] = [];
+  #wakeUps: (() => void)[] = [];
   #closed = false;
 
   /**
    * Takes ownership of the wire and closes it at the end. The wire cannot be shared, because fetches wait on
    * the broker.
    */
-  constructor(wire: Wire, handlers: FetchHandlers, options: FetchOptions = {}) {
+  constructor(wire: ConnectionPool, handlers: FetchHandlers, options: FetchOptions = {}) {
     this.#wire = wire;
     this.#options = options;
     this.#handlers = handlers;
@@ -131,7 +131,7 @@ export class FetchLoop {
     this.#positions = new Map();
     this.#wake();
     await this.#wire.close();
-    await Promise.all([...this.#running.values(), this.#refreshing]);
+    await Promise.all([...this.#brokerLoops.values(), this.#refreshing]);
   }
 
   #refresh(): void {
@@ -186,11 +186,11 @@ export class FetchLoop {
       findPartitionLeader(cluster, position.topic, position.partition),
     );
     for (const { broker } of leaders) {
-      if (!this.#running.has(broker.id)) {
+      if (!this.#brokerLoops.has(broker.id)) {
         const loop = this.#runBrokerLoop(broker);
-        this.#running.set(broker.id, loop);
+        this.#brokerLoops.set(broker.id, loop);
         void loop.finally(() => {
-          this.#running.delete(broker.id);
+          this.#brokerLoops.delete(broker.id);
           this.#refresh();
         });
       }
@@ -215,7 +215,7 @@ export class FetchLoop {
       }
       const fetchable = ordered.filter((position) => this.#handlers.shouldFetch?.(position) !== false);
       if (fetchable.length === 0) {
-        await new Promise<void>((resolve) => this.#waiting.push(resolve));
+        await new Promise<void>((resolve) => this.#wakeUps.push(resolve));
         continue;
       }
       try {
@@ -236,7 +236,7 @@ export class FetchLoop {
   }
 
   #wake(): void {
-    for (const wake of this.#waiting.splice(0)) wake();
+    for (const wake of this.#wakeUps.splice(0)) wake();
   }
 
   async #fetch(
@@ -306,21 +306,21 @@ export class FetchLoop {
 
   async #deliver(sources: readonly PartitionRecords[]): Promise<void> {
     const assigned = this.#positions;
-    let active = sources.filter(({ position }) => this.#owns(position));
+    let active = sources.filter(({ position }) => this.#isAssigned(position));
     while (active.length > 0) {
       const remaining: (typeof active)[number][] = [];
       for (const source of active) {
         const { done, value } = source.records.next();
         const { topic, partition, offset } = source.position;
         if (done === true) {
-          if (offset > source.delivered && this.#owns(source.position)) {
+          if (offset > source.delivered && this.#isAssigned(source.position)) {
             this.#handlers.onSkipped?.({ topic, partition, offset });
           }
           continue;
         }
         const ready = this.#handlers.beforeRecord?.();
         if (ready !== undefined) await ready;
-        if (assigned === this.#positions || this.#owns(source.position)) {
+        if (assigned === this.#positions || this.#isAssigned(source.position)) {
           this.#handlers.onRecord(value);
           source.position.offset = value.offset + 1;
           source.delivered = source.position.offset;
@@ -331,7 +331,7 @@ export class FetchLoop {
     }
   }
 
-  #owns(position: FetchPosition): boolean {
+  #isAssigned(position: FetchPosition): boolean {
     return this.#positions.get(partitionKey(position.topic, position.partition)) === position;
   }
 
@@ -375,7 +375,7 @@ export class FetchLoop {
   }
 
   #end(position: FetchPosition): void {
-    if (this.#owns(position)) {
+    if (this.#isAssigned(position)) {
       const { topic, partition } = position;
       this.#positions = new Map([...this.#positions].filter(([, item]) => item !== position));
       this.#handlers.onEnd?.({ topic, partition });

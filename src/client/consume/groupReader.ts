@@ -6,7 +6,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
 import { describeCluster, partitionKey } from '../connection/metadata.ts';
-import { Wire } from '../connection/wire.ts';
+import { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import { type GroupProtocol, Membership } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
@@ -47,11 +47,11 @@ export class GroupReader {
   readonly #options: GroupReaderOptions;
   readonly #handlers: GroupReaderHandlers;
   readonly #membership: Membership;
-  readonly #control: Wire;
+  readonly #metadataPool: ConnectionPool;
   readonly #loop: FetchLoop;
   readonly #commitTimer: NodeJS.Timeout;
   /** The offsets to commit next, for partitions with uncommitted progress. */
-  readonly #processed = new Map<string, PartitionOffset>();
+  readonly #offsetsToCommit = new Map<string, PartitionOffset>();
   #committing: Promise<void> | undefined;
   #stopping = false;
   #closed = false;
@@ -60,9 +60,9 @@ export class GroupReader {
     this.#options = options;
     this.#handlers = handlers;
     const { profile, clientId } = options;
-    this.#control = new Wire(profile, { clientId });
+    this.#metadataPool = new ConnectionPool(profile, { clientId });
     this.#loop = new FetchLoop(
-      new Wire(profile, { clientId }),
+      new ConnectionPool(profile, { clientId }),
       {
         ...handlers,
         onRecord: (record) => this.#process(record),
@@ -72,7 +72,7 @@ export class GroupReader {
     );
     this.#membership = new Membership(
       options.protocol ?? 'classic',
-      (requestTimeoutMs) => new Wire(profile, { clientId, requestTimeoutMs }),
+      (requestTimeoutMs) => new ConnectionPool(profile, { clientId, requestTimeoutMs }),
       {
         groupId: options.groupId,
         topics: options.topics,
@@ -113,7 +113,7 @@ export class GroupReader {
     this.#stopping = true;
     this.#closed = true;
     clearInterval(this.#commitTimer);
-    this.#processed.clear();
+    this.#offsetsToCommit.clear();
     this.#loop.remove();
     await this.#membership.abandon();
     await this.#end();
@@ -122,7 +122,7 @@ export class GroupReader {
   async #end(): Promise<void> {
     this.#closed = true;
     await this.#loop.close();
-    await this.#control.close();
+    await this.#metadataPool.close();
   }
 
   #process(record: StoredRecord): void {
@@ -132,7 +132,7 @@ export class GroupReader {
   }
 
   #markProcessed(position: PartitionOffset): void {
-    this.#processed.set(partitionKey(position.topic, position.partition), position);
+    this.#offsetsToCommit.set(partitionKey(position.topic, position.partition), position);
   }
 
   async #assign(gained: readonly TopicPartition[]): Promise<void> {
@@ -147,7 +147,7 @@ export class GroupReader {
     this.#loop.remove(lost);
     await this.#committing;
     await this.#commit();
-    for (const { topic, partition } of lost) this.#processed.delete(partitionKey(topic, partition));
+    for (const { topic, partition } of lost) this.#offsetsToCommit.delete(partitionKey(topic, partition));
     if (!this.#stopping) this.#handlers.onAssignment?.(this.#membership.partitions);
   }
 
@@ -156,11 +156,11 @@ export class GroupReader {
     const committed = await this.#fetchCommitted();
     const missing = partitions.filter((item) => !committed.has(partitionKey(item.topic, item.partition)));
     if (missing.length > 0) {
-      const { cluster } = await describeCluster(this.#control, [
+      const { cluster } = await describeCluster(this.#metadataPool, [
         ...new Set(missing.map((item) => item.topic)),
       ]);
       const { from, isolation } = this.#options;
-      for (const range of await listOffsets(this.#control, cluster, missing, isolation)) {
+      for (const range of await listOffsets(this.#metadataPool, cluster, missing, isolation)) {
         const offset = from === 'earliest' ? range.low : range.high;
         committed.set(partitionKey(range.topic, range.partition), offset);
       }
@@ -192,12 +192,12 @@ export class GroupReader {
 
   /** Offsets that fail to commit are retried with the next commit. */
   async #commit(): Promise<void> {
-    const offsets = [...this.#processed];
+    const offsets = [...this.#offsetsToCommit];
     if (offsets.length === 0) return;
     try {
       await this.#membership.commit(offsets.map(([, offset]) => offset));
       for (const [key, offset] of offsets) {
-        if (this.#processed.get(key) === offset) this.#processed.delete(key);
+        if (this.#offsetsToCommit.get(key) === offset) this.#offsetsToCommit.delete(key);
       }
     } catch (error) {
       const reason = toKafkaError(error);

@@ -11,7 +11,7 @@ export interface ReadablePartition {
   readonly low: number;
   readonly end: number;
   /** The last stable offset. The range after it is read in the first round. */
-  readonly stable: number;
+  readonly lastStableOffset: number;
 }
 
 export interface PlannedRange {
@@ -21,15 +21,15 @@ export interface PlannedRange {
 }
 
 /** The fields of a record that the plan needs. */
-export type RecordMark = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
+export type RecordStamp = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
 
 interface PartitionProgress {
   readonly partition: number;
   low: number;
   /** All offsets from here to the end have been read. */
-  start: number;
+  readStart: number;
   /** The number of offsets in the last range, and the number of records that it contained. */
-  width: number;
+  rangeLength: number;
   recordCount: number;
   /** The timestamp of the lowest record found. Records before it are usually older. */
   firstTimestamp: number;
@@ -48,25 +48,29 @@ export class NewestPlan {
   readonly #count: number;
   readonly #partitions: readonly PartitionProgress[];
   /** The timestamps of all records found, newest first. */
-  readonly #times: number[] = [];
+  readonly #timestamps: number[] = [];
   #ranges: readonly PlannedRange[] = [];
-  #rounds = 0;
-  #shrinks = 0;
+  #roundCount = 0;
+  #shrinkCount = 0;
 
   constructor(count: number, partitions: readonly ReadablePartition[]) {
     this.#count = count;
     const nonEmpty = partitions.filter(({ low, end }) => low < end);
-    const share = nonEmpty.length < 2 ? count : Math.ceil((count * overreadFactor) / nonEmpty.length);
-    this.#partitions = nonEmpty.map(({ partition, low, end, stable }) => {
-      const width = Math.min(end - low, Math.max(share, Math.min(end - stable, count)));
+    const recordsPerPartition =
+      nonEmpty.length < 2 ? count : Math.ceil((count * overreadFactor) / nonEmpty.length);
+    this.#partitions = nonEmpty.map(({ partition, low, end, lastStableOffset }) => {
+      const rangeLength = Math.min(
+        end - low,
+        Math.max(recordsPerPartition, Math.min(end - lastStableOffset, count)),
+      );
       // Brokers do not report aborted transactions after the last stable offset, so this range cannot be
       // extended backward.
-      const lowest = end - width > stable ? end - width : low;
+      const lowestOffset = end - rangeLength > lastStableOffset ? end - rangeLength : low;
       return {
         partition,
-        low: lowest,
+        low: lowestOffset,
         start: end,
-        width,
+        width: rangeLength,
         recordCount: 0,
         firstTimestamp: Number.POSITIVE_INFINITY,
       };
@@ -78,41 +82,42 @@ export class NewestPlan {
    * Returns an empty list when done.
    */
   next(): readonly PlannedRange[] {
-    const candidates = this.#rounds++ === 0 ? this.#partitions : this.#nextCandidates();
-    this.#ranges = candidates.map(({ partition, low, start, width }) => ({
+    const candidates = this.#roundCount++ === 0 ? this.#partitions : this.#nextCandidates();
+    this.#ranges = candidates.map(({ partition, low, readStart, rangeLength }) => ({
       partition,
-      offset: Math.max(low, start - width),
-      until: start,
+      offset: Math.max(low, readStart - rangeLength),
+      until: readStart,
     }));
     return this.#ranges;
   }
 
   /** Records the contents of the last ranges. */
-  addResults(records: readonly RecordMark[]): void {
+  addResults(records: readonly RecordStamp[]): void {
     for (const { partition, offset, until } of this.#ranges) {
       const progress = this.#findProgress(partition);
       const partitionRecords = records.filter((record) => record.partition === partition);
-      const first = partitionRecords.reduce<RecordMark | undefined>(
-        (lowest, record) => (lowest === undefined || record.offset < lowest.offset ? record : lowest),
+      const first = partitionRecords.reduce<RecordStamp | undefined>(
+        (lowestOffset, record) =>
+          lowestOffset === undefined || record.offset < lowestOffset.offset ? record : lowestOffset,
         undefined,
       );
-      progress.start = offset;
-      progress.width = until - offset;
+      progress.readStart = offset;
+      progress.rangeLength = until - offset;
       progress.recordCount = partitionRecords.length;
       progress.firstTimestamp = first?.timestamp ?? progress.firstTimestamp;
       // A record is newer than those before it in its partition, whatever its timestamp is.
       for (const { timestamp } of partitionRecords)
-        this.#times.push(Math.max(timestamp, progress.firstTimestamp));
+        this.#timestamps.push(Math.max(timestamp, progress.firstTimestamp));
     }
-    this.#times.sort((a, b) => b - a);
+    this.#timestamps.sort((progress, b) => b - progress);
   }
 
   /** Discards the last ranges because they held too much data. The next ranges will be shorter. */
   shrink(): void {
-    this.#shrinks++;
+    this.#shrinkCount++;
     for (const { partition } of this.#ranges) {
       const progress = this.#findProgress(partition);
-      progress.recordCount = progress.width;
+      progress.recordCount = progress.rangeLength;
     }
   }
 
@@ -121,29 +126,41 @@ export class NewestPlan {
    * range.
    */
   #nextCandidates(): readonly PartitionProgress[] {
-    const open = this.#partitions.filter(({ low, start }) => start > low);
-    const frontier = open.reduce((latest, { firstTimestamp }) => Math.max(latest, firstTimestamp), -1);
-    const foundCount = this.#times.length;
-    const certain = this.#times.filter((time) => time >= frontier).length;
-    const isExhausted = this.#rounds > maxRounds || this.#shrinks > maxShrinks;
-    if (isExhausted || certain >= this.#count || foundCount >= this.#count + maxExtraRecords) return [];
+    const unfinished = this.#partitions.filter(({ low, readStart }) => readStart > low);
+    const maxUnreadTimestamp = unfinished.reduce(
+      (latest, { firstTimestamp }) => Math.max(latest, firstTimestamp),
+      -1,
+    );
+    const foundCount = this.#timestamps.length;
+    const confirmedCount = this.#timestamps.filter((time) => time >= maxUnreadTimestamp).length;
+    const isExhausted = this.#roundCount > maxRounds || this.#shrinkCount > maxShrinks;
+    if (isExhausted || confirmedCount >= this.#count || foundCount >= this.#count + maxExtraRecords)
+      return [];
     // Partitions that were read furthest back in time can wait, because the others may supply enough records.
-    const near = this.#times[2 * certain + open.length] ?? Number.NEGATIVE_INFINITY;
-    const late = open.filter(({ firstTimestamp }) => firstTimestamp === frontier || firstTimestamp > near);
-    const candidates = foundCount < this.#count ? open : late;
-    const missing = this.#count - (foundCount < this.#count ? foundCount : certain);
+    const cutoffTimestamp =
+      this.#timestamps[2 * confirmedCount + unfinished.length] ?? Number.NEGATIVE_INFINITY;
+    const recentPartitions = unfinished.filter(
+      ({ firstTimestamp }) => firstTimestamp === maxUnreadTimestamp || firstTimestamp > cutoffTimestamp,
+    );
+    const candidates = foundCount < this.#count ? unfinished : recentPartitions;
+    const missingCount = this.#count - (foundCount < this.#count ? foundCount : confirmedCount);
     const perPartition = Math.ceil(
-      (missing * overreadFactor) / Math.max(1, candidates.length) / maxGrowthFactor ** this.#shrinks,
+      (missingCount * overreadFactor) / Math.max(1, candidates.length) / maxGrowthFactor ** this.#shrinkCount,
     );
     return candidates.map((progress) => {
-      const { width, recordCount } = progress;
-      const needed =
-        recordCount === 0 ? width * maxGrowthFactor : Math.ceil((perPartition * width) / recordCount);
-      return { ...progress, width: Math.min(needed, Math.max(perPartition, width * maxGrowthFactor)) };
+      const { rangeLength, recordCount } = progress;
+      const neededLength =
+        recordCount === 0
+          ? rangeLength * maxGrowthFactor
+          : Math.ceil((perPartition * rangeLength) / recordCount);
+      return {
+        ...progress,
+        width: Math.min(neededLength, Math.max(perPartition, rangeLength * maxGrowthFactor)),
+      };
     });
   }
 
   #findProgress(partition: number): PartitionProgress {
-    return this.#partitions.find((a) => a.partition === partition) as PartitionProgress;
+    return this.#partitions.find((progress) => progress.partition === partition) as PartitionProgress;
   }
 }

@@ -6,7 +6,7 @@ import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import { findPartitionLeader, groupByBroker, groupByTopic, partitionKey } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
 
 /** The special timestamps of ListOffsets. */
@@ -27,7 +27,7 @@ const partitionsPerRequest = 1_000;
  * @throws {KafkaError} only if all queried brokers fail
  */
 export async function listOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   cluster: ClusterInfo,
   partitions: readonly TopicPartition[],
   isolation: Isolation = 'read_uncommitted',
@@ -57,7 +57,7 @@ export async function listOffsets(
 }
 
 async function requestOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerAddress,
   partitions: readonly TopicPartition[],
   timestamp: number,

@@ -45,7 +45,7 @@ export function* readFetchedRecords(
   const findTransaction = createTransactionLookup(position, transactions);
   for (const batchPosition of batchPositions(batches)) {
     const batch = batchView(batches, batchPosition);
-    const from = position.offset;
+    const startOffset = position.offset;
     const end = batchEndOffset(batch);
     try {
       const transaction = findTransaction(batch);
@@ -53,7 +53,7 @@ export function* readFetchedRecords(
       if (!isSkipped && !isControl(batch, 0)) {
         const info = toStoredBatch(batch);
         for (const record of decodeRecords(batch, codecs)) {
-          if (record.offset < from) continue;
+          if (record.offset < startOffset) continue;
           if (record.offset >= until) break;
           yield toStoredRecord(topic, partition, record, info, transaction);
         }
@@ -95,14 +95,14 @@ function toStoredRecord(
 
 function toStoredBatch(batch: Buffer): StoredBatch {
   const codec = readCompressionCodec(batch, 0);
-  const known = compressionCodec(codec);
+  const knownCodec = compressionCodec(codec);
   const producerId = readProducerId(batch, 0);
   return {
     baseOffset: readBaseOffset(batch, 0),
     lastOffset: readLastOffset(batch, 0),
     records: readRecordCount(batch, 0),
     bytes: readBatchSize(batch, 0),
-    compression: codec === 0 ? 'none' : known === undefined ? 'unknown' : compressionName(known),
+    compression: codec === 0 ? 'none' : knownCodec === undefined ? 'unknown' : compressionName(knownCodec),
     leaderEpoch: readLeaderEpoch(batch, 0),
     timestampType: isLogAppendTime(batch, 0) ? 'LogAppendTime' : 'CreateTime',
     producerId: producerId < 0 ? undefined : producerId,

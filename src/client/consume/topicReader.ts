@@ -5,7 +5,7 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import { partitionKey } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
@@ -22,7 +22,7 @@ export class TopicReader implements Reading {
   #closing: Promise<void> | undefined;
 
   /** Takes ownership of the wire and closes it at the end. */
-  constructor(wire: Wire, options: ReadOptions, handlers: ReadHandlers) {
+  constructor(wire: ConnectionPool, options: ReadOptions, handlers: ReadHandlers) {
     const done = deferred();
     this.done = done.promise;
     this.#finish = done.resolve;
@@ -39,13 +39,13 @@ export class TopicReader implements Reading {
       },
       options,
     );
-    const empty = options.ranges.filter(({ offset, until }) => until !== undefined && offset >= until);
-    const ranges = options.ranges.filter((range) => !empty.includes(range));
+    const emptyRanges = options.ranges.filter(({ offset, until }) => until !== undefined && offset >= until);
+    const ranges = options.ranges.filter((range) => !emptyRanges.includes(range));
     for (const { topic, partition } of ranges) this.#unfinished.add(partitionKey(topic, partition));
     this.#loop.add(ranges);
     // Deferred, so that the caller has the reader before `onEnd` is called.
     setImmediate(() => {
-      for (const { topic, partition } of empty) this.#handlers.onEnd?.({ topic, partition });
+      for (const { topic, partition } of emptyRanges) this.#handlers.onEnd?.({ topic, partition });
       this.#endIfDone();
     });
   }

@@ -85,40 +85,40 @@ export class ClassicMember implements MemberProtocol {
       protocolType,
       protocols: [{ name: assignor, metadata: encodeSubscription(topics) }],
     };
-    const joined = await coordinator.request(joinGroupApi, joinRequest, joinWire);
+    const joinResponse = await coordinator.request(joinGroupApi, joinRequest, joinWire);
     // A new member first receives its ID and then joins again with it (KIP-394).
-    if (joined.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
-      this.#memberId = joined.memberId;
+    if (joinResponse.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
+      this.#memberId = joinResponse.memberId;
       return await this.#joinAndSync();
     }
-    coordinator.check(joined.errorCode);
-    this.#memberId = joined.memberId;
-    const leader = joined.leader === joined.memberId;
+    coordinator.check(joinResponse.errorCode);
+    this.#memberId = joinResponse.memberId;
+    const leader = joinResponse.leader === joinResponse.memberId;
     const { counts, assignments } = leader
-      ? await this.#assign(joined)
+      ? await this.#assign(joinResponse)
       : { counts: new Map(), assignments: [] };
     const syncRequest = {
       ...this.#identity,
-      generationId: joined.generationId,
+      generationId: joinResponse.generationId,
       protocolType,
-      protocolName: joined.protocolName,
+      protocolName: joinResponse.protocolName,
       assignments,
     };
-    const synced = await coordinator.request(syncGroupApi, syncRequest, joinWire);
-    coordinator.check(synced.errorCode);
-    const partitions = decodeAssignment(synced.assignment).flatMap(({ topic, partitions }) =>
+    const syncResponse = await coordinator.request(syncGroupApi, syncRequest, joinWire);
+    coordinator.check(syncResponse.errorCode);
+    const partitions = decodeAssignment(syncResponse.assignment).flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
     );
-    await applyAssignment(joined.generationId, partitions);
-    return { id: joined.generationId, leader, counts };
+    await applyAssignment(joinResponse.generationId, partitions);
+    return { id: joinResponse.generationId, leader, counts };
   }
 
   /** Assigns the partitions to all members. Runs only on the group leader. */
-  async #assign(joined: Decoded<typeof joinGroupApi.response>): Promise<{
+  async #assign(joinResponse: Decoded<typeof joinGroupApi.response>): Promise<{
     readonly counts: ReadonlyMap<string, number>;
     readonly assignments: { readonly memberId: string; readonly assignment: Buffer }[];
   }> {
-    const members = joined.members.map((member) => ({
+    const members = joinResponse.members.map((member) => ({
       memberId: member.memberId,
       topics: decodeSubscription(member.metadata) ?? [],
     }));
@@ -161,8 +161,8 @@ export class ClassicMember implements MemberProtocol {
   }
 
   async #partitionsChanged(generation: Generation): Promise<boolean> {
-    const known = [...generation.counts.keys(), ...this.#context.options.topics];
-    const counts = await this.#partitionCounts(known).catch(() => generation.counts);
+    const topics = [...generation.counts.keys(), ...this.#context.options.topics];
+    const counts = await this.#partitionCounts(topics).catch(() => generation.counts);
     return [...counts].some(([topic, count]) => generation.counts.get(topic) !== count);
   }
 

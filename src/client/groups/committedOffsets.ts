@@ -3,7 +3,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 
 /** The first OffsetFetch version that takes several groups (KIP-709). */
 const minBatchedGroupsVersion = 8;
@@ -15,7 +15,7 @@ export type CommittedOffsets = Decoded<typeof offsetFetchApi.response>['groups']
  * @returns one entry per group, each with its own error code
  */
 export async function fetchCommittedOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
 ): Promise<readonly CommittedOffsets[]> {

@@ -5,7 +5,7 @@
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, type Operation, type Permission, toKafkaError } from '../errors.ts';
 import { type CommittedOffsets, fetchCommittedOffsets } from './committedOffsets.ts';
 
@@ -21,13 +21,13 @@ interface CoordinatorAddress extends BrokerAddress {
 }
 
 export class Coordinator {
-  readonly #wire: Wire;
+  readonly #wire: ConnectionPool;
   readonly #groupId: string;
   readonly #operation: Operation;
   #address: CoordinatorAddress | undefined;
 
   /** @param operation the ACL operation that the requests require */
-  constructor(wire: Wire, groupId: string, operation: Operation = 'Read') {
+  constructor(wire: ConnectionPool, groupId: string, operation: Operation = 'Read') {
     this.#wire = wire;
     this.#groupId = groupId;
     this.#operation = operation;

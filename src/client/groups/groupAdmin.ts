@@ -12,7 +12,7 @@ import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
 import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
@@ -23,7 +23,7 @@ const retryLimits = { maxAttempts: 8, delayMs: 300 };
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
 export async function alterGroupOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -40,8 +40,8 @@ export async function alterGroupOffsets(
     const response = await coordinator.request(offsetCommitApi, { groupId, ...noMember, topics });
     const results = toPartitionResults(wire, response.topics, 'Read', () => ({}));
     // A coordinator error applies to the whole group, although it is reported for each partition.
-    const moved = results.failures.find(({ error }) => coordinatorErrors.has(error.name));
-    if (moved !== undefined) coordinator.check(moved.error.code);
+    const coordinatorFailure = results.failures.find(({ error }) => coordinatorErrors.has(error.name));
+    if (coordinatorFailure !== undefined) coordinator.check(coordinatorFailure.error.code);
     return results;
   });
   return {
@@ -51,7 +51,7 @@ export async function alterGroupOffsets(
 }
 
 export async function deleteGroupOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   partitions: readonly TopicPartition[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -68,7 +68,7 @@ export async function deleteGroupOffsets(
 
 /** Sends one request per group, because each group has its own coordinator. */
 export async function deleteGroups(
-  wire: Wire,
+  wire: ConnectionPool,
   groupIds: readonly string[],
 ): Promise<ReadonlyMap<string, KafkaError>> {
   const errors = new Map<string, KafkaError>();
@@ -85,18 +85,18 @@ export async function deleteGroups(
 }
 
 export async function removeMembers(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   members: readonly MemberIdentity[],
   reason = '',
 ): Promise<readonly (MemberIdentity & { readonly error: KafkaError })[]> {
-  const leaving = members.map(({ memberId, groupInstanceId }) => ({
+  const leavingMembers = members.map(({ memberId, groupInstanceId }) => ({
     memberId: groupInstanceId === undefined ? (memberId ?? '') : '',
     groupInstanceId: groupInstanceId ?? null,
     reason: reason || null,
   }));
   const codes = await withCoordinator(wire, groupId, 'Read', async (coordinator, mayHaveSucceeded) => {
-    const response = await coordinator.request(leaveGroupApi, { groupId, members: leaving });
+    const response = await coordinator.request(leaveGroupApi, { groupId, members: leavingMembers });
     coordinator.check(response.errorCode);
     const isAlreadyRemoved = (code: number): boolean =>
       mayHaveSucceeded && code === errorCodes.UNKNOWN_MEMBER_ID;
@@ -116,7 +116,7 @@ export async function removeMembers(
  * response was lost
  */
 export async function withCoordinator<Result>(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   operation: Operation,
   send: (coordinator: Coordinator, mayHaveSucceeded: boolean) => Promise<Result>,

@@ -5,7 +5,7 @@ import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescrib
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 import { decodeAssignment, decodeSubscription } from './consumerProtocol.ts';
 
@@ -30,7 +30,7 @@ type GroupDescription = Omit<GroupDetail, 'partitions'>;
 export type GroupErrorCheck = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 
 interface DescribeGroupsQuery {
-  readonly wire: Wire;
+  readonly wire: ConnectionPool;
   /** The groups' coordinator. */
   readonly broker: BrokerAddress;
   readonly coordinator: number;

@@ -5,7 +5,7 @@
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import { partitionKey } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type {
   BrokerInfo,
@@ -41,7 +41,7 @@ interface ListedGroup extends GroupSummary {
 
 /** @throws {KafkaError} only if no broker responds */
 export async function listGroups(
-  wire: Wire,
+  wire: ConnectionPool,
   brokers: readonly BrokerInfo[],
 ): Promise<readonly ListedGroup[]> {
   const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(wire, broker)));
@@ -58,7 +58,7 @@ export async function listGroups(
  * omitted.
  */
 export async function describeListedGroups(
-  wire: Wire,
+  wire: ConnectionPool,
   listed: readonly ListedGroup[],
 ): Promise<readonly GroupState[]> {
   const byCoordinator = new Map<number, ListedGroup[]>();
@@ -85,8 +85,8 @@ function toFailedGroup(
 ): readonly GroupState[] {
   if (error === undefined) return [];
   const { name, message, retriable } = error;
-  const known = { groupId, state, protocolType, type, coordinator: coordinator.id, protocol: '' };
-  return [{ ...known, members: [], committed: [], failure: { name, message, retriable } }];
+  const listedFields = { groupId, state, protocolType, type, coordinator: coordinator.id, protocol: '' };
+  return [{ ...listedFields, members: [], committed: [], failure: { name, message, retriable } }];
 }
 
 /**
@@ -94,7 +94,7 @@ function toFailedGroup(
  * groups are omitted without an error.
  */
 export async function describeAtCoordinator(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerAddress,
   coordinator: number,
   groups: readonly { readonly groupId: string; readonly type: GroupKind }[],
@@ -159,7 +159,7 @@ export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]):
   const committedByKey = new Map(
     committed.map((item) => [partitionKey(item.topic, item.partition), item.offset]),
   );
-  const sharedByKey = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
+  const shareProgressByKey = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
   const ownerByKey = new Map<string, string>();
   for (const { memberId, assignment } of group.members) {
     for (const { topic, partitions } of assignment) {
@@ -174,8 +174,8 @@ export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]):
       topic,
       partition,
       ...progress,
-      ...(group.type === 'share' ? { startOffset: sharedByKey.get(key)?.offset } : {}),
-      lag: sharedByKey.get(key)?.lag ?? computeLag(progress),
+      ...(group.type === 'share' ? { startOffset: shareProgressByKey.get(key)?.offset } : {}),
+      lag: shareProgressByKey.get(key)?.lag ?? computeLag(progress),
       removed: countRemoved(progress),
       memberId: ownerByKey.get(key),
     };
@@ -183,7 +183,7 @@ export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]):
   return { ...rest, partitions };
 }
 
-async function listGroupsOnBroker(wire: Wire, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
+async function listGroupsOnBroker(wire: ConnectionPool, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
   const response = await wire.request(listGroupsApi, broker, {});
   wire.check(response.errorCode);
   return response.groups.map((group) => ({
@@ -196,7 +196,7 @@ async function listGroupsOnBroker(wire: Wire, broker: BrokerInfo): Promise<reado
 }
 
 async function fetchCommitted(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
   isDescribed: GroupErrorCheck,

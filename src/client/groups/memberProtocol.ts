@@ -2,7 +2,7 @@
  * The interface between `membership.ts`, which has the shared member logic, and the two group protocols in
  * `classicMember.ts` and `consumerMember.ts`.
  */
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import type { Coordinator } from './coordinator.ts';
@@ -25,9 +25,9 @@ export interface MembershipOptions {
 export interface MemberContext {
   readonly options: MembershipOptions;
   readonly coordinator: Coordinator;
-  readonly wire: Wire;
+  readonly wire: ConnectionPool;
   /** A separate wire for requests that wait for the other members, because they block their connection. */
-  readonly joinWire: Wire;
+  readonly joinWire: ConnectionPool;
   /** Aborted when the member leaves or is killed. */
   readonly signal: AbortSignal;
   /**

@@ -8,7 +8,7 @@ import { pause } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { groupByTopic, partitionKey } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { ClassicMember } from './classicMember.ts';
@@ -53,8 +53,8 @@ const rejoinErrors = new Set([
 ]);
 
 export class Membership {
-  readonly #wire: Wire;
-  readonly #joinWire: Wire;
+  readonly #wire: ConnectionPool;
+  readonly #joinWire: ConnectionPool;
   readonly #options: MembershipOptions;
   readonly #handlers: MembershipHandlers;
   readonly #coordinator: Coordinator;
@@ -67,7 +67,7 @@ export class Membership {
 
   constructor(
     protocol: GroupProtocol,
-    openWire: (requestTimeoutMs: number) => Wire,
+    openWire: (requestTimeoutMs: number) => ConnectionPool,
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
@@ -131,9 +131,9 @@ export class Membership {
 
   /** Calls `onRevoked` and then leaves the group, so that the partitions are reassigned immediately. */
   async leave(): Promise<void> {
-    const joined = this.#epoch !== undefined;
+    const hasJoined = this.#epoch !== undefined;
     this.#abort.abort();
-    if (joined) await this.#running;
+    if (hasJoined) await this.#running;
     await Promise.race([
       this.#protocol.leave().catch(() => undefined),
       sleep(leaveTimeoutMs, undefined, { ref: false }),
@@ -176,13 +176,13 @@ export class Membership {
   }
 
   async #applyAssignment(epoch: number, next: readonly TopicPartition[]): Promise<boolean> {
-    const before = this.#partitions;
-    const lost = subtractPartitions(before ?? [], next);
-    const gained = subtractPartitions(next, before ?? []);
+    const previous = this.#partitions;
+    const lost = subtractPartitions(previous ?? [], next);
+    const gained = subtractPartitions(next, previous ?? []);
     this.#epoch = epoch;
     this.#partitions = next;
     if (lost.length > 0) await this.#handlers.onRevoked(lost);
-    if (gained.length > 0 || before === undefined) await this.#handlers.onAssigned(gained);
+    if (gained.length > 0 || previous === undefined) await this.#handlers.onAssigned(gained);
     return lost.length + gained.length > 0;
   }
 

@@ -17,14 +17,15 @@ export function rangeAssign(
   const assignment = new Map<string, TopicPartition[]>(members.map((member) => [member.memberId, []]));
   const topics = [...new Set(members.flatMap((member) => member.topics))].toSorted();
   for (const topic of topics) {
-    const subscribed = members
+    const subscribers = members
       .filter((member) => member.topics.includes(topic))
       .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1));
     const count = partitionCounts.get(topic) ?? 0;
     let next = 0;
-    for (const [index, member] of subscribed.entries()) {
-      const share = Math.floor(count / subscribed.length) + (index < count % subscribed.length ? 1 : 0);
-      for (let taken = 0; taken < share; taken++) {
+    for (const [index, member] of subscribers.entries()) {
+      const assignedCount =
+        Math.floor(count / subscribers.length) + (index < count % subscribers.length ? 1 : 0);
+      for (let taken = 0; taken < assignedCount; taken++) {
         assignment.get(member.memberId)?.push({ topic, partition: next++ });
       }
     }

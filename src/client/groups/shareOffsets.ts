@@ -10,7 +10,7 @@ import type { PartitionResults } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { withCoordinator } from './groupAdmin.ts';
 import type { GroupErrorCheck } from './groupKinds.ts';
@@ -25,7 +25,7 @@ export interface ShareProgress extends PartitionOffset {
  * @returns the progress by group ID, without partitions that were never read
  */
 export async function describeShareOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
   isDescribed: GroupErrorCheck,
@@ -49,7 +49,7 @@ export async function describeShareOffsets(
 
 /** Fails with `NON_EMPTY_GROUP` if the group has members. */
 export async function alterShareOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -70,7 +70,7 @@ export async function alterShareOffsets(
  * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members
  */
 export async function deleteShareOffsets(
-  wire: Wire,
+  wire: ConnectionPool,
   groupId: string,
   topics: readonly string[],
 ): Promise<void> {

@@ -89,8 +89,10 @@ export function formatPreviewRows(messages: readonly MessageToSend[], l10n: Form
 }
 
 function formatPreview(bytes: Uint8Array): string {
-  const part = trimPartialCharacter(bytes.subarray(0, maxPreviewLength * 4));
-  const text = isReadableText(part) ? decodeUtf8(part).replace(/\s+/g, ' ') : formatHex(bytes, 24);
+  const previewBytes = trimPartialCharacter(bytes.subarray(0, maxPreviewLength * 4));
+  const text = isReadableText(previewBytes)
+    ? decodeUtf8(previewBytes).replace(/\s+/g, ' ')
+    : formatHex(bytes, 24);
   if (text === '') return '""';
   return text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
 }

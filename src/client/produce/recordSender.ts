@@ -20,7 +20,7 @@ import {
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
-import type { Wire } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/wire.ts';
 import { brokerError, type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo, SentRecord } from '../model.ts';
 import { partitionForKey, StickyPartition } from './partitioner.ts';
@@ -66,8 +66,8 @@ interface PartitionWriter extends ProducerId {
 }
 
 export class RecordSender {
-  readonly #wire: Wire;
-  readonly #sticky = new Map<string, StickyPartition>();
+  readonly #wire: ConnectionPool;
+  readonly #stickyPartitions = new Map<string, StickyPartition>();
   /**
    * A partition keeps its producer ID until that partition rejects it. With a new ID, the broker could not
    * detect duplicates.
@@ -75,11 +75,11 @@ export class RecordSender {
   readonly #writers = new Map<string, PartitionWriter>();
   /** The producer ID for partitions that have no writer yet. */
   #producer: ProducerId | undefined;
-  #tail: Promise<unknown> = Promise.resolve();
+  #sendQueue: Promise<unknown> = Promise.resolve();
   readonly #hasMajority: () => boolean;
 
   /** @param wire must not be shared, because a cancelled send closes its connections */
-  constructor(wire: Wire, hasMajority: () => boolean) {
+  constructor(wire: ConnectionPool, hasMajority: () => boolean) {
     this.#wire = wire;
     this.#hasMajority = hasMajority;
   }
@@ -89,10 +89,10 @@ export class RecordSender {
    * @throws {SendError} if a record is not acknowledged. Other records of the call may have been written.
    */
   send(records: readonly RecordToSend[], options: ProduceOptions = {}): Promise<readonly SentRecord[]> {
-    const before = this.#tail;
-    const sent = runAfter(before, options.signal, () => this.#sendCancellable(records, options));
+    const previousSends = this.#sendQueue;
+    const sent = runAfter(previousSends, options.signal, () => this.#sendCancellable(records, options));
     // The next call also waits for `before`, in case this one is cancelled while it is queued.
-    this.#tail = Promise.allSettled([before, sent]);
+    this.#sendQueue = Promise.allSettled([previousSends, sent]);
     return sent;
   }
 
@@ -183,7 +183,7 @@ export class RecordSender {
       batch.indexes.push(index);
       batch.messages.push(toNewRecord(record));
     }
-    for (const sticky of this.#sticky.values()) {
+    for (const sticky of this.#stickyPartitions.values()) {
       sticky.endBatch();
     }
     return { batches, next: index };
@@ -201,8 +201,8 @@ export class RecordSender {
     if (record.key !== undefined) {
       return partitionForKey(record.key, count);
     }
-    const sticky = this.#sticky.get(record.topic) ?? new StickyPartition(Math.random);
-    this.#sticky.set(record.topic, sticky);
+    const sticky = this.#stickyPartitions.get(record.topic) ?? new StickyPartition(Math.random);
+    this.#stickyPartitions.set(record.topic, sticky);
     return sticky.next(size, count);
   }
 
@@ -239,10 +239,10 @@ export class RecordSender {
   }
 
   /** Returns fresh metadata, or the previous metadata if no broker responds. */
-  async #refreshMetadata(topics: readonly string[], before: ClusterInfo): Promise<ClusterInfo> {
+  async #refreshMetadata(topics: readonly string[], previous: ClusterInfo): Promise<ClusterInfo> {
     return await describeCluster(this.#wire, topics).then(
       ({ cluster }) => cluster,
-      () => before,
+      () => previous,
     );
   }
 

@@ -6,7 +6,7 @@ import { type KafkaError, localError } from '../errors.ts';
  * Even without a majority, a broker can acknowledge a partition that only it replicates. That takes less than
  * this.
  */
-const maxNoMajorityMs = 1_500;
+const quorumLossTimeoutMs = 1_500;
 const checkIntervalMs = 250;
 
 interface SendCancellationOptions {
@@ -19,19 +19,19 @@ interface SendCancellationOptions {
 
 export class SendCancellation {
   readonly #options: SendCancellationOptions;
-  readonly #pauses = new AbortController();
-  readonly #cancel = (): void => this.#end(cancelledError());
-  readonly #majorityTimer: NodeJS.Timeout;
-  #noMajorityMs = 0;
+  readonly #pauseController = new AbortController();
+  readonly #onAbort = (): void => this.#cancel(cancelledError());
+  readonly #quorumTimer: NodeJS.Timeout;
+  #quorumLostForMs = 0;
   /** The reason for the cancellation, if any. */
   reason: KafkaError | undefined;
 
   constructor(options: SendCancellationOptions) {
     const { signal, hasMajority } = options;
     this.#options = options;
-    this.#majorityTimer = setInterval(() => this.#checkMajority(hasMajority()), checkIntervalMs);
-    if (signal?.aborted === true) this.#cancel();
-    else signal?.addEventListener('abort', this.#cancel);
+    this.#quorumTimer = setInterval(() => this.#checkQuorum(hasMajority()), checkIntervalMs);
+    if (signal?.aborted === true) this.#onAbort();
+    else signal?.addEventListener('abort', this.#onAbort);
   }
 
   /** @throws {KafkaError} the reason, if the send was cancelled */
@@ -41,44 +41,44 @@ export class SendCancellation {
 
   /** Waits before the next attempt. Resolves early on cancellation. */
   async pause(delayMs: number): Promise<void> {
-    await sleep(delayMs, undefined, { signal: this.#pauses.signal }).catch(() => undefined);
+    await sleep(delayMs, undefined, { signal: this.#pauseController.signal }).catch(() => undefined);
   }
 
   /** Releases the timer and the abort listener after the send has ended. */
   close(): void {
-    clearInterval(this.#majorityTimer);
-    this.#options.signal?.removeEventListener('abort', this.#cancel);
+    clearInterval(this.#quorumTimer);
+    this.#options.signal?.removeEventListener('abort', this.#onAbort);
   }
 
-  #checkMajority(hasMajority: boolean): void {
-    this.#noMajorityMs = hasMajority ? 0 : this.#noMajorityMs + checkIntervalMs;
-    if (this.#noMajorityMs >= maxNoMajorityMs) this.#end(noMajorityError());
+  #checkQuorum(hasMajority: boolean): void {
+    this.#quorumLostForMs = hasMajority ? 0 : this.#quorumLostForMs + checkIntervalMs;
+    if (this.#quorumLostForMs >= quorumLossTimeoutMs) this.#cancel(noMajorityError());
   }
 
-  #end(reason: KafkaError): void {
+  #cancel(reason: KafkaError): void {
     if (this.reason !== undefined) return;
     this.reason = reason;
     this.close();
-    this.#pauses.abort();
+    this.#pauseController.abort();
     this.#options.onCancel(reason);
   }
 }
 
 /** Calls `start` after `before` resolves. Rejects immediately if the signal is aborted in the meantime. */
 export async function runAfter<Result>(
-  before: Promise<unknown>,
+  previous: Promise<unknown>,
   signal: AbortSignal | undefined,
   start: () => Promise<Result>,
 ): Promise<Result> {
-  if (signal === undefined) return await before.then(start);
-  const listening = new AbortController();
-  const cancel = new Promise<never>((_, reject) => {
+  if (signal === undefined) return await previous.then(start);
+  const listenerController = new AbortController();
+  const cancellation = new Promise<never>((_, reject) => {
     const onAbort = (): void => reject(cancelledError());
     if (signal.aborted) onAbort();
-    else signal.addEventListener('abort', onAbort, { signal: listening.signal });
+    else signal.addEventListener('abort', onAbort, { signal: listenerController.signal });
   });
-  await Promise.race([before, cancel]);
-  listening.abort();
+  await Promise.race([previous, cancellation]);
+  listenerController.abort();
   return await start();
 }
 

@@ -65,7 +65,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   const choice = chooseSchema(request, context);
   const { file, frame, problem, subject = `${request.topic}-${request.side}` } = choice;
   const requested = { ...request, message: request.message ?? choice.message };
-  let local: TopicEncoder | undefined;
+  let localEncoder: TopicEncoder | undefined;
   try {
     if (problem !== undefined) throw new SchemaError(problem);
     if (frame === 'glue') {
@@ -74,18 +74,20 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       );
     }
     const source = file === undefined ? undefined : await readSchemaFile(file, choice);
-    local = source && { ...(await createEncoder(source, requested, context)), file };
-    if (local !== undefined && (await isUnframed(choice, subject, registry))) return { encoder: local };
+    localEncoder = source && { ...(await createEncoder(source, requested, context)), file };
+    if (localEncoder !== undefined && (await isUnframed(choice, subject, registry)))
+      return { encoder: localEncoder };
     if (registry === undefined) {
       const message = l10n.t(
         'The cluster has no schema registry. Add one, or use a schema file without a registry.',
       );
-      return { failure: { cause: 'noRegistry', message }, local };
+      return { failure: { cause: 'noRegistry', message }, local: localEncoder };
     }
     const registered = await (source === undefined
       ? registry.version(subject, choice.version ?? 'latest')
       : lookUpSource(registry, subject, source));
-    if (registered === undefined) return { failure: await notFoundFailure(choice, subject, context), local };
+    if (registered === undefined)
+      return { failure: await notFoundFailure(choice, subject, context), local: localEncoder };
     // Protobuf message indexes refer to the registered schema, whose order may differ from the file's.
     const id = frame === 'none' ? undefined : registered.id;
     const encoder = await createEncoder(await registry.loadSource(registered), requested, context, id);
@@ -93,7 +95,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   } catch (error) {
     if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
     const cause = error instanceof SchemaError ? 'schema' : 'registry';
-    return { failure: { cause, message: error.message }, local };
+    return { failure: { cause, message: error.message }, local: localEncoder };
   }
 }
 
@@ -103,9 +105,9 @@ function chooseSchema(
   { choices, folder, root }: EncoderContext,
 ): SchemaChoice & { readonly problem?: string | undefined } {
   const teamChoice = findTopicChoice(choices, topic, side);
-  const named = originToChoice(origin, folder);
+  const requestedChoice = originToChoice(origin, folder);
   if (origin.type === 'subject') {
-    if (named !== undefined) return named;
+    if (requestedChoice !== undefined) return requestedChoice;
     // An invalid entry in the team's file may have been meant for this topic.
     if (teamChoice === undefined) return { problem: choices.problems[0] };
     if (teamChoice.file !== undefined || teamChoice.subject !== undefined) return teamChoice;
@@ -113,7 +115,7 @@ function chooseSchema(
     return teamChoice.message === undefined ? {} : { message: teamChoice.message };
   }
   return {
-    ...named,
+    ...requestedChoice,
     frame: origin.type === 'file' ? 'none' : 'confluent',
     protoPaths: choices.protoPaths,
     ...(root !== undefined && { root }),

@@ -30,14 +30,15 @@ export function extractFrameBody(
     ? inflateSync(frame.body, { maxOutputLength: maxInflatedBytes })
     : (frame?.body ?? keyOrValue);
   if (!isProtobuf(schema)) return { schema, bytes };
-  const named = frame && (readGlueMessage(schema, frame, bytes) ?? readApicurioMessage(schema, bytes));
-  const indexed = frame && named === undefined && hasIndexes(frame) ? readMessageIndexes(frame) : undefined;
-  const body = named?.body ?? indexed?.body ?? bytes;
-  const name = message ?? named?.name;
+  const namedBody = frame && (readGlueMessage(schema, frame, bytes) ?? readApicurioMessage(schema, bytes));
+  const indexedBody =
+    frame && namedBody === undefined && hasIndexes(frame) ? readMessageIndexes(frame) : undefined;
+  const body = namedBody?.body ?? indexedBody?.body ?? bytes;
+  const name = message ?? namedBody?.name;
   if (name !== undefined)
     return { schema: cachedMessageSchema(schema, name, () => schema.forMessage(name)), bytes: body };
-  if (indexed === undefined) return { schema, bytes };
-  const { indexes } = indexed;
+  if (indexedBody === undefined) return { schema, bytes };
+  const { indexes } = indexedBody;
   const find = (): Schema => schema.forIndexes(indexes, body);
   // Clients index nested messages in two different ways, so the type is resolved for each payload and not
   // cached.
@@ -76,7 +77,7 @@ function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): N
   const [length = 0, tag, nameLength] = bytes;
   if (tag !== 0x0a || nameLength !== length - 2) return undefined;
   const shortName = decodeUtf8(bytes.subarray(3, 1 + length));
-  const name = messages.find((full) => `.${full}`.endsWith(`.${shortName}`));
+  const name = messages.find((fullName) => `.${fullName}`.endsWith(`.${shortName}`));
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }
 

@@ -47,7 +47,7 @@ interface DecodeAttempt {
   readonly frame?: SchemaFrame | undefined;
 }
 
-const largeBytes = 1024 * 1024;
+const maxListPayloadBytes = 1024 * 1024;
 /** Decoding yields to the event loop after this long. */
 const sliceMs = 12;
 
@@ -83,7 +83,7 @@ export class RecordDecoder {
     records: readonly Record[],
     shouldContinue: () => boolean = () => true,
   ): Promise<readonly Record[]> {
-    const all = [...records];
+    const results = [...records];
     let sliceEndMs = performance.now() + sliceMs;
     for (const [index, record] of records.entries()) {
       if (
@@ -95,12 +95,12 @@ export class RecordDecoder {
       if (!shouldContinue()) break;
       const key = await this.#decodeForList(record, 'key');
       const value = await this.#decodeForList(record, 'value');
-      all[index] = { ...record, decoded: (key ?? value) && { key, value } };
+      results[index] = { ...record, decoded: (key ?? value) && { key, value } };
       if (performance.now() < sliceEndMs) continue;
       await turn();
       sliceEndMs = performance.now() + sliceMs;
     }
-    return all;
+    return results;
   }
 
   /** Decodes a key or value of any size. Returns undefined if no schema applies. */
@@ -140,7 +140,7 @@ export class RecordDecoder {
   async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
     const { skipsLarge, l10n } = this.#options;
     const size = record[side]?.length ?? 0;
-    if (!skipsLarge || size <= largeBytes || !this.#hasSchema(record, side)) {
+    if (!skipsLarge || size <= maxListPayloadBytes || !this.#hasSchema(record, side)) {
       const decoded = (await this.#decodeSide(record, side))?.decoded;
       // A few bytes can decode to a list of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
@@ -157,32 +157,37 @@ export class RecordDecoder {
     if (bytes === null) return undefined;
     const choice = this.#options.choices[side];
     const frame = this.#readFrame(record, side);
-    const chosen = choice && (await this.#decodeWithChoice(choice, bytes, frame));
-    if (frame === undefined) return chosen;
-    if (choice !== undefined && chosen?.decoded.json !== undefined)
+    const choiceResult = choice && (await this.#decodeWithChoice(choice, bytes, frame));
+    if (frame === undefined) return choiceResult;
+    if (choice !== undefined && choiceResult?.decoded.json !== undefined)
       return isTeamChoice(choice)
-        ? await this.#preferWriterSchema(chosen, `${record.topic}-${side}`)
-        : chosen;
+        ? await this.#preferWriterSchema(choiceResult, `${record.topic}-${side}`)
+        : choiceResult;
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
-    const named = attempt(lookup, bytes, frame, chosen === undefined ? choice?.message : undefined);
-    if (named.decoded.json !== undefined) return named;
+    const frameResult = tryDecode(
+      lookup,
+      bytes,
+      frame,
+      choiceResult === undefined ? choice?.message : undefined,
+    );
+    if (frameResult.decoded.json !== undefined) return frameResult;
     // Many keys are 8-byte longs, which start with a zero byte like a frame.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
-    return chosen ?? (isLong ? undefined : (decodePlainJson(frame) ?? named));
+    return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
   }
 
   /**
    * Avro data has no field names, so another version of the type may decode it with values in the wrong
    * fields.
    */
-  async #preferWriterSchema(chosen: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
-    const { frame, decoded } = chosen;
-    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return chosen;
-    const named = attempt(await this.#schemas.getByName(frame.schema, subject), frame.body, frame);
-    const { json, schema } = named.decoded;
+  async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
+    const { frame, decoded } = choiceResult;
+    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return choiceResult;
+    const frameResult = tryDecode(await this.#schemas.getByName(frame.schema, subject), frame.body, frame);
+    const { json, schema } = frameResult.decoded;
     return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
-      ? named
-      : chosen;
+      ? frameResult
+      : choiceResult;
   }
 
   async #decodeWithChoice(
@@ -198,10 +203,10 @@ export class RecordDecoder {
       const { l10n } = this.#options;
       return { decoded: { reason: l10n.t('The bytes do not start with the frame "{0}".', choice.frame) } };
     }
-    const framed = attempt(lookup, bytes, frame, message);
+    const framed = tryDecode(lookup, bytes, frame, message);
     if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
     // Unframed Avro looks like a frame if its first field is null or 0.
-    const unframed = attempt(lookup, bytes, undefined, message);
+    const unframed = tryDecode(lookup, bytes, undefined, message);
     return unframed.decoded.json === undefined ? framed : unframed;
   }
 
@@ -216,15 +221,15 @@ export class RecordDecoder {
     if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
       return undefined;
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
-    const named = attempt(lookup, frame.body, frame).decoded;
-    const { subject, version, name } = named.schema ?? {};
+    const frameResult = tryDecode(lookup, frame.body, frame).decoded;
+    const { subject, version, name } = frameResult.schema ?? {};
     // A chosen schema may decode the bytes differently from the schema in the frame.
-    const isSame = named.json === decoded.json && name === decoded.schema?.name;
+    const isSame = frameResult.json === decoded.json && name === decoded.schema?.name;
     return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
   }
 }
 
-function attempt(
+function tryDecode(
   lookup: SchemaLookup,
   bytes: Uint8Array,
   frame: SchemaFrame | undefined,

@@ -48,30 +48,30 @@ class Linker {
   readonly missing: string[] = [];
   readonly #registry: Registry;
   readonly #source: SchemaSource;
-  readonly #call: 'lookUp' | 'register';
+  readonly #operation: 'lookUp' | 'register';
   /** Keyed by reference name. The value is undefined for an unregistered reference. */
   readonly #resolved = new Map<string, SubjectReference | undefined>();
   readonly #started = new Set<string>();
 
-  constructor(registry: Registry, source: SchemaSource, call: 'lookUp' | 'register') {
+  constructor(registry: Registry, source: SchemaSource, operation: 'lookUp' | 'register') {
     this.#registry = registry;
     this.#source = source;
-    this.#call = call;
+    this.#operation = operation;
   }
 
   async link(subject: string, text: string): Promise<NewSchema & { readonly isComplete: boolean }> {
     const { referencedNames } = await import('../../schema/kinds.ts');
     const { kind, references: all } = this.#source;
-    const needed = referencedNames(kind, text).flatMap(
+    const usedReferences = referencedNames(kind, text).flatMap(
       (name) => all.find((reference) => reference.name === name) ?? [],
     );
-    const latest = needed.length > 0 ? await this.#registry.version(subject, 'latest') : undefined;
-    for (const reference of needed) {
+    const latest = usedReferences.length > 0 ? await this.#registry.version(subject, 'latest') : undefined;
+    for (const reference of usedReferences) {
       const previous = latest?.references.find(({ name }) => name === reference.name);
       await this.#resolve(reference, previous?.subject ?? reference.name);
     }
-    const references = needed.flatMap(({ name }) => this.#resolved.get(name) ?? []);
-    return { kind, text, references, isComplete: references.length === needed.length };
+    const references = usedReferences.flatMap(({ name }) => this.#resolved.get(name) ?? []);
+    return { kind, text, references, isComplete: references.length === usedReferences.length };
   }
 
   async #resolve({ name, text }: SchemaReference, subject: string): Promise<void> {
@@ -83,7 +83,7 @@ class Linker {
     }
     this.#started.add(name);
     const schema = await this.link(subject, text);
-    const registered = schema.isComplete ? await this.#registry[this.#call](subject, schema) : undefined;
+    const registered = schema.isComplete ? await this.#registry[this.#operation](subject, schema) : undefined;
     if (registered === undefined) this.missing.push(subject);
     this.#resolved.set(name, registered && { name, subject, version: registered.version });
   }

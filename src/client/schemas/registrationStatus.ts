@@ -40,10 +40,10 @@ export async function getRegistrationStatus(
     return { subject, state: 'registered', version: existing.version, latest: version };
   const messages = await registry.checkCompatibility(subject, schema);
   if (messages.length === 0) return { subject, state: 'compatible', version };
-  const local = (await checksBackward(registry, subject))
+  const localFindings = (await checksBackward(registry, subject))
     ? await compare(source, await registry.loadSource(latest))
     : [];
-  return { subject, state: 'incompatible', version, reasons: locateReasons(messages, local) };
+  return { subject, state: 'incompatible', version, reasons: locateReasons(messages, localFindings) };
 }
 
 /** Errors are ignored, because a user may be allowed to read schemas but not compatibility levels. */
@@ -68,12 +68,14 @@ async function compare(reader: SchemaSource, writer: SchemaSource): Promise<read
 /** The registry decides compatibility but reports no positions. Eddy's own comparison provides those. */
 function locateReasons(
   messages: readonly string[],
-  local: readonly Incompatibility[],
+  localFindings: readonly Incompatibility[],
 ): readonly IncompatibilityReason[] {
-  const shown = local.filter(
+  const locatedReasons = localFindings.filter(
     ({ type, message }) =>
       type !== 'KEYWORD_NOT_COMPARED' || messages.some((remote) => remote.endsWith(message)),
   );
-  const others = messages.filter((remote) => !shown.some(({ message }) => remote.endsWith(message)));
-  return [...shown, ...others.map((message) => ({ message }))];
+  const otherMessages = messages.filter(
+    (remote) => !locatedReasons.some(({ message }) => remote.endsWith(message)),
+  );
+  return [...locatedReasons, ...otherMessages.map((message) => ({ message }))];
 }

@@ -37,11 +37,12 @@ export class SubjectSearch {
     const name = await readTypeName(source);
     if (name === undefined) return [];
     this.#subjects ??= this.#registry.subjects();
-    const all = await this.#subjects;
+    const allSubjects = await this.#subjects;
     const words = [name.split(/[:.]/).at(-1), basename(path).split('.')[0]].map(normalizeName);
-    const candidates = all.filter(
+    const candidates = allSubjects.filter(
       (subject) =>
-        all.length <= maxSubjectsToRead || words.some((word) => normalizeName(subject).includes(word)),
+        allSubjects.length <= maxSubjectsToRead ||
+        words.some((word) => normalizeName(subject).includes(word)),
     );
     const matches: string[] = [];
     for (const subject of candidates.sort((a, b) => a.length - b.length).slice(0, maxSubjectsToRead)) {

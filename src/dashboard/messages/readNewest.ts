@@ -3,7 +3,7 @@
  * time, until it has enough.
  */
 import type { OpenTransactions } from '../../client/clusterService.ts';
-import { NewestPlan, type PlannedRange, type RecordMark } from '../../client/consume/newestPlan.ts';
+import { NewestPlan, type PlannedRange, type RecordStamp } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import {
   type ReadPosition,
@@ -68,9 +68,9 @@ async function readRanges(
   { topic, store, positions, transactions, read }: ReadNewestOptions,
   ranges: readonly PlannedRange[],
   isFirst: boolean,
-): Promise<readonly RecordMark[] | Exclude<ReadStepResult, 'read'>> {
+): Promise<readonly RecordStamp[] | Exclude<ReadStepResult, 'read'>> {
   const { records: maxRecords, bytes: maxBytes } = store.bounds;
-  const marks: RecordMark[] = [];
+  const marks: RecordStamp[] = [];
   const olderRecords: StoredRecord[] = [];
   let bytes = 0;
   const onRecords: RecordsHandler = async (records) => {

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { Wire } from '../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../src/client/connection/wire.ts';
 import { Coordinator } from '../../../src/client/groups/coordinator.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import { isKafkaAtLeast } from '../cluster.ts';
@@ -19,7 +19,7 @@ describe('the start offsets of a share group', () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const groupId = unique('share');
-    const wire = new Wire(profile(), { clientId: 'worker' });
+    const wire = new ConnectionPool(profile(), { clientId: 'worker' });
     clean.defer(() => wire.close());
     const coordinator = new Coordinator(wire, groupId);
     const memberId = randomUUID();

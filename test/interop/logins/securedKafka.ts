@@ -12,7 +12,7 @@ import {
   ResourceTypes,
 } from '@platformatic/kafka';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { Wire } from '../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../src/client/connection/wire.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
 import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alterUserScramCredentials.ts';
 import type { CleanUp } from '../../conformance/support.ts';
@@ -107,7 +107,7 @@ export async function createScramUser(
   const salt = randomBytes(16);
   const iterations = 4_096;
   const saltedPassword = pbkdf2Sync(password, salt, iterations, length, digest);
-  const wire = new Wire(createProfile(), { clientId: 'logins' });
+  const wire = new ConnectionPool(createProfile(), { clientId: 'logins' });
   const upsertions = [{ name, mechanism: mechanismType, iterations, salt, saltedPassword }];
   const { results } = await wire.request(alterUserScramCredentialsApi, 'any', { deletions: [], upsertions });
   wire.check(results[0]?.errorCode ?? -1, results[0]?.errorMessage);

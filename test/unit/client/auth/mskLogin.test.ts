@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/mskLogin.ts';
-import { Wire } from '../../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../../src/client/connection/wire.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
 import { formatFinding } from '../../../../src/connection/formatFinding.ts';
@@ -118,8 +118,9 @@ describe('MSK IAM authentication', () => {
     bootstrapServers: [broker.address],
     security: { sasl: { mechanism: 'AWS_MSK_IAM', ...login } },
   });
-  const connect = (login: Login): Wire => new Wire(profileWith(login), { clientId: 'test' });
-  const requestMetadata = async (wire: Wire): Promise<unknown> =>
+  const connect = (login: Login): ConnectionPool =>
+    new ConnectionPool(profileWith(login), { clientId: 'test' });
+  const requestMetadata = async (wire: ConnectionPool): Promise<unknown> =>
     await wire.request(metadataApi, 'any', { topics: null, allowAutoTopicCreation: false });
   const loginError = async (login: Login): Promise<string> => {
     const wire = connect(login);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MajorityWatch } from '../../../../src/client/connection/majorityWatch.ts';
 import { describeCluster } from '../../../../src/client/connection/metadata.ts';
-import { Wire } from '../../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../../src/client/connection/wire.ts';
 import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
@@ -13,7 +13,7 @@ const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, 
 
 describe('MajorityWatch', () => {
   let broker: FakeBroker;
-  let wires: readonly Wire[];
+  let wires: readonly ConnectionPool[];
 
   afterEach(async () => {
     for (const wire of wires) await wire.close();
@@ -37,7 +37,10 @@ describe('MajorityWatch', () => {
       handleApi(describeQuorumApi, 0, () => (reports.leader === true ? leader : undefined)),
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
-    const [wire, quorumWire] = [new Wire(profile, { clientId: 'x' }), new Wire(profile, { clientId: 'x' })];
+    const [wire, quorumWire] = [
+      new ConnectionPool(profile, { clientId: 'x' }),
+      new ConnectionPool(profile, { clientId: 'x' }),
+    ];
     wires = [wire, quorumWire];
     await describeCluster(wire, []);
     isSilent = reports.anything === false;

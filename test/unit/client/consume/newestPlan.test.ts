@@ -78,16 +78,16 @@ describe('NewestPlan', () => {
   });
 
   it('reads past the last stable offset and stops after an empty result', () => {
-    const plan = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 95 }]);
+    const plan = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 95 }]);
     assert.deepEqual(plan.next(), [{ partition: 0, offset: 90, until: 100 }]);
-    const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 50 }]);
+    const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 50 }]);
     assert.deepEqual(long.next(), [{ partition: 0, offset: 90, until: 100 }]);
     long.addResults([]);
     assert.deepEqual(long.next(), []);
   });
 
   it('uses shorter ranges after shrink()', () => {
-    const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, stable: 100_000 }]);
+    const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, lastStableOffset: 100_000 }]);
     plan.next();
     plan.addResults([]);
     const [long] = plan.next();
