@@ -23,8 +23,8 @@ import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/saved
 import { UsageError } from '../server/usageError.ts';
 
 /**
- * Notes of these kinds mean that the connection would differ from the one in the file. Other notes are only
- * warnings.
+ * An import note of one of these kinds is an error, because the connection would differ from the one in the
+ * file. Other notes are only warnings.
  */
 const fatalNoteKinds: ReadonlySet<ImportNote['kind']> = new Set([
   'store',

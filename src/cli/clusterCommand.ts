@@ -19,7 +19,7 @@ import { printError } from './output.ts';
 
 const defaultServers = ['127.0.0.1:9092'];
 
-/** The options that every such command accepts in addition to its own. */
+/** The connection options, which these commands accept in addition to their own. */
 const clusterOptions = {
   'bootstrap-servers': { type: 'string' },
   config: { type: 'string' },

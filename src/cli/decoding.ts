@@ -18,7 +18,10 @@ interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
 }
 
-/** The maximum number of distinct failure reasons to print. Each is printed once, at its first message. */
+/**
+ * The maximum number of distinct failure reasons to print. Each reason is printed only for the first message
+ * that has it.
+ */
 const maxReasons = 5;
 
 /**

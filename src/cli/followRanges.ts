@@ -6,7 +6,8 @@ import type { BoundedRange, RecordsCallback } from './readRanges.ts';
 
 /**
  * @param ranges the ranges that were already read. Reading continues at their ends.
- * @param onInterrupted called on each error, because later messages may come from a restarted cluster
+ * @param onInterrupted called on each error, so that the caller can drop cached state in case the cluster has
+ * restarted
  * @throws {KafkaError} if reading cannot continue
  */
 export async function followRanges(

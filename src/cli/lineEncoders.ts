@@ -110,8 +110,8 @@ function encodeSide(
 }
 
 /**
- * A JSON string is either the value itself or contains the JSON, which is how `read` prints a topic without a
- * schema. Both are tried.
+ * Encodes the key or value of a JSON line. A JSON string can be the value itself, or it can contain JSON
+ * text, because `read` prints JSON that way for a topic without a schema. Both interpretations are tried.
  */
 function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
   if (!json.startsWith('"')) return encodeJson(json, encoder);

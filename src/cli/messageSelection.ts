@@ -55,7 +55,7 @@ export class MessageSelection {
     const { from, to, tests } = this.#query;
     if (from.kind === 'time' && !this.#isFollowing && record.timestamp < from.time) return false;
     if (to.kind === 'time' && record.timestamp >= to.time) {
-      // With LogAppendTime, all following messages are later too.
+      // With LogAppendTime, timestamps never decrease, so all following messages are past the end too.
       this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime';
       return false;
     }

@@ -47,7 +47,7 @@ function formatTabSeparated({ timestamp, partition, offset, key, value }: Stored
   return fields.join('\t');
 }
 
-/** Columns only grow, so most lines stay aligned. */
+/** Returns a formatter whose column widths only grow, so that most lines stay aligned. */
 function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
   let positionWidth = 0;
   let keyWidth = 0;

@@ -58,7 +58,10 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-/** Other inputs, such as pipes, can be read only once. */
+/**
+ * Returns true for a regular file, which can be read twice. Other inputs, such as pipes, can be read only
+ * once.
+ */
 async function isRegularFile(file: string): Promise<boolean> {
   const stats = await stat(file).catch(() => undefined);
   if (stats === undefined || stats.isDirectory()) throw new UsageError(`file not found: ${file}`);

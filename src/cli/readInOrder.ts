@@ -8,7 +8,10 @@ const responseBytes = 16 * 1024 * 1024;
 const maxPartitionBytes = 256 * 1024;
 const minPartitionBytes = 16 * 1024;
 
-/** Returns and throws like `readRanges`. */
+/**
+ * Returns false if some messages were deleted before they could be read. Throws the same errors as
+ * `readRanges`.
+ */
 export async function readInOrder(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly BoundedRange[],

@@ -43,7 +43,8 @@ export class StreamPublisher {
 
   /** @param signal cancels the wait for the batch in flight and stops further sends */
   constructor(service: Pick<ClusterService, 'produce'>, target: PublishTarget, signal?: AbortSignal) {
-    // `add` limits the size of a batch. Smaller batches would cost round trips.
+    // The publisher's own batch limits are off, because `add` already limits the size and smaller batches
+    // would need more round trips.
     this.#publisher = new Publisher(service, {
       signal,
       maxBatchRecords: Number.POSITIVE_INFINITY,

@@ -53,8 +53,8 @@ interface ClusterClientOptions {
   /** The client ID that brokers log. Defaults to `eddy`. */
   readonly clientId?: string;
   /**
-   * Reports whether the cluster has a controller majority, if the caller knows. Without one, a send fails
-   * early with `NO_MAJORITY`.
+   * Reports whether a majority of the controller quorum is available, if the caller knows. Without a quorum
+   * majority, a send fails early with `NO_MAJORITY`.
    */
   readonly hasMajority?: () => boolean;
 }

@@ -138,7 +138,7 @@ export interface ClusterInfo {
   readonly isControllerAccessDenied?: boolean;
   /**
    * True if brokers respond but none has reported a controller for several seconds, which means that the
-   * majority is lost.
+   * quorum majority is lost.
    */
   readonly isQuorumSilent?: boolean;
   /** False before Kafka 3.3 and on ZooKeeper clusters, where the quorum cannot be described. */

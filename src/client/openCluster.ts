@@ -1,7 +1,4 @@
-/**
- * Holds the connections to a cluster and a short-lived metadata cache. All client calls build on it, and it
- * has no knowledge of them.
- */
+/** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
 import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
@@ -27,7 +24,8 @@ export class OpenCluster {
 
   /**
    * Connections are opened on first use.
-   * @param hasMajority overrides the detection through the protocol, if the caller knows the state
+   * @param hasMajority reports whether the controller quorum has a majority. By default, `MajorityWatch`
+   * detects that.
    */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
     this.wire = new ConnectionPool(profile, { clientId });
@@ -102,8 +100,8 @@ export class OpenCluster {
   }
 
   /**
-   * Polls the metadata until `done` returns true or the timeout expires, because a change reaches the brokers
-   * one by one. Errors are ignored, since the change has already succeeded.
+   * Polls the metadata until `isDone` returns true or the timeout expires, because a change reaches the
+   * brokers one by one. Errors are ignored, since the change has already succeeded.
    */
   async waitForMetadata(isDone: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(isDone, () => false);
@@ -116,7 +114,8 @@ export class OpenCluster {
 }
 
 /**
- * On KRaft clusters, Metadata names a random broker as the controller, so "unknown" is the better fallback.
+ * Without permission to describe the quorum, the controller is reported as unknown. The Metadata response is
+ * no substitute, because on KRaft clusters it names a random broker.
  */
 function toControllerFields(
   leader: number | 'denied',

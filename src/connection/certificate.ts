@@ -1,6 +1,6 @@
 /**
- * Creates self-signed X.509 certificates for tests (RFC 5280). Each is its own trust anchor and cannot sign
- * others, so trusting it trusts nothing else.
+ * Creates self-signed X.509 certificates for tests (RFC 5280). A certificate cannot sign others, so a client
+ * that trusts it does not trust any other certificate as a result.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 

@@ -44,7 +44,7 @@ const recordOverheadBytes = 70;
 const chunkBytes = 512 * 1024;
 /** The copy fails if the source keeps reporting errors and no record arrives for this long. */
 const stallTimeoutMs = 30_000;
-/** These configs refer to broker IDs of the source cluster. */
+/** Matches the configs that are not copied, because they refer to broker IDs of the source cluster. */
 const excludedConfigPattern = /\.replication\.throttled\.replicas$/;
 
 /**
@@ -187,7 +187,7 @@ function isRecoverable(error: KafkaError): boolean {
   return error.retriable || error.name === 'OFFSET_OUT_OF_RANGE';
 }
 
-/** Splits the records in order. Each chunk has at most `limit` bytes, or a single record. */
+/** Splits the records in order. Each chunk has at most `maxBytes` bytes, or a single record. */
 export function* splitIntoChunks(
   records: readonly StoredRecord[],
   maxBytes: number,

@@ -219,8 +219,8 @@ async function alter(
 }
 
 /**
- * Polls until the controller's change has reached the broker. Kafka may normalize a value, in which case the
- * wait ends at the timeout.
+ * Polls until the change has reached the broker. If Kafka normalizes a value, it never equals the requested
+ * one, and the wait ends at the timeout.
  */
 async function waitForPropagation(
   wire: ConnectionPool,

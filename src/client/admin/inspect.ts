@@ -25,7 +25,10 @@ import type { OpenCluster } from '../openCluster.ts';
 
 /** The special timestamps of ListOffsets. */
 const specialTimestamps = { latest: -1, earliest: -2, 'max-timestamp': -3 } as const;
-/** Older brokers treat the special value as an ordinary, very early timestamp. */
+/**
+ * The first ListOffsets version that supports `max-timestamp`. Older brokers treat -3 as an ordinary, very
+ * early timestamp.
+ */
 const minMaxTimestampVersion = 7;
 const describeClusterPermission = { operation: 'Describe' } as const;
 const metadataTopic = '__cluster_metadata';

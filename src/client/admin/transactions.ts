@@ -22,8 +22,8 @@ const minDurationFilterVersion = 1;
 /** The FindCoordinator key type for transactions. */
 const transactionKeyType = 1;
 /**
- * The timeout of the fencing producer, which never writes. Kafka's coordinator also uses it for writes to its
- * own log.
+ * The transaction timeout of the producer that fences the old one. That producer never writes, but Kafka's
+ * coordinator also applies this timeout to writes to its own log.
  */
 const transactionTimeoutMs = 30_000;
 

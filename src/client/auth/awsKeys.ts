@@ -11,7 +11,10 @@ import { getProcessCredentials } from './credentialProcess.ts';
 
 export interface ResolvedAwsKeys {
   readonly keys: AwsKeys;
-  /** The source of the credentials, worded to follow "the AWS credentials" in a message. */
+  /**
+   * Where the credentials came from, such as "in the environment". Error messages append it to "the AWS
+   * credentials".
+   */
   readonly from: string;
 }
 
@@ -41,7 +44,7 @@ export async function resolveAwsKeys(
 async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<AwsKeys> {
   const accessKeyId = settings.get('aws_access_key_id');
   const secretAccessKey = settings.get('aws_secret_access_key');
-  // The keys of a role profile are only used to assume the role.
+  // In a profile with a role, the keys are only for assuming that role, so they cannot be used to log in.
   const isRole = settings.has('role_arn');
   if (!isRole && accessKeyId && secretAccessKey) {
     return { accessKeyId, secretAccessKey, sessionToken: settings.get('aws_session_token') };

@@ -39,7 +39,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
       accept: 'application/json',
     },
     body,
-    // The target of a redirect has not been validated.
+    // Redirects are not followed, because their target has not been validated.
     redirect: 'manual',
     signal: AbortSignal.timeout(10_000),
   }).catch((error: unknown) => {
@@ -61,7 +61,10 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   return result.access_token;
 }
 
-/** The error is not `NETWORK`, because trying another broker would need the same token. */
+/**
+ * Creates a retriable `AUTHENTICATION` error. A `NETWORK` error would make the client try other brokers,
+ * which need the same token.
+ */
 function unavailableError(message: string, cause?: unknown): KafkaError {
   return new KafkaError({ code: -1, name: 'AUTHENTICATION', retriable: true, message }, cause);
 }

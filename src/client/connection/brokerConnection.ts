@@ -1,6 +1,6 @@
 /**
  * A connection to one broker: socket, TLS, version negotiation, SASL login and request correlation. When it
- * closes, pending requests fail with the reason. It never reconnects: `wire.ts` opens a new one.
+ * closes, pending requests fail with the reason. It never reconnects: `ConnectionPool` opens a new one.
  */
 import { connect as connectPlain, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -31,14 +31,20 @@ interface ConnectionOptions {
 
 /** The timeout for the TCP and TLS handshakes. */
 const connectTimeoutMs = 3_000;
-/** The response timeout for ApiVersions and SASL. Unlike later requests, these never wait on the broker. */
+/**
+ * The response timeout for ApiVersions and SASL requests. Brokers respond to them immediately, whereas they
+ * may hold later requests.
+ */
 const handshakeTimeoutMs = 10_000;
 /** A response can exceed the requested size by one oversized batch, so the limit is generous. */
 const maxResponseBytes = 1024 ** 3;
 /** The client logs in again after this fraction of the session lifetime. */
 const sessionRenewalFraction = 0.8;
 
-/** The client software is only sent from ApiVersions v3 on, and this connection uses v0. */
+/**
+ * Empty values for the client software fields. They are only sent from ApiVersions v3 on, and this connection
+ * uses v0.
+ */
 const unnamedSoftware = { clientSoftwareName: '', clientSoftwareVersion: '' };
 
 /** The pseudo correlation ID for the connect attempt. Real requests start at 1. */

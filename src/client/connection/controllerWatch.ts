@@ -17,7 +17,10 @@ const waitMs = 300;
 const firstWaitMs = 2_000;
 /** How long to wait after an authorization failure before trying again. Permissions rarely change. */
 const deniedRetryMs = 30_000;
-/** An election takes less than this, so a longer time without a response means that there is no leader. */
+/**
+ * The maximum duration of an election. If no leader is reported for longer, the quorum is assumed to have
+ * none.
+ */
 const maxElectionMs = 5_000;
 const metadataTopic = '__cluster_metadata';
 
@@ -35,7 +38,7 @@ export class ControllerWatch {
   readonly #unreachable = new Set<string>();
   #firstQueryAtMs: number | undefined;
   #deniedAtMs = Number.NEGATIVE_INFINITY;
-  /** The start of the current run of queries that found no leader. */
+  /** The time of the first query since a leader was last reported. */
   #noLeaderSinceMs: number | undefined;
 
   /** @param servers the `host:port` addresses to query, as long as at least one is reachable */
@@ -53,7 +56,7 @@ export class ControllerWatch {
     if (!this.#isDenied) {
       const initialServers = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(initialServers);
-      // This round may have shown that all bootstrap servers are down.
+      // If the first queries found all bootstrap servers down, the list now includes the other brokers.
       const currentServers = this.#serversToQuery(brokers);
       if (currentServers.length > initialServers.length) await this.#awaitFirstResponse(currentServers);
     }
@@ -64,8 +67,8 @@ export class ControllerWatch {
   }
 
   /**
-   * True if no leader was reported for longer than an election takes. The quorum has probably lost its
-   * majority.
+   * True if no leader was reported for longer than an election takes. A majority of the quorum's voters is
+   * then probably down.
    */
   get isSilent(): boolean {
     return this.#noLeaderSinceMs !== undefined && Date.now() - this.#noLeaderSinceMs > maxElectionMs;
@@ -128,7 +131,8 @@ export class ControllerWatch {
       if (name === 'NETWORK') this.#unreachable.add(server);
       else this.#unreachable.delete(server);
       if (name !== 'UNSUPPORTED') throw error;
-      // Later checks need no request, and they notice if a newer broker starts at this address.
+      // Later queries detect this from the cached API versions without a request, and notice if the broker is
+      // upgraded.
       this.#leaderByServer.set(server, 'unsupported');
     }
   }

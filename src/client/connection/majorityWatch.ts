@@ -1,8 +1,10 @@
 /**
- * Detects through the Kafka protocol whether an Eddy cluster has lost its majority. Such brokers still
- * respond to Metadata, but not to DescribeQuorum. The delay counts only if a later Metadata request succeeds,
- * so a busy cluster or slow network is not mistaken for a lost majority. Other clusters are assumed to have a
- * majority, because their election times are unknown.
+ * Detects through the Kafka protocol whether an Eddy cluster has lost the majority of its controller quorum.
+ * The brokers then still respond to Metadata, but not to DescribeQuorum.
+ *
+ * A DescribeQuorum request counts as delayed only if a Metadata request that was sent later has completed. So
+ * a busy cluster or a slow network is not mistaken for a lost quorum. Other clusters are assumed to have a
+ * quorum majority, because their election times are unknown.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -10,7 +12,10 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { isEddyCluster } from './metadata.ts';
 import type { ConnectionPool } from './wire.ts';
 
-/** Shorter delays are ignored, to leave time for electing a new controller. */
+/**
+ * The quorum majority counts as lost once DescribeQuorum is delayed this long. It leaves time for electing a
+ * new controller.
+ */
 const maxQuorumDelayMs = 200;
 const pollIntervalMs = 100;
 /** Polling stops if `hasMajority` is not called for this long. */
@@ -21,9 +26,12 @@ export class MajorityWatch {
   readonly #quorumWire: ConnectionPool;
   #isWatching = false;
   #lastCheckMs = 0;
-  /** The start of the pending DescribeQuorum requests. Undefined once a broker has reported a leader. */
+  /**
+   * The time when the pending DescribeQuorum requests were sent. Undefined once a broker has reported a
+   * leader.
+   */
   #queryStartMs: number | undefined;
-  /** A Metadata request that was sent this long after the pending DescribeQuorum has already completed. */
+  /** How long DescribeQuorum had been pending when the last successful Metadata request was sent. */
   #quorumDelayMs = 0;
 
   /**
@@ -51,7 +59,7 @@ export class MajorityWatch {
     this.#isWatching = false;
   }
 
-  /** Queries every broker, because a broker that is partitioned from the majority does not respond either. */
+  /** Queries every broker, because a single broker may be cut off from a healthy quorum and not respond. */
   async #queryQuorum(): Promise<void> {
     this.#queryStartMs = performance.now();
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
@@ -64,7 +72,7 @@ export class MajorityWatch {
     this.#quorumDelayMs = 0;
   }
 
-  /** @throws {KafkaError} if no broker responds, which is no evidence about the majority */
+  /** @throws {KafkaError} if no broker responds. The state of the quorum is then unknown. */
   async #measureQuorumDelay(): Promise<void> {
     const queryStartMs = this.#queryStartMs;
     if (queryStartMs === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Sends requests over one connection per broker, using the highest version that both sides support. A
- * response with error codes is returned for the caller to check. Requests are not retried.
+ * A pool with one connection per broker. It sends each request in the highest version that both sides
+ * support. A response with error codes is returned for the caller to check. Requests are not retried.
  */
 import { setMaxListeners } from 'node:events';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -24,7 +24,7 @@ const maxVersions: Readonly<Record<string, number>> = {
 };
 
 /**
- * The last broker list of each cluster. All wires of a cluster fall back to it when the bootstrap servers are
+ * The last broker list of each cluster. All pools of a cluster fall back to it when the bootstrap servers are
  * down.
  */
 const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
@@ -35,7 +35,7 @@ export class ConnectionPool {
   readonly #connections = new Map<string, BrokerConnection>();
   readonly #unreachable = new Set<string>();
   readonly #closing = new AbortController();
-  /** Aborted with the error `CLOSED` when the wire is closed. It cancels retries. */
+  /** Aborted with the error `CLOSED` when the pool is closed. It cancels retries. */
   readonly signal = this.#closing.signal;
   /** The broker to try first for requests to `'any'`. */
   preferred: BrokerAddress | undefined;
@@ -105,7 +105,7 @@ export class ConnectionPool {
     }
   }
 
-  /** The cluster's brokers, from the latest metadata that any of its wires received. */
+  /** The cluster's brokers, from the latest metadata that any pool of this cluster received. */
   get brokers(): readonly BrokerAddress[] {
     return knownBrokers.get(this.#profile) ?? [];
   }

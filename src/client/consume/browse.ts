@@ -12,7 +12,7 @@ import { listOffsets } from './offsets.ts';
 const isolation = 'read_committed';
 
 /**
- * Takes ownership of the wire and closes it at the end.
+ * Takes ownership of the connection pool and closes it at the end.
  * @throws {KafkaError} `UNKNOWN_TOPIC_OR_PARTITION` if a topic does not exist
  */
 export async function browse(

@@ -100,8 +100,8 @@ export class FetchLoop {
   #closed = false;
 
   /**
-   * Takes ownership of the wire and closes it at the end. The wire cannot be shared, because fetches wait on
-   * the broker.
+   * Takes ownership of the pool and closes it at the end. It cannot be shared, because a fetch blocks its
+   * connection.
    */
   constructor(wire: ConnectionPool, handlers: FetchHandlers, options: FetchOptions = {}) {
     this.#wire = wire;
@@ -347,7 +347,7 @@ export class FetchLoop {
     const [range] = await listOffsets(this.#wire, cluster, [position]);
     if (range === undefined) return false;
     const offset = Math.min(Math.max(position.offset, range.low), range.high);
-    // A new leader may not have had this offset yet. Retrying it neither skips nor repeats records.
+    // The offset is in range again, probably because a new leader has caught up. It is retried unchanged.
     if (offset === position.offset) return false;
     this.#report(error);
     position.offset = offset;

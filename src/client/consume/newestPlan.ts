@@ -1,7 +1,7 @@
 /**
- * Plans which ranges to read to find the newest N records of a set of partitions. Offsets have gaps and
- * partitions can be idle for years. So the plan adapts to the records found, and reads further back only
- * where newer records can still exist.
+ * Plans which offset ranges to read to find the newest N records of a set of partitions. The ranges cannot be
+ * computed in advance, because offsets have gaps and partitions can be idle for years. So the plan works
+ * backward in rounds, and continues only in partitions that may still contain some of the newest records.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 
@@ -10,7 +10,7 @@ export interface ReadablePartition {
   /** The log start offset, or the lowest offset to consider. */
   readonly low: number;
   readonly end: number;
-  /** The last stable offset. The range after it is read in the first round. */
+  /** The offsets from here to `end` are read in the first round. */
   readonly lastStableOffset: number;
 }
 
@@ -20,7 +20,7 @@ export interface PlannedRange {
   readonly until: number;
 }
 
-/** The fields of a record that the plan needs. */
+/** The position and timestamp of a record, which is all that the plan needs. */
 export type RecordStamp = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
 
 interface PartitionProgress {
@@ -31,15 +31,23 @@ interface PartitionProgress {
   /** The number of offsets in the last range, and the number of records that it contained. */
   rangeLength: number;
   recordCount: number;
-  /** The timestamp of the lowest record found. Records before it are usually older. */
+  /**
+   * The timestamp of the record with the lowest offset found so far. The unread records before it are usually
+   * older.
+   */
   firstTimestamp: number;
 }
 
 /** Limits how much longer a range can be than the previous one, because older offsets may have fewer gaps. */
 const maxGrowthFactor = 8;
-/** Reads slightly more than is missing, so that the last few records do not need another round. */
+/**
+ * Each round reads slightly more records than are missing, so that the last few do not need another round.
+ */
 const overreadFactor = 1.2;
-/** With unordered timestamps, any record could be newer. These limits end the search. */
+/**
+ * If timestamps are out of order, any unread record could be among the newest. These limits end the search
+ * anyway.
+ */
 const maxRounds = 30;
 const maxExtraRecords = 10_000;
 const maxShrinks = 4;
@@ -63,8 +71,8 @@ export class NewestPlan {
         end - low,
         Math.max(recordsPerPartition, Math.min(end - lastStableOffset, count)),
       );
-      // Brokers do not report aborted transactions after the last stable offset, so this range cannot be
-      // extended backward.
+      // If the first range starts after the last stable offset, nothing before it is read, because brokers do
+      // not report which transactions were aborted there.
       const lowestOffset = end - rangeLength > lastStableOffset ? end - rangeLength : low;
       return {
         partition,
@@ -91,7 +99,7 @@ export class NewestPlan {
     return this.#ranges;
   }
 
-  /** Records the contents of the last ranges. */
+  /** Adds the records that were read from the ranges of the last `next` call. */
   addResults(records: readonly RecordStamp[]): void {
     for (const { partition, offset, until } of this.#ranges) {
       const progress = this.#findProgress(partition);
@@ -105,7 +113,7 @@ export class NewestPlan {
       progress.rangeLength = until - offset;
       progress.recordCount = partitionRecords.length;
       progress.firstTimestamp = first?.timestamp ?? progress.firstTimestamp;
-      // A record is newer than those before it in its partition, whatever its timestamp is.
+      // A record counts as at least as new as the first record of its range, even if its timestamp is lower.
       for (const { timestamp } of partitionRecords)
         this.#timestamps.push(Math.max(timestamp, progress.firstTimestamp));
     }
@@ -122,8 +130,8 @@ export class NewestPlan {
   }
 
   /**
-   * Returns the partitions that may still contain some of the newest records, each with the width of its next
-   * range.
+   * Returns the partitions that may still contain some of the newest records, each with the length of its
+   * next range.
    */
   #nextCandidates(): readonly PartitionProgress[] {
     const unfinished = this.#partitions.filter(({ low, readStart }) => readStart > low);
@@ -136,7 +144,8 @@ export class NewestPlan {
     const isExhausted = this.#roundCount > maxRounds || this.#shrinkCount > maxShrinks;
     if (isExhausted || confirmedCount >= this.#count || foundCount >= this.#count + maxExtraRecords)
       return [];
-    // Partitions that were read furthest back in time can wait, because the others may supply enough records.
+    // Partitions that were already read back past this time skip the round, because the others may supply
+    // enough records.
     const cutoffTimestamp =
       this.#timestamps[2 * confirmedCount + unfinished.length] ?? Number.NEGATIVE_INFINITY;
     const recentPartitions = unfinished.filter(

@@ -9,7 +9,7 @@ export interface PacerClock {
   after(delayMs: number, callback: () => void): () => void;
 }
 
-/** After a stall, at most this much missed time is caught up. */
+/** After a stall, the pacer allows a burst to catch up, but only for this much of the lost time. */
 const maxCatchUpMs = 100;
 
 export class Pacer {

@@ -21,7 +21,7 @@ export class TopicReader implements Reading {
   #paused: Deferred | undefined;
   #closing: Promise<void> | undefined;
 
-  /** Takes ownership of the wire and closes it at the end. */
+  /** Takes ownership of the connection pool and closes it at the end. */
   constructor(wire: ConnectionPool, options: ReadOptions, handlers: ReadHandlers) {
     const done = deferred();
     this.done = done.promise;

@@ -21,8 +21,8 @@ import { Heartbeats, type MemberContext, type MemberProtocol } from './memberPro
 import { rangeAssign } from './rangeAssignor.ts';
 
 /**
- * Only `range` is offered. Every client with a choice of assignors supports it, so they can share a group
- * with this member.
+ * This member offers only the `range` assignor. Every client with a choice of assignors supports it, so such
+ * clients can join the same group.
  */
 const assignor = 'range';
 const protocolType = 'consumer';

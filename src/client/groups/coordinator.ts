@@ -44,7 +44,8 @@ export class Coordinator {
   }
 
   /**
-   * @param wire a separate wire for a request that waits on the coordinator, because it blocks its connection
+   * @param pool a separate pool for a request that the coordinator holds, because such a request blocks its
+   * connection
    */
   async request<A extends Api>(
     api: A,

@@ -121,7 +121,7 @@ export async function describeAtCoordinator(
   const [descriptions, committed, shared] = await Promise.all([
     Promise.all(described),
     fetchCommitted(wire, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
-    // The first brokers with share groups cannot describe their offsets.
+    // Early broker versions with share groups cannot describe their offsets.
     describeShareOffsets(wire, broker, groupIdsOfKind('share'), isDescribed).catch(
       () => new Map<string, never>(),
     ),

@@ -21,9 +21,9 @@ export function nextOffset({ start = 0, committed }: ConsumerProgress): number |
 }
 
 /**
- * Returns true if the log was truncated, or the topic recreated, after the commit. Kafka's consumers then
- * apply `auto.offset.reset`. They continue at the log end only if the commit has a leader epoch that the log
- * knows.
+ * Returns true if the committed offset is beyond the log end, because the log was truncated or the topic was
+ * recreated. Kafka's consumers then apply `auto.offset.reset`. They continue at the log end instead if the
+ * commit has a leader epoch that exists in the log.
  */
 export function isBeyondEnd({ end, committed }: ConsumerProgress): boolean {
   return end !== undefined && committed !== undefined && committed > end;

@@ -26,7 +26,7 @@ export interface MemberContext {
   readonly options: MembershipOptions;
   readonly coordinator: Coordinator;
   readonly wire: ConnectionPool;
-  /** A separate wire for requests that wait for the other members, because they block their connection. */
+  /** A separate pool for requests that wait for the other members, because they block their connection. */
   readonly joinWire: ConnectionPool;
   /** Aborted when the member leaves or is killed. */
   readonly signal: AbortSignal;

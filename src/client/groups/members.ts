@@ -2,7 +2,8 @@
 import type { GroupDetail, GroupMember } from '../model.ts';
 
 /**
- * Whether Kafka can remove the member: any member of the classic protocol, and static members of the new one.
+ * Returns true if an admin can remove the member. Kafka allows it for members that use the classic protocol,
+ * and for static members that use the consumer protocol.
  */
 export function isRemovable({ type }: Pick<GroupDetail, 'type'>, member: GroupMember): boolean {
   if (type === 'consumer') return member.isClassic === true || member.groupInstanceId !== undefined;

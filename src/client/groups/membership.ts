@@ -22,7 +22,10 @@ export type GroupProtocol = 'classic' | 'consumer';
 interface MembershipHandlers {
   /** The list can be empty if the member is idle. */
   onAssigned(gained: readonly TopicPartition[]): Promise<void>;
-  /** The partitions can still be committed. Their next owner waits until this resolves. */
+  /**
+   * Called while offsets of the partitions can still be committed. Their next owner waits until this
+   * resolves.
+   */
   onRevoked(lost: readonly TopicPartition[]): Promise<void>;
   /**
    * Receives all errors except rebalances. The membership continues after a retriable error and ends after
@@ -71,7 +74,8 @@ export class Membership {
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
-    // After the session timeout, the coordinator has either removed the member or moved.
+    // Waiting longer than the session timeout is useless: by then, the coordinator has removed the member or
+    // has moved.
     this.#wire = openWire(options.sessionTimeoutMs);
     this.#joinWire = openWire(joinTimeoutMs);
     this.#options = options;

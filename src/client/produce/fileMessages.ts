@@ -45,7 +45,7 @@ export interface SendMessagesOptions {
   readonly keepsPartitions: boolean;
   readonly signal: AbortSignal;
   onProgress(sent: number): void;
-  /** Called with the position of each acknowledged message. */
+  /** Called with the index of each acknowledged message. */
   onAcknowledged?(index: number): void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Produces records with one batch per partition and round, and retries only the failed partitions. With
- * acks=all, it is an idempotent producer (KIP-98) if the cluster permits it: retries reuse their sequence
- * numbers and never create duplicates.
+ * Sends records in rounds of limited size, with one batch per partition, and retries only the failed
+ * partitions. With acks=all, it is an idempotent producer (KIP-98) if the cluster permits it: retries reuse
+ * their sequence numbers and never create duplicates.
  */
 import type { RecordToSend } from '../../messages/message.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -78,7 +78,7 @@ export class RecordSender {
   #sendQueue: Promise<unknown> = Promise.resolve();
   readonly #hasMajority: () => boolean;
 
-  /** @param wire must not be shared, because a cancelled send closes its connections */
+  /** @param pool must not be shared, because a cancelled send closes its connections */
   constructor(wire: ConnectionPool, hasMajority: () => boolean) {
     this.#wire = wire;
     this.#hasMajority = hasMajority;
@@ -91,7 +91,7 @@ export class RecordSender {
   send(records: readonly RecordToSend[], options: ProduceOptions = {}): Promise<readonly SentRecord[]> {
     const previousSends = this.#sendQueue;
     const sent = runAfter(previousSends, options.signal, () => this.#sendCancellable(records, options));
-    // The next call also waits for `before`, in case this one is cancelled while it is queued.
+    // The next call also waits for `previousSends`, in case this call is cancelled while it is queued.
     this.#sendQueue = Promise.allSettled([previousSends, sent]);
     return sent;
   }

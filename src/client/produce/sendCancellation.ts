@@ -1,17 +1,20 @@
-/** Cancels a send when its signal is aborted, or when the cluster has had no majority for too long. */
+/**
+ * Cancels a send when its signal is aborted, or when the controller quorum has been without a majority for
+ * too long.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
 
 /**
- * Even without a majority, a broker can acknowledge a partition that only it replicates. That takes less than
- * this.
+ * How long a send may wait while the quorum has no majority. It does not fail immediately, because a broker
+ * can still acknowledge records of a partition that has no other replicas.
  */
 const quorumLossTimeoutMs = 1_500;
 const checkIntervalMs = 250;
 
 interface SendCancellationOptions {
   readonly signal: AbortSignal | undefined;
-  /** Returns true unless the majority is known to be lost. Called only while a send waits. */
+  /** Returns true unless the quorum majority is known to be lost. Called only while a send waits. */
   readonly hasMajority: () => boolean;
   /** Called once, when the send is cancelled. */
   readonly onCancel: (reason: KafkaError) => void;
@@ -64,7 +67,7 @@ export class SendCancellation {
   }
 }
 
-/** Calls `start` after `before` resolves. Rejects immediately if the signal is aborted in the meantime. */
+/** Calls `start` after `previous` resolves. Rejects immediately if the signal is aborted in the meantime. */
 export async function runAfter<Result>(
   previous: Promise<unknown>,
   signal: AbortSignal | undefined,

@@ -5,7 +5,7 @@ import type { SentRecord } from '../model.ts';
 export class SendError extends KafkaError {
   /** The index of the rejected record, if known. */
   readonly record: number | undefined;
-  /** The result of each record by its position, or undefined if it was not acknowledged. */
+  /** The result of each record by its index, or undefined if it was not acknowledged. */
   readonly acknowledged: readonly (SentRecord | undefined)[];
 
   constructor(reason: KafkaError, record: number | undefined, acknowledged: SendError['acknowledged'] = []) {

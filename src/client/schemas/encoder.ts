@@ -1,6 +1,7 @@
 /**
- * Loads the schema for a key or value from a file or a registry, and frames the encoded bytes. It never
- * registers a schema. For an unregistered schema, the failure describes what to register.
+ * Loads the schema for a key or value from a file or a registry, and adds the frame (the prefix with the
+ * schema ID) to the encoded bytes. It never registers a schema. For an unregistered schema, the failure
+ * describes what to register.
  */
 
 import { basename } from 'node:path';
@@ -57,7 +58,9 @@ export interface EncoderFailure {
 
 export type LoadedEncoder =
   | { readonly encoder: TopicEncoder; readonly failure?: undefined }
-  /** `local` can validate values even though the file is not registered. */
+  /**
+   * `local` is an encoder for the schema file. It can validate values even though the file is not registered.
+   */
   | { readonly failure: EncoderFailure; readonly local?: TopicEncoder | undefined };
 
 export async function loadEncoder(request: EncoderRequest, context: EncoderContext): Promise<LoadedEncoder> {

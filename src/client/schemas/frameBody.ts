@@ -1,4 +1,7 @@
-/** Extracts the payload from a framed key or value. For Protobuf, it also determines the message type. */
+/**
+ * Extracts the payload from a key or value that has a frame (a prefix that identifies its schema). For
+ * Protobuf, it also determines the message type.
+ */
 import { inflateSync } from 'node:zlib';
 import { decodeUtf8 } from '../../messages/bytes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
@@ -81,7 +84,10 @@ function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): N
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }
 
-/** Cached, because preparing a message type takes longer than decoding a message. */
+/**
+ * The schemas of Protobuf message types. They are cached, because preparing a type takes longer than decoding
+ * a payload.
+ */
 const messageSchemas = new WeakMap<Schema, Map<string, Schema>>();
 
 function cachedMessageSchema(file: Schema, key: string, prepare: () => Schema): Schema {

@@ -142,7 +142,7 @@ export class RecordDecoder {
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= maxListPayloadBytes || !this.#hasSchema(record, side)) {
       const decoded = (await this.#decodeSide(record, side))?.decoded;
-      // A few bytes can decode to a list of a million items.
+      // The size of the JSON is limited too, because a few bytes can decode to an array of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }
     return { reason: l10n.t('Too large to decode in a list. Select the message in the Messages view.') };
@@ -177,8 +177,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Avro data has no field names, so another version of the type may decode it with values in the wrong
-   * fields.
+   * Returns the result of the writer's schema if it is a version of the same Avro type. Avro data has no
+   * field names, so another version may put values in the wrong fields.
    */
   async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
     const { frame, decoded } = choiceResult;
@@ -210,7 +210,10 @@ export class RecordDecoder {
     return unframed.decoded.json === undefined ? framed : unframed;
   }
 
-  /** Eddy publishes with a schema file unframed, and with a subject in Confluent's frame. */
+  /**
+   * Returns the schema source with which publishing reproduces the bytes: a schema file for unframed bytes,
+   * or a subject for bytes in Confluent's frame.
+   */
   async #findOrigin(
     record: ReceivedRecord,
     side: RecordSide,

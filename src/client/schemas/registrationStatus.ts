@@ -46,7 +46,10 @@ export async function getRegistrationStatus(
   return { subject, state: 'incompatible', version, reasons: locateReasons(messages, localFindings) };
 }
 
-/** Errors are ignored, because a user may be allowed to read schemas but not compatibility levels. */
+/**
+ * Returns true unless the subject's compatibility level is FORWARD. Errors are ignored, because a user may be
+ * allowed to read schemas but not compatibility levels.
+ */
 async function checksBackward(registry: RegistryAdmin, subject: string): Promise<boolean> {
   const level = await registry
     .level(subject)
@@ -65,7 +68,10 @@ async function compare(reader: SchemaSource, writer: SchemaSource): Promise<read
   }
 }
 
-/** The registry decides compatibility but reports no positions. Eddy's own comparison provides those. */
+/**
+ * Adds text ranges to the registry's reasons. The registry reports no positions, so they come from Eddy's own
+ * comparison.
+ */
 function locateReasons(
   messages: readonly string[],
   localFindings: readonly Incompatibility[],

@@ -38,8 +38,8 @@ const maxEntries = 200;
 const ttlMs = 30_000;
 const timeoutSeconds = 5;
 /**
- * The maximum number of unknown IDs per subject within `ttlMs`. Data that only looks like a frame, such as a
- * long, has a different ID in each message.
+ * The maximum number of lookups of unknown IDs per subject within `ttlMs`. Data that only looks like a frame,
+ * such as an 8-byte integer, has a different ID in each message.
  */
 const maxMisses = 20;
 

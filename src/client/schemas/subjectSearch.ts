@@ -7,7 +7,10 @@ import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';
 
-/** Returns undefined if no choice refers to the file. Topic patterns yield no subject. */
+/**
+ * Returns the subjects for which the team's choices use this file, or undefined if no choice uses it. A
+ * choice for a topic pattern has no default subject.
+ */
 export function chosenSubjects({ choices }: TopicChoices, path: string): readonly string[] | undefined {
   const matching = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
   if (matching.length === 0) return undefined;
