@@ -18,8 +18,8 @@ import type {
   Reading,
   ReadOptions,
 } from './clusterService.ts';
+import { ConnectionPool } from './connection/connectionPool.ts';
 import { partitionKey } from './connection/metadata.ts';
-import { ConnectionPool } from './connection/wire.ts';
 import { browse } from './consume/browse.ts';
 import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';

@@ -8,6 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { ClusterClient } from './clusterClient.ts';
+import { parseBrokerAddress } from './connection/connectionPool.ts';
 import {
   apiVersionsRequest,
   readOfferedMechanisms,
@@ -15,7 +16,6 @@ import {
   saslHandshakeRequest,
 } from './connection/probeFrames.ts';
 import { toNodeTlsOptions } from './connection/tlsOptions.ts';
-import { parseBrokerAddress } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 

@@ -1,10 +1,10 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
 import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
+import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
 import { describeAllTopics } from './connection/describeAllTopics.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
-import { ConnectionPool } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';

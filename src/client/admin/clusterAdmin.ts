@@ -2,7 +2,7 @@
 
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import * as groups from '../groups/groupAdmin.ts';
 import * as shares from '../groups/shareOffsets.ts';
 import type { OpenCluster } from '../openCluster.ts';

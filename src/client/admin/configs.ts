@@ -13,7 +13,7 @@ import type {
   ValidateOption,
 } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { OpenCluster } from '../openCluster.ts';
 

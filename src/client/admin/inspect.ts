@@ -15,9 +15,9 @@ import type {
   QuorumReplica,
   TimedOffset,
 } from '../adminService.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import { consumerReplicaId, isolationLevels } from '../consume/offsets.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';

@@ -6,7 +6,7 @@ import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
 import { listTransactionsApi } from '../../protocol/messages/listTransactions.ts';
 import type { OpenTransaction } from '../adminService.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';

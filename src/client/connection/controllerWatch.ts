@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
-import { type ConnectionPool, parseBrokerAddress } from './wire.ts';
+import { type ConnectionPool, parseBrokerAddress } from './connectionPool.ts';
 
 /**
  * How long a caller waits for a response. The first wait is longer, because there is no controller to show

@@ -6,8 +6,8 @@ import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopi
 import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ClusterInfo, TopicInfo } from '../model.ts';
+import type { ConnectionPool } from './connectionPool.ts';
 import { describeCluster, toClusterInfo, toTopicInfo } from './metadata.ts';
-import type { ConnectionPool } from './wire.ts';
 
 /** The broker's default for `max.request.partition.size.limit`. */
 const partitionsPerPage = 2_000;

@@ -9,8 +9,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
+import type { ConnectionPool } from './connectionPool.ts';
 import { isEddyCluster } from './metadata.ts';
-import type { ConnectionPool } from './wire.ts';
 
 /**
  * The quorum majority counts as lost once DescribeQuorum is delayed this long. It leaves time for electing a

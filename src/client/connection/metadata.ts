@@ -7,7 +7,7 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { brokerError, type KafkaError, type Operation } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionInfo, TopicInfo } from '../model.ts';
-import type { ConnectionPool } from './wire.ts';
+import type { ConnectionPool } from './connectionPool.ts';
 
 type MetadataResponse = Decoded<typeof metadataApi.response>;
 

@@ -3,8 +3,8 @@
  * state about the reader.
  */
 import type { ConsumeHandlers, ConsumeOptions, Consumption } from '../clusterService.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, topicError } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import type { PartitionOffset } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
 import { listOffsets } from './offsets.ts';

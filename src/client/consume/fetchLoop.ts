@@ -8,6 +8,7 @@ import { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { Isolation } from '../adminService.ts';
 import type { OpenTransactions, ReadRange } from '../clusterService.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
   describeCluster,
   findPartitionLeader,
@@ -17,7 +18,6 @@ import {
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import { KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
 import { isolationLevels, listOffsets } from './offsets.ts';

@@ -5,8 +5,8 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
 import type { ConsumeFrom } from '../clusterService.ts';
+import { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, partitionKey } from '../connection/metadata.ts';
-import { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import { type GroupProtocol, Membership } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';

@@ -5,8 +5,8 @@
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { findPartitionLeader, groupByBroker, groupByTopic, partitionKey } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
 
 /** The special timestamps of ListOffsets. */

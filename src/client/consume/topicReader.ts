@@ -4,8 +4,8 @@
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { partitionKey } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';

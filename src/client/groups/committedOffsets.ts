@@ -3,7 +3,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 
 /** The first OffsetFetch version that takes several groups (KIP-709). */
 const minBatchedGroupsVersion = 8;

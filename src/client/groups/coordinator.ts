@@ -5,7 +5,7 @@
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { type KafkaError, type Operation, type Permission, toKafkaError } from '../errors.ts';
 import { type CommittedOffsets, fetchCommittedOffsets } from './committedOffsets.ts';
 

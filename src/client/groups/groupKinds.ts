@@ -5,7 +5,7 @@ import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescrib
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 import { decodeAssignment, decodeSubscription } from './consumerProtocol.ts';
 

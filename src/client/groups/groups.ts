@@ -4,8 +4,8 @@
  */
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { partitionKey } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type {
   BrokerInfo,

@@ -2,7 +2,7 @@
  * The interface between `membership.ts`, which has the shared member logic, and the two group protocols in
  * `classicMember.ts` and `consumerMember.ts`.
  */
-import type { ConnectionPool } from '../connection/wire.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import type { Coordinator } from './coordinator.ts';

@@ -8,9 +8,9 @@ import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareG
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
 import type { PartitionResults } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { withCoordinator } from './groupAdmin.ts';
 import type { GroupErrorCheck } from './groupKinds.ts';

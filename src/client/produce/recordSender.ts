@@ -11,6 +11,7 @@ import { produceApi } from '../../protocol/messages/produce.ts';
 import { encodeBatch } from '../../protocol/records.ts';
 import type { ProduceOptions } from '../clusterService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
   describeCluster,
   findPartitionInfo,
@@ -20,7 +21,6 @@ import {
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
-import type { ConnectionPool } from '../connection/wire.ts';
 import { brokerError, type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo, SentRecord } from '../model.ts';
 import { partitionForKey, StickyPartition } from './partitioner.ts';

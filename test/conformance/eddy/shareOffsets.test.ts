@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { ConnectionPool } from '../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import { Coordinator } from '../../../src/client/groups/coordinator.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import { isKafkaAtLeast } from '../cluster.ts';

@@ -12,7 +12,7 @@ import {
   ResourceTypes,
 } from '@platformatic/kafka';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { ConnectionPool } from '../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
 import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alterUserScramCredentials.ts';
 import type { CleanUp } from '../../conformance/support.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/mskLogin.ts';
-import { ConnectionPool } from '../../../../src/client/connection/wire.ts';
+import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
 import { formatFinding } from '../../../../src/connection/formatFinding.ts';

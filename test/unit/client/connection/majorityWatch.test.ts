@@ -1,9 +1,9 @@
 /** Tests how the client detects that the quorum has lost its majority. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { MajorityWatch } from '../../../../src/client/connection/majorityWatch.ts';
 import { describeCluster } from '../../../../src/client/connection/metadata.ts';
-import { ConnectionPool } from '../../../../src/client/connection/wire.ts';
 import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
