@@ -71,16 +71,13 @@ function renderState(card: BrokerCard, strings: DashboardStrings): TemplateResul
     : html`<span class="fact ok">${icon('pass')}${labels.running}</span>`;
 }
 
-function renderFaultTags(
-  { networkFault: active, faults }: BrokerCard,
-  strings: DashboardStrings,
-): TemplateResult {
+function renderFaultTags({ networkFault, faults }: BrokerCard, strings: DashboardStrings): TemplateResult {
   const tag = (text: string, title: string): TemplateResult =>
     html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${text}</span></span>`;
   const network =
-    active?.kind === 'slow'
-      ? fillPlaceholders(strings.slowTag, active.delayMs)
-      : active && strings.isolatedTag;
+    networkFault?.kind === 'slow'
+      ? fillPlaceholders(strings.slowTag, networkFault.delayMs)
+      : networkFault && strings.isolatedTag;
   const [first] = faults;
   return html`${network === null ? nothing : tag(network, network)}${
     first === undefined
@@ -93,8 +90,8 @@ function renderFaultTags(
 }
 
 /** Returns true if the broker has a fault that can be cleared. */
-export function hasFault({ networkFault: active, faults }: BrokerCard): boolean {
-  return active !== null || faults.length > 0;
+export function hasFault({ networkFault, faults }: BrokerCard): boolean {
+  return networkFault !== null || faults.length > 0;
 }
 
 function formatRequestRate({ state: brokerState, requestsPerSecond }: BrokerCard): string {

@@ -143,19 +143,13 @@ export function describeGroupEvent(event: GroupEvent, strings: DashboardStrings)
   return [summary, ...joined, ...left].join('; ');
 }
 
-function renderLabel({
-  fraction,
-  text,
-  more,
-  title,
-  slot: labelSlot,
-}: ChartFlag): TemplateResult | typeof nothing {
-  if (labelSlot === undefined) return nothing;
+function renderLabel({ fraction, text, more, title, slot }: ChartFlag): TemplateResult | typeof nothing {
+  if (slot === undefined) return nothing;
   return html`<span
-    class="lb flag ${labelSlot.side === 'left' ? 'r' : ''}"
+    class="lb flag ${slot.side === 'left' ? 'r' : ''}"
     title=${title}
     aria-hidden="true"
-    ${inlineStyle({ left: toPercent(fraction), top: `${labelSlot.row * rowHeight}px` })}
+    ${inlineStyle({ left: toPercent(fraction), top: `${slot.row * rowHeight}px` })}
     ><span class="cut">${text}</span>${more === 0 ? nothing : html`<b>+${more}</b>`}</span
   >`;
 }

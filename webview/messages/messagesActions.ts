@@ -2,6 +2,7 @@
 import { computed, effect } from '@preact/signals-core';
 import type {
   DashboardUpdate,
+  MessageFilter,
   MessagesFrom,
   MessagesOrder,
   MessagesQuery,
@@ -9,7 +10,6 @@ import type {
   MessagesState,
   RecordPart,
   RecordPosition,
-  RecordsFilter,
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
@@ -120,7 +120,7 @@ export function submitStartPosition(text: string): void {
   }
 }
 
-export function changeFilter(change: Partial<RecordsFilter>): void {
+export function changeFilter(change: Partial<MessageFilter>): void {
   state.filter.value = { ...state.filter.value, ...change };
 }
 

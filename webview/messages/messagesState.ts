@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   Histogram,
+  MessageFilter,
   MessagesActionResult,
   MessagesOrder,
   MessagesQuery,
@@ -10,7 +11,6 @@ import type {
   RecordDetail,
   RecordRow,
   RecordRows,
-  RecordsFilter,
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 
@@ -33,7 +33,7 @@ export const query = signal<MessagesQuery>({
   partitions: null,
   uncommitted: false,
 });
-export const filter = signal<RecordsFilter>({ text: '', mode: 'text', matchCase: false });
+export const filter = signal<MessageFilter>({ text: '', mode: 'text', matchCase: false });
 export const order = signal<MessagesOrder>('time');
 /** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);

@@ -5,10 +5,10 @@ import type {
   ClusterSummary,
   DashboardStrings,
   Histogram,
+  MessageFilter,
   MessagesQuery,
   MessagesState,
   RecordDetail,
-  RecordsFilter,
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
@@ -31,7 +31,7 @@ export interface MessagesInput {
   readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;
-  readonly filter: RecordsFilter;
+  readonly filter: MessageFilter;
   readonly startInputError: 'offset' | 'time' | null;
   readonly isEditingTime: boolean;
   readonly records: MessagesState | null;

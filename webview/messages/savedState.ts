@@ -1,16 +1,16 @@
 /** Parses the saved state of the Messages view after the page was hidden or VS Code restarted. */
 import type {
+  MessageFilter,
   MessagesFrom,
   MessagesOrder,
   MessagesQuery,
-  RecordsFilter,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 import type { ColumnName, ValueFormat } from './messagesState.ts';
 
 interface SavedMessagesState {
   readonly query: MessagesQuery | undefined;
-  readonly filter: RecordsFilter | undefined;
+  readonly filter: MessageFilter | undefined;
   readonly order: MessagesOrder;
   readonly formats: Readonly<Record<string, ValueFormat>>;
   readonly widths: Partial<Readonly<Record<ColumnName, number>>>;
@@ -56,7 +56,7 @@ function parseFrom(value: unknown): MessagesFrom {
   return kind === 'earliest' || kind === 'latest' ? { kind } : { kind: 'tail' };
 }
 
-function parseFilter(value: unknown): RecordsFilter {
+function parseFilter(value: unknown): MessageFilter {
   const { text: filterText, mode, matchCase } = asFields(value);
   return {
     text: stringOr(filterText, ''),

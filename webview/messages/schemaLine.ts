@@ -8,8 +8,8 @@ import type {
   DashboardStrings,
   MessagesState,
   RecordBytes,
+  RecordSide,
   SchemaInfo,
-  Side,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
@@ -19,7 +19,7 @@ export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON
 
 /** Renders the line above a key or value in the details. Plain text has none. */
 export function renderSchemaLine(
-  side: Side,
+  side: RecordSide,
   { bytes, text, decoding }: RecordBytes,
   strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
@@ -51,7 +51,7 @@ export function renderSchemaBanner(
 
 /** Renders a name such as `shop.Order · orders-value, version 3 · ID 7`. */
 function renderSchemaName(
-  side: Side,
+  side: RecordSide,
   { kind, name, file, subject, version, id }: SchemaInfo,
   strings: DashboardStrings,
 ): TemplateResult {

@@ -8,10 +8,10 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   DashboardStrings,
+  MessageFilter,
   MessagesFrom,
   MessagesQuery,
   MessagesState,
-  RecordsFilter,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
@@ -36,7 +36,7 @@ export interface ToolbarInput {
   readonly strings: DashboardStrings;
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;
-  readonly filter: RecordsFilter;
+  readonly filter: MessageFilter;
   readonly records: MessagesState | null;
   readonly startInputError: 'offset' | 'time' | null;
   readonly isEditingTime: boolean;
@@ -201,7 +201,7 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
       ?disabled=${disabled}
       @click=${onPress}
     ><span aria-hidden="true">${label}</span><span class="vh">${title}</span></button>`;
-  const toggleMode = (target: RecordsFilter['mode']): void =>
+  const toggleMode = (target: MessageFilter['mode']): void =>
     changeFilter({ mode: filter.mode === target ? 'text' : target });
   const isExpression = filter.mode === 'expression';
   return html`<span class="field filter ${invalid ? 'invalid' : ''}">

@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   DashboardStrings,
+  EvaluationFailure,
   MessagesState,
   UnevaluatedRecords,
-  Unjudged,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
@@ -37,7 +37,7 @@ export function describeUnevaluated(
   return fillPlaceholders(strings.unevaluated, numbers.count(count), reasonList);
 }
 
-function describeReason({ parts, reason }: Unjudged, strings: DashboardStrings): string {
+function describeReason({ parts, reason }: EvaluationFailure, strings: DashboardStrings): string {
   const templates = {
     null: strings.partIsNull,
     text: strings.partIsText,

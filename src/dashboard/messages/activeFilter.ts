@@ -5,7 +5,7 @@
 import type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { FilterError, RecordsFilter, UnevaluatedRecords } from './messagesProtocol.ts';
+import type { FilterError, MessageFilter, UnevaluatedRecords } from './messagesProtocol.ts';
 
 const maxReasons = 3;
 
@@ -46,7 +46,7 @@ export class ActiveFilter {
   }
 
   /** Activates a filter. Returns false and keeps the previous filter if the new one is invalid. */
-  change(filter: RecordsFilter): boolean {
+  change(filter: MessageFilter): boolean {
     const compiled = compileFilter(filter);
     this.error = 'error' in compiled ? compiled.error : null;
     if ('error' in compiled) return false;

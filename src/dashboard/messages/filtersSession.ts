@@ -2,13 +2,13 @@
 import { compileFilter } from '../../messages/filter.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';
-import type { RecordsFilter } from './messagesProtocol.ts';
+import type { MessageFilter } from './messagesProtocol.ts';
 import { SavedFilters, type WorkspaceState } from './savedFilters.ts';
 
 export interface FiltersDependencies {
   readonly workspaceState: WorkspaceState;
   /** Prompts for one of the topic's filters. Returns undefined if the user cancels. */
-  pickFilter(topic: string, saved: SavedFilters, current: RecordsFilter): Promise<RecordsFilter | undefined>;
+  pickFilter(topic: string, saved: SavedFilters, current: MessageFilter): Promise<MessageFilter | undefined>;
 }
 
 export class FiltersSession implements ViewSession {

@@ -11,9 +11,9 @@ import type { MessagesQuery, RecordPart, RecordPosition } from './messagesReques
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
-export type { EvaluationFailure as Unjudged } from '../../messages/evaluationFailure.ts';
-export type { FilterError, MessageFilter as RecordsFilter } from '../../messages/filter.ts';
-export type { RecordSide as Side } from '../../schema/wire.ts';
+export type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
+export type { FilterError, MessageFilter } from '../../messages/filter.ts';
+export type { RecordSide } from '../../schema/wire.ts';
 
 /** A message from the host to the Messages view. */
 export type MessagesUpdate =

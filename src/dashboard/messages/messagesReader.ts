@@ -6,7 +6,7 @@
  * also uses read_committed up to that offset, because only then does Kafka report aborted transactions. It
  * reads the rest with read_uncommitted.
  */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -283,7 +283,7 @@ export class MessagesReader {
     const isRead = (partition: number): boolean =>
       this.#positions.some((position) => position.partition === partition);
     while (runId === this.#runId && !this.#options.partitions.every(isRead)) {
-      await pause(leaderPollIntervalMs, undefined, { ref: false });
+      await sleep(leaderPollIntervalMs, undefined, { ref: false });
       const ends = await this.#fetchBounds().catch(() => new Map<number, PartitionBounds>());
       const recovered = [...ends.values()].filter(({ partition }) => !isRead(partition));
       if (runId !== this.#runId || recovered.length === 0) continue;

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';
-import type { RecordsFilter } from './messagesProtocol.ts';
+import type { MessageFilter } from './messagesProtocol.ts';
 import { messagesFilter } from './messagesRequests.ts';
 
 /** The part of VS Code's `Memento` that the dashboard uses. */
@@ -40,7 +40,7 @@ export class SavedFilters {
   }
 
   /** Adds a filter to the recent ones, unless it is empty or already has a name. */
-  async remember(filter: RecordsFilter): Promise<void> {
+  async remember(filter: MessageFilter): Promise<void> {
     if (
       filter.text.trim() !== '' &&
       !this.all.some((entry) => entry.name !== null && isSameFilter(entry.filter, filter))
@@ -53,7 +53,7 @@ export class SavedFilters {
   }
 
   /** Saves a filter under a name, and replaces any filter with that name. */
-  async save(name: string, filter: RecordsFilter): Promise<void> {
+  async save(name: string, filter: MessageFilter): Promise<void> {
     const others = this.all.filter(
       (entry) => entry.name !== name && !(entry.name === null && isSameFilter(entry.filter, filter)),
     );
@@ -79,6 +79,6 @@ export class SavedFilters {
   }
 }
 
-export function isSameFilter(a: RecordsFilter, b: RecordsFilter): boolean {
+export function isSameFilter(a: MessageFilter, b: MessageFilter): boolean {
   return a.text === b.text && a.mode === b.mode && a.matchCase === b.matchCase;
 }

@@ -46,8 +46,8 @@ export class DraftSchemas {
   /** The last field that was checked on each side. Results for earlier ones are discarded. */
   readonly #latestFields = new Map<RecordSide, SchemaField>();
 
-  constructor(idLabel: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
-    this.#frame = idLabel;
+  constructor(frame: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
+    this.#frame = frame;
     this.#deps = schemas;
     this.#loadTemplates = loadTemplates;
   }
