@@ -24,25 +24,25 @@ export class Announcer {
   announce(text: string): void {
     const waitMs = this.#quietUntil - this.#now();
     if (waitMs <= 0) {
-      this.#publish(text);
+      this.#speak(text);
       return;
     }
     const isFirst = this.#pending === undefined;
     this.#pending = text;
     if (isFirst) {
-      setTimeout(() => this.#publishPending(), waitMs);
+      setTimeout(() => this.#speakPending(), waitMs);
     }
   }
 
-  #publishPending(): void {
+  #speakPending(): void {
     const pending = this.#pending;
     this.#pending = undefined;
     if (pending !== undefined) {
-      this.#publish(pending);
+      this.#speak(pending);
     }
   }
 
-  #publish(text: string): void {
+  #speak(text: string): void {
     this.#quietUntil = this.#now() + minIntervalMs;
     this.#text.value = text;
   }

@@ -34,9 +34,9 @@ function renderBody(view: View, cluster: ClusterSummary, strings: DashboardStrin
   if (cluster.status === 'running' || (cluster.status === 'stopped' && view.rendersOffline === true)) {
     return view.template(strings);
   }
-  const start = { label: strings.startCluster, icon: 'play' as const, onPress: startCluster };
+  const startAction = { label: strings.startCluster, icon: 'play' as const, onPress: startCluster };
   return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-${view.id}">
-    ${cluster.status === 'loading' ? nothing : renderEmptyState({ message: strings.notStarted, action: start })}
+    ${cluster.status === 'loading' ? nothing : renderEmptyState({ message: strings.notStarted, action: startAction })}
   </div>`;
 }
 
@@ -102,19 +102,19 @@ function renderClusterInfo(cluster: ClusterSummary, strings: DashboardStrings): 
 /** Renders the cluster's name, or a dropdown if there are several clusters. */
 function renderClusterPicker({ name }: ClusterSummary, strings: DashboardStrings): TemplateResult {
   const { selected, all } = state.clusters.value;
-  const lock = all.some((entry) => entry.id === selected && entry.readOnly)
+  const readOnlyTag = all.some((entry) => entry.id === selected && entry.readOnly)
     ? html`<span class="tag">${icon('lock')}${strings.readOnly}</span>`
     : nothing;
   if (all.length < 2)
     return name === ''
       ? html``
-      : html`${icon('server')}<span class="cut" title=${name}>${name}</span>${lock}`;
+      : html`${icon('server')}<span class="cut" title=${name}>${name}</span>${readOnlyTag}`;
   return html`${dropdown({
     label: strings.chooseCluster,
     value: selected,
     options: all.map((entry) => ({ value: entry.id, label: entry.name })),
     onChoose: selectCluster,
-  })}${lock}`;
+  })}${readOnlyTag}`;
 }
 
 function renderErrorBanner(

@@ -32,13 +32,13 @@ interface OpenState {
   /** The value at the time when the list opened. */
   readonly initialValue: string;
   /** The text typed since the list opened. While it is undefined, all options are shown. */
-  readonly typed: string | undefined;
-  readonly active: number;
+  readonly typedText: string | undefined;
+  readonly activeIndex: number;
 }
 
 export class Combobox {
   readonly #id: string;
-  readonly #open: Signal<OpenState | undefined> = signal(undefined);
+  readonly #openState: Signal<OpenState | undefined> = signal(undefined);
 
   /** `id` must be unique in the page. */
   constructor(id: string) {
@@ -46,9 +46,9 @@ export class Combobox {
   }
 
   template(options: ComboboxOptions): TemplateResult {
-    const open = isListRedundant(this.#open.value, options) ? undefined : this.#open.value;
-    const text = this.#open.value?.typed ?? options.value;
-    const active = open === undefined ? -1 : open.active;
+    const open = isListRedundant(this.#openState.value, options) ? undefined : this.#openState.value;
+    const text = this.#openState.value?.typedText ?? options.value;
+    const active = open === undefined ? -1 : open.activeIndex;
     return html`<span
       class="combo"
       @focusout=${(event: FocusEvent) => this.#onFocusOut(event, options)}
@@ -88,7 +88,7 @@ export class Combobox {
   }
 
   #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
-    const { shown, more } = filterOptions(options.options, open?.typed ?? '');
+    const { shown, more } = filterOptions(options.options, open?.typedText ?? '');
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
       ${
         open === undefined
@@ -99,7 +99,7 @@ export class Combobox {
                 role="option"
                 class="mono cut"
                 title=${option}
-                aria-selected=${index === open.active ? 'true' : 'false'}
+                aria-selected=${index === open.activeIndex ? 'true' : 'false'}
                 @mousedown=${(event: MouseEvent) => event.preventDefault()}
                 @click=${() => this.#choose(option, options)}
               >${option}</li>`,
@@ -112,7 +112,7 @@ export class Combobox {
 
   /** The first click selects the whole text, so that typing replaces it. The next click places the caret. */
   #onMouseDown(event: MouseEvent, options: ComboboxOptions): void {
-    if (this.#open.value === undefined && event.button === 0) {
+    if (this.#openState.value === undefined && event.button === 0) {
       event.preventDefault();
       this.#selectText();
       this.#show(options);
@@ -126,32 +126,32 @@ export class Combobox {
   }
 
   #show({ value }: ComboboxOptions): void {
-    this.#open.value ??= { initialValue: value, typed: undefined, active: -1 };
+    this.#openState.value ??= { initialValue: value, typedText: undefined, activeIndex: -1 };
   }
 
   #toggle(event: MouseEvent, options: ComboboxOptions): void {
     event.preventDefault(); // Keep the focus in the field.
-    if (this.#open.value === undefined) {
+    if (this.#openState.value === undefined) {
       this.#selectText();
       this.#show(options);
     } else {
-      this.#open.value = undefined;
+      this.#openState.value = undefined;
     }
   }
 
   #onInput(text: string, options: ComboboxOptions): void {
     const { shown } = filterOptions(options.options, text);
-    const match = options.selectsFirstMatch === true && text !== '' && shown.length > 0;
-    this.#open.value = {
-      initialValue: this.#open.value?.initialValue ?? options.value,
-      typed: text,
-      active: match ? Math.max(0, shown.indexOf(text)) : -1,
+    const highlightsMatch = options.selectsFirstMatch === true && text !== '' && shown.length > 0;
+    this.#openState.value = {
+      initialValue: this.#openState.value?.initialValue ?? options.value,
+      typedText: text,
+      activeIndex: highlightsMatch ? Math.max(0, shown.indexOf(text)) : -1,
     };
     options.onInput?.(text);
   }
 
   #choose(value: string, options: ComboboxOptions): void {
-    this.#open.value = undefined;
+    this.#openState.value = undefined;
     options.onChoose(value);
     requestAnimationFrame(() => {
       if (document.activeElement?.id === this.#id) this.#selectText();
@@ -166,16 +166,16 @@ export class Combobox {
     if (container.contains(event.relatedTarget as Node | null)) {
       return;
     }
-    const open = this.#open.value;
-    this.#open.value = undefined;
-    if (open?.typed?.trim() === '') {
+    const open = this.#openState.value;
+    this.#openState.value = undefined;
+    if (open?.typedText?.trim() === '') {
       options.onInput?.(open.initialValue);
     }
   }
 
   #onKeyDown(event: KeyboardEvent, options: ComboboxOptions): void {
-    const open = this.#open.value;
-    const { shown } = filterOptions(options.options, open?.typed ?? '');
+    const open = this.#openState.value;
+    const { shown } = filterOptions(options.options, open?.typedText ?? '');
     switch (event.key) {
       case 'ArrowDown':
       case 'ArrowUp':
@@ -185,13 +185,13 @@ export class Combobox {
         if (open === undefined || event.ctrlKey || event.metaKey) {
           return; // Ctrl+Enter publishes.
         }
-        this.#choose(shown[open.active] ?? (open.typed || open.initialValue), options);
+        this.#choose(shown[open.activeIndex] ?? (open.typedText || open.initialValue), options);
         break;
       case 'Escape':
         if (open === undefined) {
           return;
         }
-        this.#open.value = undefined;
+        this.#openState.value = undefined;
         break;
       default:
         return;
@@ -201,15 +201,15 @@ export class Combobox {
   }
 
   #move(step: number, count: number, { value }: ComboboxOptions): void {
-    const open = this.#open.value;
+    const open = this.#openState.value;
     if (open === undefined) {
-      this.#open.value = { initialValue: value, typed: undefined, active: count > 0 ? 0 : -1 };
+      this.#openState.value = { initialValue: value, typedText: undefined, activeIndex: count > 0 ? 0 : -1 };
     } else if (count > 0) {
-      const from = open.active < 0 && step < 0 ? 0 : open.active;
-      this.#open.value = { ...open, active: (from + step + count) % count };
+      const from = open.activeIndex < 0 && step < 0 ? 0 : open.activeIndex;
+      this.#openState.value = { ...open, activeIndex: (from + step + count) % count };
       requestAnimationFrame(() => {
         document
-          .getElementById(`${this.#id}-${this.#open.value?.active}`)
+          .getElementById(`${this.#id}-${this.#openState.value?.activeIndex}`)
           ?.scrollIntoView({ block: 'nearest' });
       });
     }
@@ -221,9 +221,9 @@ export class Combobox {
  * text.
  */
 function isListRedundant(open: OpenState | undefined, { options, onInput }: ComboboxOptions): boolean {
-  if (open?.typed === undefined || onInput === undefined) {
+  if (open?.typedText === undefined || onInput === undefined) {
     return false;
   }
-  const { shown } = filterOptions(options, open.typed);
-  return shown.length === 0 || (shown.length === 1 && shown[0] === open.typed);
+  const { shown } = filterOptions(options, open.typedText);
+  return shown.length === 0 || (shown.length === 1 && shown[0] === open.typedText);
 }

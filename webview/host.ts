@@ -51,7 +51,7 @@ export function onPageHide(listener: () => void): void {
 }
 
 /** The required field of each message type. Other messages on the page's channel are ignored. */
-const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
+const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
   init: ['strings', 'object'],
   timeZone: ['utc', 'boolean'],
   show: ['view', 'string'],
@@ -96,9 +96,9 @@ export function parseHostMessage(value: unknown): DashboardUpdate | undefined {
   }
   const message = value as Readonly<Record<string, unknown>>;
   const type = message.type;
-  if (typeof type !== 'string' || !Object.hasOwn(payloads, type)) {
+  if (typeof type !== 'string' || !Object.hasOwn(requiredFields, type)) {
     return undefined;
   }
-  const [field, kind] = payloads[type as DashboardUpdate['type']];
+  const [field, kind] = requiredFields[type as DashboardUpdate['type']];
   return typeof message[field] === kind ? (value as DashboardUpdate) : undefined;
 }

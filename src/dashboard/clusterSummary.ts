@@ -25,14 +25,16 @@ const stoppedSummary: ClusterSummary = {
 export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
   if (input === undefined) return stoppedSummary;
   const { cluster, groups } = input;
-  const alive = cluster.brokers.filter(({ unreachable }) => unreachable !== true).map(({ id }) => id);
+  const reachableBrokerIds = cluster.brokers
+    .filter(({ unreachable }) => unreachable !== true)
+    .map(({ id }) => id);
   const replicas = cluster.topics.flatMap((topic) =>
     topic.partitions.flatMap((partition) => partition.replicas),
   );
   return {
     status: 'running',
     name: input.name,
-    brokers: alive.length,
+    brokers: reachableBrokerIds.length,
     expectedBrokers: new Set([...replicas, ...cluster.brokers.map((broker) => broker.id)]).size,
     withoutMajority: input.withoutMajority,
     topics: visibleTopics(cluster).map((topic) => ({
@@ -41,7 +43,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
     })),
     groups: groups.map((group) => group.groupId).sort(),
     staleGroups: groups
-      .filter(({ lastKnown, coordinator }) => lastKnown === true || !alive.includes(coordinator))
+      .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
       .map((group) => group.groupId),
   };
 }

@@ -86,7 +86,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   get cluster(): ClusterInfo | undefined {
-    return this.#isCurrent ? this.#deps.live.cluster : undefined;
+    return this.#isConnectionCurrent ? this.#deps.live.cluster : undefined;
   }
 
   get view(): DashboardViewId {
@@ -137,7 +137,7 @@ export class DashboardSession implements DashboardFrame {
 
   /** Opens a view, for example from a command. */
   show(message: Extract<DashboardUpdate, { readonly type: 'show' }>): void {
-    this.#open(message.view);
+    this.#selectView(message.view);
     this.post(message);
   }
 
@@ -193,7 +193,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /** True if the views' connection is still the selected one. */
-  get #isCurrent(): boolean {
+  get #isConnectionCurrent(): boolean {
     return this.#connection !== undefined && this.#connection === this.#deps.connection();
   }
 
@@ -235,7 +235,7 @@ export class DashboardSession implements DashboardFrame {
       case 'ready':
         return this.#sendInitialState(request.view);
       case 'openView':
-        this.#open(request.view);
+        this.#selectView(request.view);
         return this.poll();
       case 'savePageState':
         return await this.#deps.savePageState(request.page);
@@ -254,7 +254,7 @@ export class DashboardSession implements DashboardFrame {
   /** Posts the complete state to a newly loaded webview. */
   #sendInitialState(view: DashboardViewId): Promise<void> {
     this.#lastPosted.clear();
-    this.#open(view);
+    this.#selectView(view);
     this.post({ type: 'init', strings: this.#deps.strings, language: this.#deps.language });
     this.#postTimeZone();
     for (const session of this.#views) {
@@ -267,7 +267,7 @@ export class DashboardSession implements DashboardFrame {
     this.postIfChanged({ type: 'timeZone', utc: this.#deps.showsUtc() });
   }
 
-  #open(view: DashboardViewId): void {
+  #selectView(view: DashboardViewId): void {
     this.#view = view;
     this.#updateActiveView();
   }
@@ -290,7 +290,7 @@ export class DashboardSession implements DashboardFrame {
 
   #postClusterSummary(): void {
     const { snapshot } = this.#deps.live;
-    if (snapshot === undefined || this.#connection === undefined || !this.#isCurrent) return;
+    if (snapshot === undefined || this.#connection === undefined || !this.#isConnectionCurrent) return;
     const input = { name: this.#connection.service.profile.name, ...snapshot };
     this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(input) });
     for (const view of this.#views) {

@@ -74,12 +74,12 @@ function renderState(card: BrokerCard, strings: DashboardStrings): TemplateResul
 function renderFaultTags({ networkFault, faults }: BrokerCard, strings: DashboardStrings): TemplateResult {
   const tag = (text: string, title: string): TemplateResult =>
     html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${text}</span></span>`;
-  const network =
+  const networkFaultLabel =
     networkFault?.kind === 'slow'
       ? fillPlaceholders(strings.slowTag, networkFault.delayMs)
       : networkFault && strings.isolatedTag;
   const [first] = faults;
-  return html`${network === null ? nothing : tag(network, network)}${
+  return html`${networkFaultLabel === null ? nothing : tag(networkFaultLabel, networkFaultLabel)}${
     first === undefined
       ? nothing
       : tag(

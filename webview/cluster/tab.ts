@@ -84,14 +84,14 @@ function renderMajority(
   { voters, unresponsiveVoters }: ClusterView,
   strings: DashboardStrings,
 ): TemplateResult {
-  const alive = voters.length - unresponsiveVoters.length;
-  const needed = Math.floor(voters.length / 2) + 1;
-  if (alive < needed) {
-    return html`<span class="fact bad">${icon('error')}${fillPlaceholders(strings.majorityLost, alive, voters.length)}</span>`;
+  const responsiveCount = voters.length - unresponsiveVoters.length;
+  const majoritySize = Math.floor(voters.length / 2) + 1;
+  if (responsiveCount < majoritySize) {
+    return html`<span class="fact bad">${icon('error')}${fillPlaceholders(strings.majorityLost, responsiveCount, voters.length)}</span>`;
   }
-  return alive === needed && voters.length > 1
-    ? html`<span class="fact warn">${icon('warning')}${fillPlaceholders(strings.majorityNone, alive, voters.length)}</span>`
-    : html`<span class="fact ok">${icon('pass')}${fillPlaceholders(strings.majoritySpare, alive, voters.length, alive - needed)}</span>`;
+  return responsiveCount === majoritySize && voters.length > 1
+    ? html`<span class="fact warn">${icon('warning')}${fillPlaceholders(strings.majorityNone, responsiveCount, voters.length)}</span>`
+    : html`<span class="fact ok">${icon('pass')}${fillPlaceholders(strings.majoritySpare, responsiveCount, voters.length, responsiveCount - majoritySize)}</span>`;
 }
 
 function renderLowerSection(view: ClusterView, strings: DashboardStrings): TemplateResult {
@@ -153,11 +153,11 @@ function renderPausedCount(strings: DashboardStrings): TemplateResult | typeof n
     state.section.value === 'timeline'
       ? [state.events.value, paused.events]
       : [state.requests.value, paused.requests];
-  const newer =
+  const newItemCount =
     pausedItems.length === 0
       ? liveItems.length
       : liveItems.length - 1 - liveItems.lastIndexOf(pausedItems[pausedItems.length - 1] as never);
-  return html`<span class="muted">${fillPlaceholders(strings.pausedNewCount, newer)}</span>`;
+  return html`<span class="muted">${fillPlaceholders(strings.pausedNewCount, newItemCount)}</span>`;
 }
 
 function renderStatus(strings: DashboardStrings): TemplateResult {

@@ -19,16 +19,16 @@ export function buildFaultRows(
 ): readonly ComparisonRow[] {
   const { fault, kraft, zookeeper, largeCluster, withoutLeader } = comparison;
   const { broker, wasController } = fault;
-  const pending = kraft.isOver ? fillPlaceholders(strings.notBefore, broker) : strings.notYet;
+  const pendingText = kraft.isOver ? fillPlaceholders(strings.notBefore, broker) : strings.notYet;
   const formatAfter = (
     template: string,
     ms: number | null,
     ...values: readonly (string | number)[]
-  ): string => (ms === null ? pending : fillPlaceholders(template, numbers.elapsed(ms), ...values));
+  ): string => (ms === null ? pendingText : fillPlaceholders(template, numbers.elapsed(ms), ...values));
   const leaderlessSuffix =
     withoutLeader === 0 ? '' : `, ${fillPlaceholders(strings.withoutLeader, withoutLeader)}`;
-  const reads = wasController ? strings.zookeeperReadsAll : strings.zookeeperReads;
-  const controller: ComparisonRow = {
+  const readsTemplate = wasController ? strings.zookeeperReadsAll : strings.zookeeperReads;
+  const controllerRow: ComparisonRow = {
     name: strings.rowController,
     kraft: formatAfter(strings.kraftElects, kraft.controllerMs, kraft.controller),
     zookeeper: formatAfter(strings.zookeeperElects, zookeeper.controllerMs),
@@ -39,11 +39,11 @@ export function buildFaultRows(
       kraft: formatAfter(strings.kraftDetects, kraft.detectedMs, broker),
       zookeeper: formatAfter(strings.zookeeperDetects, zookeeper.detectedMs, broker),
     },
-    ...(wasController ? [controller] : []),
+    ...(wasController ? [controllerRow] : []),
     {
       name: strings.rowReads,
       kraft: strings.kraftReads,
-      zookeeper: fillPlaceholders(reads, numbers.count(zookeeper.initialReads), broker),
+      zookeeper: fillPlaceholders(readsTemplate, numbers.count(zookeeper.initialReads), broker),
     },
     {
       name: strings.rowChanges,

@@ -23,10 +23,10 @@ export function renderLane(
   strings: DashboardStrings,
 ): TemplateResult {
   const toPercent = (ms: number): string => `${(100 * ms) / endMs}%`;
-  const pin = (template: string, ms: number | null): TemplateResult =>
+  const renderMilestone = (template: string, ms: number | null): TemplateResult =>
     html`<span>${ms === null ? nothing : fillPlaceholders(template, frame.numbers.value.elapsed(ms))}</span>`;
-  const first = controllerMs ?? leadersMs ?? 0;
-  const columns = `minmax(0, ${toPercent(first)}) minmax(max-content, ${toPercent((leadersMs ?? first) - first)}) max-content`;
+  const firstMilestoneMs = controllerMs ?? leadersMs ?? 0;
+  const columns = `minmax(0, ${toPercent(firstMilestoneMs)}) minmax(max-content, ${toPercent((leadersMs ?? firstMilestoneMs) - firstMilestoneMs)}) max-content`;
   return html`<div class="lane">
     <h2>${name} <span class="tag">${tag}</span></h2>
     <div class="track">
@@ -38,7 +38,7 @@ export function renderLane(
         >`,
       )}
       <div class="pins" .style=${`grid-template-columns: ${columns}`}>
-        <span></span>${pin(strings.pinController, controllerMs)}${pin(strings.pinLeaders, leadersMs)}
+        <span></span>${renderMilestone(strings.pinController, controllerMs)}${renderMilestone(strings.pinLeaders, leadersMs)}
       </div>
     </div>
   </div>`;

@@ -19,7 +19,7 @@ const maxLabelFraction = 0.45;
 /** Lines that are closer than this are merged into one flag. */
 const mergeDistancePx = 12;
 const maxRows = 3;
-const rowHeight = 16;
+const rowHeightPx = 16;
 
 /** One vertical line on the chart, with its label. */
 export interface ChartFlag {
@@ -46,8 +46,8 @@ export function renderFlags(
   width: number,
   strings: DashboardStrings,
 ): TemplateResult {
-  const shown = events.filter((event) => event.at >= frame.from);
-  const labels = shown.map((event): Label => {
+  const visibleEvents = events.filter((event) => event.at >= frame.from);
+  const labels = visibleEvents.map((event): Label => {
     const time = formatClock(event.at);
     return {
       fraction: (event.at - frame.from) / frame.span,
@@ -58,12 +58,12 @@ export function renderFlags(
   const list = html`<ul class="vh" aria-label=${strings.chartEvents}>
     ${labels.map(({ title }) => html`<li>${title}</li>`)}
   </ul>`;
-  const placed = layOutFlags(labels, width);
-  const lines = placed.map(
+  const flags = layOutFlags(labels, width);
+  const lines = flags.map(
     ({ fraction, title }) =>
       html`<i class="note" title=${title} aria-hidden="true" ${inlineStyle({ left: toPercent(fraction) })}></i>`,
   );
-  return html`${lines}${placed.map(renderLabel)}${labels.length === 0 ? nothing : list}`;
+  return html`${lines}${flags.map(renderLabel)}${labels.length === 0 ? nothing : list}`;
 }
 
 /** Renders only the lines, for the rate plot. */
@@ -81,17 +81,17 @@ export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame
  * right of its line, else to the left, else to the next row.
  */
 export function layOutFlags(labels: readonly Label[], width: number): readonly ChartFlag[] {
-  const taken: { readonly row: number; readonly from: number; readonly to: number }[] = [];
+  const occupiedSlots: { readonly row: number; readonly from: number; readonly to: number }[] = [];
   const isFree = (row: number, from: number, to: number): boolean =>
     from >= 0 &&
     to <= width &&
-    taken.every((other) => other.row !== row || to <= other.from || from >= other.to);
+    occupiedSlots.every((other) => other.row !== row || to <= other.from || from >= other.to);
   const findSlot = (line: number, length: number): ChartFlag['slot'] => {
     for (let row = 0; row < maxRows; row++) {
       for (const side of ['right', 'left'] as const) {
         const from = side === 'right' ? line : line - length;
         if (isFree(row, from, from + length)) {
-          taken.push({ row, from, to: from + length });
+          occupiedSlots.push({ row, from, to: from + length });
           return { row, side };
         }
       }
@@ -149,7 +149,7 @@ function renderLabel({ fraction, text, more, title, slot }: ChartFlag): Template
     class="lb flag ${slot.side === 'left' ? 'r' : ''}"
     title=${title}
     aria-hidden="true"
-    ${inlineStyle({ left: toPercent(fraction), top: `${slot.row * rowHeight}px` })}
+    ${inlineStyle({ left: toPercent(fraction), top: `${slot.row * rowHeightPx}px` })}
     ><span class="cut">${text}</span>${more === 0 ? nothing : html`<b>+${more}</b>`}</span
   >`;
 }

@@ -16,7 +16,7 @@ import { isIdle, splitConsumers } from './links.ts';
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;
 
 /** The number of partition markers before a name. The text in the row lists all partitions. */
-const maxMarks = 1;
+const maxPartitionMarkers = 1;
 
 export interface ConsumersInput extends PracticeInput {
   readonly snapshot: GroupSnapshot;
@@ -90,11 +90,11 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
   const { strings, numbers } = input;
   const { partitions, perSecond, messagesPerSecond } = consumer;
   const idle = isIdle(consumer);
-  const first = partitions.slice(0, maxMarks);
+  const markedPartitions = partitions.slice(0, maxPartitionMarkers);
   const text = formatAssignment(consumer, strings);
   const tooltip = consumer.killed ? strings.killedTooltip : formatTooltip(consumer, strings);
   return html`<div class="crow ${idle ? 'idle' : ''}" role="row">
-    <span class="lead">${first.length === 0 ? icon('history') : first.map((partition) => renderPartitionMarker(partition))}</span>
+    <span class="lead">${markedPartitions.length === 0 ? icon('history') : markedPartitions.map((partition) => renderPartitionMarker(partition))}</span>
     <span class="cut" role="rowheader" title=${tooltip}><b>${consumer.name}</b>
       <span class="tag">${consumer.practice ? strings.practiceTag : strings.applicationTag}</span>
       <span class="muted">${formatSubtitle(consumer, strings, idle)}</span></span>

@@ -41,8 +41,8 @@ import { renderTopology } from './topology.ts';
 
 const maxLinks = 12;
 
-const groupBox = new Combobox('group');
-const topicBox = new Combobox('group-topic');
+const groupCombobox = new Combobox('group');
+const topicCombobox = new Combobox('group-topic');
 const chart = new LagChart();
 
 export interface GroupsInput {
@@ -199,9 +199,9 @@ function buildPracticeInput(input: GroupsInput, snapshot: GroupSnapshot): Practi
 function renderLinks(snapshot: GroupSnapshot, height: number, strings: DashboardStrings): TemplateResult {
   const { active } = splitConsumers(snapshot.consumers);
   const partitions = snapshot.partitions.map((row) => row.partition);
-  const total = Math.max(partitions.length, active.length) * height;
+  const totalHeightPx = Math.max(partitions.length, active.length) * height;
   const stateClass = snapshot.state === 'Stable' ? '' : 'moving';
-  const lines = html`<svg viewBox="0 0 100 ${total}" preserveAspectRatio="none" ${inlineStyle({ height: `${total}px` })}>
+  const lines = html`<svg viewBox="0 0 100 ${totalHeightPx}" preserveAspectRatio="none" ${inlineStyle({ height: `${totalHeightPx}px` })}>
     ${buildLinks(partitions, active, height).map(
       (link) => svg`<path class="s ${getPartitionClass(link.partition)}" d=${link.path}></path>`,
     )}
@@ -225,26 +225,26 @@ function renderOwnerNames(snapshot: GroupSnapshot, strings: DashboardStrings): T
 function renderToolbar(input: GroupsInput): TemplateResult {
   const { strings, cluster, watch } = input;
   const snapshot = input.group?.snapshot;
-  const more = (count: number): string => fillPlaceholders(strings.moreOptions, count);
-  return html`<span class="pick group">${groupBox.template({
+  const formatMoreOptions = (count: number): string => fillPlaceholders(strings.moreOptions, count);
+  return html`<span class="pick group">${groupCombobox.template({
     label: strings.group,
     icon: 'organization',
     value: watch.group,
     options: cluster.groups,
     placeholder: strings.chooseGroup,
     noMatch: strings.newGroup,
-    more,
+    more: formatMoreOptions,
     onChoose: (group) => watchGroup({ group, topic: cluster.groups.includes(group) ? '' : input.firstTopic }),
   })}</span>
     <span class="muted">${strings.on}</span>
-    <span class="pick topic">${topicBox.template({
+    <span class="pick topic">${topicCombobox.template({
       label: strings.topic,
       icon: 'list-flat',
       value: watch.topic === '' ? (snapshot?.topic ?? '') : watch.topic,
       options: sortTopicOptions(cluster, snapshot),
       placeholder: strings.chooseTopicShort,
       noMatch: strings.noMatch,
-      more,
+      more: formatMoreOptions,
       selectsFirstMatch: true,
       onChoose: (topic) => watchGroup({ group: watch.group, topic }),
     })}</span>

@@ -160,9 +160,9 @@ export class LagChart {
         value: last?.lags[partition] ?? null,
       })),
     ];
-    const others = (last?.lags.length ?? 0) - columns.lines.length;
-    if (columns.others !== undefined && others > 0) {
-      const legend = html`<i class="swatch"></i><span>${fillPlaceholders(strings.otherPartitions, others)}</span>`;
+    const otherPartitionCount = (last?.lags.length ?? 0) - columns.lines.length;
+    if (columns.others !== undefined && otherPartitionCount > 0) {
+      const legend = html`<i class="swatch"></i><span>${fillPlaceholders(strings.otherPartitions, otherPartitionCount)}</span>`;
       labels.push({ legend, value: columns.others.high.at(-1) ?? null });
     }
     const height = this.#sizes.value.lag;

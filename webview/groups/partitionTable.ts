@@ -30,7 +30,7 @@ export function renderPartitionTable(input: PartitionTableInput): TemplateResult
   const { strings } = input;
   const rows = input.group.snapshot.partitions.slice(0, maxRows);
   const isShare = input.group.snapshot.kind === 'share';
-  const hidden = input.group.snapshot.partitions.length - rows.length;
+  const omittedCount = input.group.snapshot.partitions.length - rows.length;
   return html`<div class="ptable" role="table" aria-label=${strings.partitions}>
     <div class="prow h" role="row">
       <span role="columnheader">${strings.partition}</span>
@@ -43,7 +43,7 @@ export function renderPartitionTable(input: PartitionTableInput): TemplateResult
     </div>
     ${rows.map((row) => renderPartitionRow(row, input))}
     ${renderTotalRow(input)}
-    ${hidden > 0 ? html`<div class="muted">${fillPlaceholders(strings.morePartitions, hidden)}</div>` : nothing}
+    ${omittedCount > 0 ? html`<div class="muted">${fillPlaceholders(strings.morePartitions, omittedCount)}</div>` : nothing}
   </div>`;
 }
 
@@ -90,13 +90,13 @@ function renderTotalRow({ group, strings, numbers }: PartitionTableInput): Templ
     null,
   );
   const values = points.map((point) => ({ at: point.at, value: point.total }));
-  const all = snapshot.partitions.length;
-  const available = snapshot.partitions.filter(({ end }) => end !== null).length;
+  const partitionCount = snapshot.partitions.length;
+  const availableCount = snapshot.partitions.filter(({ end }) => end !== null).length;
   return html`<div class="prow sum" role="row">
-    <span class="muted" role="rowheader">${available === all ? fillPlaceholders(strings.allPartitions, all) : fillPlaceholders(strings.ofReplicas, available, all)}</span>
+    <span class="muted" role="rowheader">${availableCount === partitionCount ? fillPlaceholders(strings.allPartitions, partitionCount) : fillPlaceholders(strings.ofReplicas, availableCount, partitionCount)}</span>
     <span role="cell"></span>
     <span role="cell"></span>
-    <span class="num lag ${available === all ? '' : 'muted'}" role="cell">${snapshot.lag === null ? '–' : numbers.count(snapshot.lag)}</span>
+    <span class="num lag ${availableCount === partitionCount ? '' : 'muted'}" role="cell">${snapshot.lag === null ? '–' : numbers.count(snapshot.lag)}</span>
     <span class="num" role="cell">${longest === null ? '–' : formatTimeLag(longest, strings, numbers)}</span>
     <span class="trend" role="cell">${renderSparkline(values, snapshot.at, 'tot')}${renderTrend(snapshot.trend, strings, numbers)}</span>
     <span role="cell" class="only-narrow"></span>

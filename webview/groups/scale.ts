@@ -42,18 +42,18 @@ export function spreadLabels(
 ): readonly number[] {
   const order = preferred.map((_, index) => index).sort((a, b) => (preferred[a] ?? 0) - (preferred[b] ?? 0));
   const spacing = Math.min(distance, preferred.length > 1 ? height / (preferred.length - 1) : distance);
-  const placed = new Array<number>(preferred.length).fill(0);
+  const positions = new Array<number>(preferred.length).fill(0);
   let lowest = 0;
   for (const index of order) {
-    placed[index] = Math.max(preferred[index] ?? 0, lowest);
-    lowest = (placed[index] ?? 0) + spacing;
+    positions[index] = Math.max(preferred[index] ?? 0, lowest);
+    lowest = (positions[index] ?? 0) + spacing;
   }
   let highest = height;
   for (const index of order.toReversed()) {
-    placed[index] = Math.min(placed[index] ?? 0, highest);
-    highest = (placed[index] ?? 0) - spacing;
+    positions[index] = Math.min(positions[index] ?? 0, highest);
+    highest = (positions[index] ?? 0) - spacing;
   }
-  return placed;
+  return positions;
 }
 
 function fitScale(highest: number): Scale {

@@ -38,18 +38,21 @@ export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[
 export function toLagColumns(points: readonly LagPoint[]): LagColumns {
   const rows = withBreaks(points);
   const partitions = rows.reduce((max, row) => Math.max(max, row.lags.length), 0);
-  const drawn = selectDrawnPartitions(points, partitions);
-  const rest = Array.from({ length: partitions }, (_, partition) => partition).filter(
-    (partition) => !drawn.includes(partition),
+  const drawnPartitions = selectDrawnPartitions(points, partitions);
+  const otherPartitions = Array.from({ length: partitions }, (_, partition) => partition).filter(
+    (partition) => !drawnPartitions.includes(partition),
   );
   const getOtherLags = (row: LagPoint): readonly number[] =>
-    rest.map((partition) => row.lags[partition] ?? null).filter((lag) => lag !== null);
+    otherPartitions.map((partition) => row.lags[partition] ?? null).filter((lag) => lag !== null);
   return {
     x: rows.map((row) => row.at / 1_000),
     total: rows.map((row) => row.total),
-    lines: drawn.map((partition) => ({ partition, values: rows.map((row) => row.lags[partition] ?? null) })),
+    lines: drawnPartitions.map((partition) => ({
+      partition,
+      values: rows.map((row) => row.lags[partition] ?? null),
+    })),
     others:
-      rest.length === 0
+      otherPartitions.length === 0
         ? undefined
         : {
             low: rows.map((row) => pickOrNull(Math.min, getOtherLags(row))),

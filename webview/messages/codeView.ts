@@ -49,15 +49,17 @@ interface CodeInput {
 }
 
 export class CodeView {
-  readonly #first: Signal<number> = signal(0);
+  readonly #firstVisibleIndex: Signal<number> = signal(0);
   readonly #visibleCount: Signal<number> = signal(40);
   readonly #element: Ref<HTMLElement> = createRef();
   #resizeObserver: ResizeObserver | undefined;
 
   template({ label, count, line }: CodeInput): TemplateResult {
-    const first = Math.max(0, Math.min(this.#first.value, count - 1) - overscanLines);
-    const last = Math.min(count, this.#first.value + this.#visibleCount.value + overscanLines);
-    const shown = Array.from({ length: Math.max(0, last - first) }, (_, index) => line(first + index));
+    const first = Math.max(0, Math.min(this.#firstVisibleIndex.value, count - 1) - overscanLines);
+    const last = Math.min(count, this.#firstVisibleIndex.value + this.#visibleCount.value + overscanLines);
+    const renderedLines = Array.from({ length: Math.max(0, last - first) }, (_, index) =>
+      line(first + index),
+    );
     return html`<div
       class="code mono"
       role="region"
@@ -68,14 +70,14 @@ export class CodeView {
       @scroll=${() => this.#measure()}
     >
       <div class="all" ${inlineStyle({ height: `${count * lineHeight}px` })}>
-        <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${shown}</div>
+        <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${renderedLines}</div>
       </div>
     </div>`;
   }
 
   /** Scrolls to the top. Called when another value is shown. */
   scrollToTop(): void {
-    this.#first.value = 0;
+    this.#firstVisibleIndex.value = 0;
     if (this.#element.value !== undefined) {
       this.#element.value.scrollTop = 0;
     }
@@ -94,7 +96,7 @@ export class CodeView {
   #measure(): void {
     const element = this.#element.value;
     if (element !== undefined) {
-      this.#first.value = Math.floor(element.scrollTop / lineHeight);
+      this.#firstVisibleIndex.value = Math.floor(element.scrollTop / lineHeight);
       this.#visibleCount.value = Math.ceil(element.clientHeight / lineHeight) + 1;
     }
   }

@@ -38,13 +38,13 @@ export function buildColumnStyles(
       ? `calc(${size} * var(--vscode-editor-font-size, 12px))`
       : `${userWidth}px`;
   };
-  const fixed = Object.entries(getDefaultSizes(showsDate)).map(
+  const fixedWidths = Object.entries(getDefaultSizes(showsDate)).map(
     ([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const,
   );
   const customWidths = customColumns.map((path) => width(`=${path}`, customColumnSize));
-  const sum = [...fixed.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
+  const sum = [...fixedWidths.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
   return {
-    ...Object.fromEntries(fixed),
+    ...Object.fromEntries(fixedWidths),
     '--c-added': customWidths.join(' '),
     // With custom columns, the table gets a minimum width and scrolls horizontally.
     '--c-least':
@@ -72,7 +72,7 @@ export function renderTableHeader(
       aria-valuemax=${maxColumnWidthPx}
       aria-valuenow=${widths.value[column] ?? Math.round((column in sizes ? sizes[column as FixedColumn] : customColumnSize) * defaultFontSizePx)}
       @pointerdown=${(event: PointerEvent) => startResize(event, column)}
-      @keydown=${(event: KeyboardEvent) => onGripKey(event, column)}
+      @keydown=${(event: KeyboardEvent) => onResizeHandleKey(event, column)}
     ></i>`;
   const cell = (name: string, classes = '', column?: ColumnName, title?: string): TemplateResult =>
     html`<span role="columnheader" class=${classes} title=${title ?? nothing}>${name}${column === undefined ? nothing : grip(column, title ?? name)}</span>`;
@@ -89,16 +89,16 @@ export function renderTableHeader(
       @click=${() => sortBy(column)}
     >${name}${column === order ? icon('arrow-down') : nothing}</button>${grip(column, name)}</span>`;
   const customCell = (path: string): TemplateResult => {
-    const remove = fillPlaceholders(strings.removeColumn, path);
+    const removeLabel = fillPlaceholders(strings.removeColumn, path);
     return html`<span role="columnheader" class="added" title=${path}><span class="cut">${path.replace(/^value\./, '')}</span><button
       type="button"
       class="sort"
-      aria-label=${remove}
-      title=${remove}
+      aria-label=${removeLabel}
+      title=${removeLabel}
       @click=${() => removeColumn(path)}
     >${icon('close')}</button>${grip(`=${path}`, path)}</span>`;
   };
-  const add = html`<button
+  const addButton = html`<button
     type="button"
     class="sort"
     aria-label=${strings.addColumn}
@@ -107,7 +107,7 @@ export function renderTableHeader(
   >${icon('add')}</button>`;
   const time = isUtc.value ? `${strings.columnTime} UTC` : strings.columnTime;
   return html`<div class="tr head" role="row" aria-rowindex="1">
-    ${sortableCell('time', time, '', strings.sortByTime)}${cell(strings.columnPartition, 'num', 'partition', strings.partition)}${sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset)}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${add}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
+    ${sortableCell('time', time, '', strings.sortByTime)}${cell(strings.columnPartition, 'num', 'partition', strings.partition)}${sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset)}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${addButton}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
   </div>`;
 }
 
@@ -123,7 +123,7 @@ function startResize(event: PointerEvent, column: ColumnName): void {
   });
 }
 
-function onGripKey(event: KeyboardEvent, column: ColumnName): void {
+function onResizeHandleKey(event: KeyboardEvent, column: ColumnName): void {
   const delta = { ArrowLeft: -resizeStepPx, ArrowRight: resizeStepPx }[event.key];
   if (delta !== undefined) {
     event.preventDefault();

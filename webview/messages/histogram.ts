@@ -47,7 +47,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
     range === undefined ? '–' : formatTime(range.from),
     range === undefined ? '–' : formatTime(range.until),
   );
-  const inBrush = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
+  const selectedCount = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
       <b>${fillPlaceholders(strings.messagesPer, formatBucketWidth(stepMs))}</b>
@@ -55,7 +55,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
         brush === undefined
           ? nothing
           : html`<span>${formatBrushLength(input, brush)}</span>
-        <span>${pendingRange === null ? fillPlaceholders(strings.brushRecords, numbers.count(records.retained)) : fillPlaceholders(strings.brushAbout, numbers.count(inBrush))}</span>`
+        <span>${pendingRange === null ? fillPlaceholders(strings.brushRecords, numbers.count(records.retained)) : fillPlaceholders(strings.brushAbout, numbers.count(selectedCount))}</span>`
       }
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => startDrag(event, histogram)}>

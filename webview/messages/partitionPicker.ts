@@ -11,7 +11,7 @@ interface PickerOptions {
   readonly partitions: number;
   /** null selects all partitions. */
   readonly selected: readonly number[] | null;
-  readonly onChoose: (chosen: readonly number[] | null) => void;
+  readonly onChoose: (partitions: readonly number[] | null) => void;
 }
 
 /** A longer list of checkboxes would be unusable. */
@@ -19,7 +19,7 @@ const maxListedPartitions = 200;
 
 export class PartitionPicker {
   readonly #id: string;
-  readonly #open: Signal<boolean> = signal(false);
+  readonly #isOpen: Signal<boolean> = signal(false);
 
   /** `id` must be unique in the page. */
   constructor(id: string) {
@@ -28,7 +28,7 @@ export class PartitionPicker {
 
   template(options: PickerOptions): TemplateResult {
     const { strings, partitions, selected } = options;
-    const open = this.#open.value;
+    const open = this.#isOpen.value;
     const label =
       selected === null
         ? fillPlaceholders(strings.partitionsAll, partitions)
@@ -45,7 +45,7 @@ export class PartitionPicker {
         aria-controls="${this.#id}-list"
         title=${strings.choosePartitions}
         @click=${() => {
-          this.#open.value = !open;
+          this.#isOpen.value = !open;
         }}
       ><span>${label}</span>${icon('chevron-down')}</button>
       <div class="popup" id="${this.#id}-list" role="group" aria-label=${strings.choosePartitions} ?hidden=${!open}>
@@ -75,14 +75,14 @@ export class PartitionPicker {
 
   #onFocusOut(event: FocusEvent): void {
     if (!(event.currentTarget as HTMLElement).contains(event.relatedTarget as Node | null)) {
-      this.#open.value = false;
+      this.#isOpen.value = false;
     }
   }
 
   #onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'Escape' && this.#open.value) {
+    if (event.key === 'Escape' && this.#isOpen.value) {
       event.stopPropagation();
-      this.#open.value = false;
+      this.#isOpen.value = false;
       document.getElementById(this.#id)?.focus();
     }
   }

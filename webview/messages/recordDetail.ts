@@ -110,8 +110,8 @@ function renderValue(input: DetailInput): TemplateResult {
   }
   const json = isJson(detail);
   const format = resolveValueFormat(detail, input.format);
-  const shown = format === 'hex' ? value : getDisplayBytes(value);
-  const isTruncated = shown.bytes.length < shown.size;
+  const displayBytes = format === 'hex' ? value : getDisplayBytes(value);
+  const isTruncated = displayBytes.bytes.length < displayBytes.size;
   return html`<div class="sec">
       <h3 class="grow cut">${strings.value} <span class="muted thin">${formatTypeAndSize(value, json, strings, numbers)}</span></h3>
       ${renderFormatPicker(format, json, getDisplayBytes(value), strings)}
@@ -120,7 +120,7 @@ function renderValue(input: DetailInput): TemplateResult {
     ${renderSchemaLine('value', value, strings)}
     ${
       isTruncated
-        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, formatSize(shown.bytes.length, numbers), formatSize(shown.size, numbers))}</span>
+        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, formatSize(displayBytes.bytes.length, numbers), formatSize(displayBytes.size, numbers))}</span>
             ${button({ label: strings.showAll, onPress: () => showAll(detail) })}</div>`
         : nothing
     }
@@ -179,8 +179,8 @@ function formatTypeAndSize(
 }
 
 function formatKey({ bytes: content, text }: RecordBytes): string {
-  const part = content.subarray(0, maxKeyBytes);
+  const prefix = content.subarray(0, maxKeyBytes);
   return text
-    ? new TextDecoder().decode(part)
-    : [...part].map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
+    ? new TextDecoder().decode(prefix)
+    : [...prefix].map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
 }

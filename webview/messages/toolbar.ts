@@ -42,7 +42,7 @@ export interface ToolbarInput {
   readonly isEditingTime: boolean;
 }
 
-const topicBox = new Combobox('records-topic');
+const topicCombobox = new Combobox('records-topic');
 const partitionPicker = new PartitionPicker('records-partitions');
 
 export function renderToolbar(input: ToolbarInput): TemplateResult {
@@ -50,7 +50,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
   const isPaused = records?.isPaused === true;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
   return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.messagesToolbar} data-region>
-    <span class="pick topic">${topicBox.template({
+    <span class="pick topic">${topicCombobox.template({
       label: strings.topic,
       icon: 'list-flat',
       value: query.topic,

@@ -37,10 +37,10 @@ export function* prettyLines(text: string): Generator<ValueLine> {
   let line: Token[] = [];
   for (let token = lexer.next(); token !== undefined; token = lexer.next()) {
     const { text: tokenText } = token;
-    const opens = tokenText === '{' || tokenText === '[';
-    const closes = tokenText === '}' || tokenText === ']';
-    const inlineEnd = opens && depth > 0 ? findInlineEnd(text, lexer.at) : undefined;
-    if (closes) {
+    const isOpeningBracket = tokenText === '{' || tokenText === '[';
+    const isClosingBracket = tokenText === '}' || tokenText === ']';
+    const inlineEnd = isOpeningBracket && depth > 0 ? findInlineEnd(text, lexer.at) : undefined;
+    if (isClosingBracket) {
       if (line.length > 0) {
         yield* wrapLine(number++, line);
         line = [];
@@ -56,8 +56,8 @@ export function* prettyLines(text: string): Generator<ValueLine> {
       continue;
     }
     pushToken(line, token);
-    depth += opens ? 1 : 0;
-    if (opens || tokenText === ',') {
+    depth += isOpeningBracket ? 1 : 0;
+    if (isOpeningBracket || tokenText === ',') {
       yield* wrapLine(number++, line);
       line = [];
     }
@@ -154,13 +154,13 @@ function findInlineEnd(text: string, start: number): number | undefined {
 /** Formats an array or object on one line, such as `{ "sku": "TS-1180-M", "qty": 2 }` or `[1, 2]`. */
 function formatInline(group: string, start: number): readonly Token[] {
   const lexer = new Lexer(group.slice(1, -1), start);
-  const inside: Token[] = [];
+  const innerTokens: Token[] = [];
   for (let token = lexer.next(); token !== undefined; token = lexer.next()) {
-    pushToken(inside, token.text === ',' ? { kind: 'plain', text: ', ' } : token);
+    pushToken(innerTokens, token.text === ',' ? { kind: 'plain', text: ', ' } : token);
   }
-  const space = group.startsWith('{') && inside.length > 0 ? ' ' : '';
+  const space = group.startsWith('{') && innerTokens.length > 0 ? ' ' : '';
   const open: Token = { kind: 'plain', text: `${group[0]}${space}` };
-  return [open, ...inside, { kind: 'plain', text: `${space}${group.at(-1)}` }];
+  return [open, ...innerTokens, { kind: 'plain', text: `${space}${group.at(-1)}` }];
 }
 
 /** Yields the line, wrapped into several if it is too long. */

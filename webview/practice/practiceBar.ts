@@ -158,12 +158,12 @@ export function renderRateDropdown(
   disabled: boolean,
 ): TemplateResult {
   const all = [...new Set([...rates, value ?? defaultRate])].sort((a, b) => a - b);
-  const mixed = value === undefined ? [{ value: '', label: strings.speedsDiffer }] : [];
+  const mixedRateOptions = value === undefined ? [{ value: '', label: strings.speedsDiffer }] : [];
   return dropdown({
     label: name === null ? strings.speedOfAll : fillPlaceholders(strings.speedOf, name),
     value: String(value ?? ''),
     options: [
-      ...mixed,
+      ...mixedRateOptions,
       ...all.map((rate) => ({
         value: String(rate),
         label: fillPlaceholders(strings.upTo, numbers.count(rate)),

@@ -39,7 +39,7 @@ import { createFormatChange } from './schemaState.ts';
 import { findFieldWithLiteral } from './templates.ts';
 import { renderValueField } from './valueField.ts';
 
-const topicBox = new Combobox('topic');
+const topicCombobox = new Combobox('topic');
 
 export interface FormInput {
   readonly strings: DashboardStrings;
@@ -82,7 +82,7 @@ function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: For
   const nameProblem = currentInfo?.nameProblem ?? null;
   const showsProblem = nameProblem !== null && (nameProblem.blocking || !keptNames.has(draft.topic));
   return html`<div class="line"><label for="topic">${strings.topic}</label>
-    <div>${topicBox.template({
+    <div>${topicCombobox.template({
       label: strings.topic,
       icon: 'list-flat',
       value: draft.topic,

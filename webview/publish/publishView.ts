@@ -32,7 +32,8 @@ export function renderPublishView(input: PublishInput): TemplateResult {
   const { strings, numbers, cluster, draft, practice, target, snapshot } = input;
   const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
   const running = getRunningConsumers(practice, target);
-  const watched = snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
+  const watchedGroup =
+    snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
   return html`<div class="above"><div class="bar" role="toolbar" aria-label=${strings.recordTools} data-region>
       <span class="muted">${strings.record}</span>
       ${button({ label: strings.pasteKafka, icon: 'copy', onPress: pasteKafka })}
@@ -56,12 +57,12 @@ export function renderPublishView(input: PublishInput): TemplateResult {
         setCount: (count) => setPracticeConsumers(target, count),
         target,
         partitions: topic?.partitions ?? 0,
-        snapshot: watched,
+        snapshot: watchedGroup,
         protocol: getEffectiveProtocol(practice, running, input.protocol),
         support: input.support,
         elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
       },
-      renderGroupsLink(watched, input),
+      renderGroupsLink(watchedGroup, input),
     )}</div>
     <div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
     ${renderPublishForm(input)}
@@ -72,10 +73,10 @@ export function renderPublishView(input: PublishInput): TemplateResult {
 }
 
 function renderGroupsLink(
-  watched: GroupSnapshot | undefined,
+  watchedGroup: GroupSnapshot | undefined,
   { strings, numbers }: PublishInput,
 ): TemplateResult {
-  const lag = watched?.lag ?? null;
+  const lag = watchedGroup?.lag ?? null;
   return html`${lag === null ? nothing : html`<span>${fillPlaceholders(strings.lagOf, numbers.count(lag))}</span>`}
     <button type="button" class="link" @click=${() => openView('groups')}>${strings.seeInGroups}</button>`;
 }

@@ -149,8 +149,11 @@ export class ClusterSession implements ViewSession {
   async #export(what: 'timeline' | 'requests'): Promise<void> {
     const store = this.#deps.embedded()?.events;
     const entries = what === 'timeline' ? store?.events : store?.requests;
-    const withTime = (entries ?? []).map(({ at, ...rest }) => ({ at: new Date(at).toISOString(), ...rest }));
-    await this.#deps.openJson(withTime);
+    const entriesWithIsoTime = (entries ?? []).map(({ at, ...rest }) => ({
+      at: new Date(at).toISOString(),
+      ...rest,
+    }));
+    await this.#deps.openJson(entriesWithIsoTime);
   }
 
   async #setTracing(on: boolean): Promise<void> {

@@ -30,18 +30,20 @@ export function buildClusterView(
   cluster: ClusterInfo,
   quorum: QuorumInfo | undefined,
   embedded: EmbeddedClusterInfo | undefined,
-  moves: readonly PartitionReassignmentInfo[] = [],
+  reassignments: readonly PartitionReassignmentInfo[] = [],
 ): ClusterView {
   const nodes = embedded?.nodes;
   const leader = quorum?.leader ?? cluster.controllerId;
   const partitions = cluster.topics.flatMap((topic) => topic.partitions);
-  const targetReplicas = new Map(moves.map(({ topic, partition, to }) => [`${topic}/${partition}`, to]));
+  const targetReplicas = new Map(
+    reassignments.map(({ topic, partition, to }) => [`${topic}/${partition}`, to]),
+  );
   const isUnderReplicated = (topic: string, { partition, replicas, isr }: PartitionInfo): boolean =>
     replicas.some(
       (id) => !isr.includes(id) && targetReplicas.get(`${topic}/${partition}`)?.includes(id) !== true,
     );
   const brokers = brokerIds(cluster, nodes ?? []).map((id) => buildBrokerCard(id, cluster, quorum, embedded));
-  const alive = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
+  const runningBrokerIds = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
   return {
     embedded: nodes !== undefined,
     hasQuorum: cluster.hasQuorum !== false,
@@ -53,8 +55,8 @@ export function buildClusterView(
     underReplicated: cluster.topics.flatMap(({ name, partitions: all }) =>
       all.filter((partition) => isUnderReplicated(name, partition)),
     ).length,
-    moving: moves.length,
-    withoutLeader: partitions.filter(({ leader }) => !alive.has(leader)).length,
+    moving: reassignments.length,
+    withoutLeader: partitions.filter(({ leader }) => !runningBrokerIds.has(leader)).length,
   };
 }
 

@@ -26,7 +26,7 @@ export interface ComparedCluster {
   /** The number of brokers, including those that are down. */
   readonly brokers: number;
   /** `broker.session.timeout.ms` */
-  readonly sessionMs: number;
+  readonly sessionTimeoutMs: number;
   /** Milliseconds since the epoch. */
   readonly now: number;
 }
@@ -35,11 +35,16 @@ export function buildComparison(
   { fault: selected, partitions }: ComparisonSelection,
   state: ComparedCluster,
 ): Comparison {
-  const { sessionMs } = state;
+  const { sessionTimeoutMs } = state;
   const faults = listBrokerFaults(state.events, state.cluster, state.brokers);
-  if (selected === 'zookeeper') return { faults, sessionMs, scenario: buildOutageScenario() };
+  if (selected === 'zookeeper')
+    return { faults, sessionMs: sessionTimeoutMs, scenario: buildOutageScenario() };
   const fault = faults.find(({ at }) => at === selected) ?? faults[0];
-  return { faults, sessionMs, scenario: fault === undefined ? null : compareFault(fault, partitions, state) };
+  return {
+    faults,
+    sessionMs: sessionTimeoutMs,
+    scenario: fault === undefined ? null : compareFault(fault, partitions, state),
+  };
 }
 
 function compareFault(
@@ -47,13 +52,13 @@ function compareFault(
   partitions: number,
   state: ComparedCluster,
 ): FaultComparison {
-  const settings = createModelSettings(state.sessionMs);
+  const settings = createModelSettings(state.sessionTimeoutMs);
   const loss = reconstructBrokerLoss(fault, state.cluster, state.events);
   const kraft = buildKraftLane(fault, loss, state);
   const zookeeper = buildZooKeeperLane(simulateBrokerLoss(loss, settings));
   const endMs = computeAxisEnd([...kraft.segments, ...zookeeper.segments]);
   const { otherBrokers } = loss;
-  const large = estimateInitialReads(
+  const largeClusterReads = estimateInitialReads(
     { otherBrokers, topics: partitions / partitionsPerTopic, partitions },
     settings,
   );
@@ -64,6 +69,6 @@ function compareFault(
     kraft: withLeadersSegment(kraft, endMs),
     zookeeper: withLeadersSegment(zookeeper, endMs),
     withoutLeader: loss.led - loss.movable,
-    largeCluster: { partitions, ...large },
+    largeCluster: { partitions, ...largeClusterReads },
   };
 }

@@ -22,7 +22,7 @@ export class ComparisonSession implements ViewSession {
   #selection: ComparisonSelection | null = null;
   #isActive = false;
   /** The brokers' session timeout, or undefined until it has been fetched. */
-  #sessionMs: number | undefined;
+  #sessionTimeoutMs: number | undefined;
 
   constructor(frame: DashboardFrame, dependencies: ComparisonDependencies) {
     this.#frame = frame;
@@ -44,20 +44,20 @@ export class ComparisonSession implements ViewSession {
   }
 
   reconnect(): void {
-    this.#sessionMs = undefined;
+    this.#sessionTimeoutMs = undefined;
     this.#updateViewState();
   }
 
   async poll(): Promise<void> {
     if (this.#selection === null || this.#deps.embedded() === undefined) return;
-    this.#sessionMs ??= await this.#fetchSessionTimeout();
+    this.#sessionTimeoutMs ??= await this.#fetchSessionTimeout();
     await this.pollLocal();
   }
 
   async pollLocal(): Promise<void> {
     const { cluster } = this.#frame;
     const embedded = this.#deps.embedded();
-    const [selection, sessionMs] = [this.#selection, this.#sessionMs];
+    const [selection, sessionMs] = [this.#selection, this.#sessionTimeoutMs];
     if (selection === null || !this.#isActive || !cluster || !embedded || sessionMs === undefined) return;
     const state = { cluster, sessionMs, events: embedded.events.events, brokers: embedded.nodes.length };
     const comparison = buildComparison(selection, { ...state, now: this.#frame.now() });

@@ -68,16 +68,16 @@ export function reconstructBrokerLoss(
   events: readonly ClusterEvent[],
 ): BrokerLoss {
   const laterEvents = events.filter((event) => event.at >= at);
-  const before = new PastCluster(cluster);
+  const pastCluster = new PastCluster(cluster);
   if (!laterEvents.some((event) => event.type === 'fenced' && event.nodeId === broker))
-    before.restoreBroker(broker);
-  for (const event of laterEvents.toReversed()) before.undo(event);
-  const partitions = [...before.partitions.values()];
+    pastCluster.restoreBroker(broker);
+  for (const event of laterEvents.toReversed()) pastCluster.undo(event);
+  const partitions = [...pastCluster.partitions.values()];
   const count = (predicate: (partition: PastPartition) => boolean): number =>
     partitions.filter(predicate).length;
   return {
     wasController,
-    otherBrokers: [...before.brokers].filter((id) => id !== broker).length,
+    otherBrokers: [...pastCluster.brokers].filter((id) => id !== broker).length,
     topics: new Set(partitions.map(({ topic }) => topic)).size,
     partitions: partitions.length,
     replicas: count(({ replicas }) => replicas.includes(broker)),

@@ -31,11 +31,16 @@ export function buildKraftLane(
     (event) => event.at >= at && event.at < (recovery?.at ?? Number.POSITIVE_INFINITY),
   );
   const election = wasController ? faultEvents.find((event) => event.type === 'controller') : undefined;
-  const fenced = faultEvents.find((event) => event.type === 'fenced' && event.nodeId === broker);
-  const moved = faultEvents.findLast((event) => event.type === 'leader' && event.before === broker) ?? fenced;
+  const fencedEvent = faultEvents.find((event) => event.type === 'fenced' && event.nodeId === broker);
+  const lastLeaderChange =
+    faultEvents.findLast((event) => event.type === 'leader' && event.before === broker) ?? fencedEvent;
   const elapsedMs = (event: ClusterEvent | undefined): number | null =>
     event === undefined ? null : event.at - at;
-  const [controllerMs, detectedMs, leadersMs] = [elapsedMs(election), elapsedMs(fenced), elapsedMs(moved)];
+  const [controllerMs, detectedMs, leadersMs] = [
+    elapsedMs(election),
+    elapsedMs(fencedEvent),
+    elapsedMs(lastLeaderChange),
+  ];
   const untilMs = leadersMs ?? (recovery?.at ?? now) - at;
   const hasMajority = otherBrokers > brokers / 2;
   const segments: readonly LaneSegment[] = !hasMajority
@@ -54,7 +59,7 @@ export function buildKraftLane(
 export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison['zookeeper'] {
   const findStep = (type: ModelStep['type']): ModelStep | undefined =>
     steps.find((candidate) => candidate.type === type);
-  const elected = findStep('controllerElected');
+  const electionStep = findStep('controllerElected');
   const detectedMs = findStep('sessionEnds')?.at ?? 0;
   const leadersMs = findStep('leadersMoved')?.at ?? detectedMs;
   const { writes = 0, brokerRequests = 0 } = steps.at(-1) ?? {};
@@ -63,10 +68,11 @@ export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison
       { kind: 'session', fromMs: 0, toMs: detectedMs },
       { kind: 'requests', fromMs: detectedMs, toMs: leadersMs },
     ],
-    controllerMs: elected?.at ?? null,
+    controllerMs: electionStep?.at ?? null,
     detectedMs,
     leadersMs,
-    initialReads: ((findStep('allRead') ?? findStep('leadersMoved'))?.reads ?? 0) - (elected?.reads ?? 0),
+    initialReads:
+      ((findStep('allRead') ?? findStep('leadersMoved'))?.reads ?? 0) - (electionStep?.reads ?? 0),
     writes,
     brokerRequests,
   };
@@ -75,9 +81,9 @@ export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison
 /** Builds an example in which ZooKeeper has no majority for ten seconds. */
 export function buildOutageScenario(): OutageScenario {
   const toMs = simulateOutage(outageMs).at(-1)?.at ?? 0;
-  const unavailable: LaneSegment = { kind: 'zookeeper', fromMs: 0, toMs };
-  const endMs = computeAxisEnd([unavailable]);
-  return { kind: 'outage', endMs, segments: [unavailable, { kind: 'leaders', fromMs: toMs, toMs: endMs }] };
+  const outageSegment: LaneSegment = { kind: 'zookeeper', fromMs: 0, toMs };
+  const endMs = computeAxisEnd([outageSegment]);
+  return { kind: 'outage', endMs, segments: [outageSegment, { kind: 'leaders', fromMs: toMs, toMs: endMs }] };
 }
 
 /**

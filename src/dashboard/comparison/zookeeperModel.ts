@@ -171,9 +171,9 @@ class Simulation {
   }
 
   /** Reads partition states, and writes those that change. */
-  changePartitions(read: number, written: number): void {
-    this.read(read);
-    this.#write(written);
+  changePartitions(readCount: number, writeCount: number): void {
+    this.read(readCount);
+    this.#write(writeCount);
   }
 
   /** Sends each broker LeaderAndIsr and UpdateMetadata (two requests), or only UpdateMetadata (one). */

@@ -57,8 +57,8 @@ export class Example {
   readonly #changeEmitter = new Emitter();
   readonly onDidChange = this.#changeEmitter.event;
   #traffic: Traffic | undefined;
-  #starting: Promise<ExampleView | null> | undefined;
-  #sending: Promise<unknown> = Promise.resolve();
+  #pendingStart: Promise<ExampleView | null> | undefined;
+  #pendingSend: Promise<unknown> = Promise.resolve();
 
   constructor(dependencies: ExampleDependencies) {
     this.#deps = dependencies;
@@ -87,10 +87,10 @@ export class Example {
    * @throws {KafkaError}
    */
   start(): Promise<ExampleView | null> {
-    this.#starting ??= this.#start().finally(() => {
-      this.#starting = undefined;
+    this.#pendingStart ??= this.#start().finally(() => {
+      this.#pendingStart = undefined;
     });
-    return this.#starting;
+    return this.#pendingStart;
   }
 
   /** Stops publishing. The consumer continues to read the remaining orders. */
@@ -106,12 +106,12 @@ export class Example {
    * @throws {KafkaError}
    */
   async remove(): Promise<boolean> {
-    await this.#starting?.catch(() => undefined);
+    await this.#pendingStart?.catch(() => undefined);
     this.stop();
     const connection = this.#connection;
     if (connection === undefined) return false;
     // An order that is still in flight would create the topic again.
-    await this.#sending;
+    await this.#pendingSend;
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await removeGroup(connection.service, exampleGroup);
     const topic = await this.#findTopic(connection.service);
@@ -130,8 +130,8 @@ export class Example {
     const topic = (await this.#findTopic(service)) ?? (await this.#createTopic(service));
     const functions = await this.#deps.templates.load();
     const draft = createOrderDraft(topic);
-    const planned = planProducerText(draft, functions);
-    if ('problems' in planned) throw new Error(planned.problems[0]?.problem.template);
+    const planResult = planProducerText(draft, functions);
+    if ('problems' in planResult) throw new Error(planResult.problems[0]?.problem.template);
     const schedule = new PublishSchedule({
       intervalMs: sendIntervalMs,
       send: async () => {
@@ -139,7 +139,7 @@ export class Example {
         const sending = publish(service, {
           id: 'example',
           draft,
-          plan: planned.plan,
+          plan: planResult.plan,
           functions,
           partitions: topicDefaults.partitions,
           // The example stops between sends, so a send is never aborted.
@@ -149,7 +149,7 @@ export class Example {
           problemText: ({ template }) => template,
           onProgress: () => undefined,
         });
-        this.#sending = sending;
+        this.#pendingSend = sending;
         const result = await sending;
         return 'send' in result ? result.send : undefined;
       },
@@ -181,8 +181,8 @@ export class Example {
     const name = findUnusedTopicName(topics.map((topic) => topic.name));
     const replicationFactor = Math.min(topicDefaults.replicationFactor, brokers.length);
     await service.createTopic({ ...topicDefaults, name, replicationFactor });
-    const created = (await service.metadata()).topics.find((topic) => topic.name === name);
-    await this.#deps.workspaceState.update(topicKey, created?.id);
+    const createdTopic = (await service.metadata()).topics.find((topic) => topic.name === name);
+    await this.#deps.workspaceState.update(topicKey, createdTopic?.id);
     return name;
   }
 

@@ -48,16 +48,16 @@ export function diagnoseGroup(input: DiagnosisInput): GroupDiagnosis {
   if (input.killed !== undefined) {
     return { kind: 'killed', consumer: input.killed, seconds: input.sessionTimeoutMs / 1_000 };
   }
-  const beyond = checkBeyondEnd(input.partitions);
-  if (beyond !== undefined) return beyond;
+  const beyondEndDiagnosis = checkBeyondEnd(input.partitions);
+  if (beyondEndDiagnosis !== undefined) return beyondEndDiagnosis;
   const lags = input.partitions.map((partition) => partition.lag).filter((lag) => lag !== undefined);
   const lag = lags.reduce((sum, value) => sum + value, 0);
   if (lags.length === 0) {
     return { kind: 'neverCommitted' };
   }
   if (input.members === 0) {
-    const isKnown = input.partitions.every(({ end }) => end !== undefined);
-    return { kind: 'noConsumers', waiting: isKnown ? lag : null };
+    const areEndOffsetsKnown = input.partitions.every(({ end }) => end !== undefined);
+    return { kind: 'noConsumers', waiting: areEndOffsetsKnown ? lag : null };
   }
   const total = sumRates(input.partitions);
   if (total.producedPerSecond === undefined || total.consumedPerSecond === undefined) {
@@ -81,22 +81,22 @@ function checkBeyondEnd(partitions: readonly DiagnosisPartition[]): GroupDiagnos
 }
 
 function checkFallingBehind(input: DiagnosisInput): GroupDiagnosis | undefined {
-  const rising = input.partitions.flatMap((partition) => {
+  const risingPartitions = input.partitions.flatMap((partition) => {
     const trend = computeLagTrend(partition, partition.lag);
     return trend.kind === 'rising' ? [{ partition, perSecond: trend.perSecond }] : [];
   });
-  const worst = rising.sort((a, b) => b.perSecond - a.perSecond)[0]?.partition;
+  const worst = risingPartitions.sort((a, b) => b.perSecond - a.perSecond)[0]?.partition;
   if (worst === undefined) {
     return undefined;
   }
-  const owned = input.partitions.filter((other) => other.consumer === worst.consumer);
+  const ownedPartitions = input.partitions.filter((other) => other.consumer === worst.consumer);
   return {
     kind: 'fallingBehind',
     partition: worst.partition,
     consumer: worst.consumer ?? null,
     consumedPerSecond: worst.consumedPerSecond ?? 0,
     producedPerSecond: worst.producedPerSecond ?? 0,
-    ownedByConsumer: owned.length,
+    ownedByConsumer: ownedPartitions.length,
     idleConsumers: input.idleConsumers,
   };
 }
@@ -144,7 +144,7 @@ function describeProgress(
 /** Returns the time that the slowest partition needs to catch up. */
 function secondsToCatchUp(partitions: readonly DiagnosisPartition[]): number {
   return partitions.reduce((longest, { lag, producedPerSecond, consumedPerSecond }) => {
-    const gain = (consumedPerSecond ?? 0) - (producedPerSecond ?? 0);
-    return gain > 0 ? Math.max(longest, (lag ?? 0) / gain) : longest;
+    const catchUpPerSecond = (consumedPerSecond ?? 0) - (producedPerSecond ?? 0);
+    return catchUpPerSecond > 0 ? Math.max(longest, (lag ?? 0) / catchUpPerSecond) : longest;
   }, 0);
 }

@@ -62,17 +62,17 @@ export function createLagSample(
       .filter((offsets) => offsets.topic === topic.name)
       .map((offsets) => [offsets.partition, offsets]),
   );
-  const numbers = partitionNumbers(topic);
+  const partitionIds = listPartitionIds(topic);
   const isShare = detail.type === 'share';
   return {
     at,
-    starts: numbers.map((partition) => byPartition.get(partition)?.start),
-    ends: numbers.map((partition) => byPartition.get(partition)?.end ?? ends.get(partition)),
-    committed: numbers.map((partition) => {
+    starts: partitionIds.map((partition) => byPartition.get(partition)?.start),
+    ends: partitionIds.map((partition) => byPartition.get(partition)?.end ?? ends.get(partition)),
+    committed: partitionIds.map((partition) => {
       const offsets = byPartition.get(partition);
       return isShare ? offsets?.startOffset : offsets?.committed;
     }),
-    ...(isShare ? { lags: numbers.map((partition) => byPartition.get(partition)?.lag) } : {}),
+    ...(isShare ? { lags: partitionIds.map((partition) => byPartition.get(partition)?.lag) } : {}),
   };
 }
 
@@ -81,10 +81,10 @@ export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
   const samples = history.samples;
   const latest = samples.at(-1) ?? { at: 0, starts: [], ends: [], committed: [] };
   const names = assignMemberNames(detail.members);
-  const numbers = partitionNumbers(topic);
-  const rates = numbers.map((partition) => computePartitionRates(samples, partition));
+  const partitionIds = listPartitionIds(topic);
+  const rates = partitionIds.map((partition) => computePartitionRates(samples, partition));
   const owners = mapPartitionOwners(detail.members, topic.name, names);
-  const partitions = numbers.map((partition, index) =>
+  const partitions = partitionIds.map((partition, index) =>
     buildPartitionRow(input, partition, rates[index] ?? noRates, owners.get(partition)),
   );
   const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
@@ -121,7 +121,7 @@ export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
             idleConsumers: consumers.filter(
               (consumer) => consumer.partitions.length + consumer.otherTopicPartitions === 0,
             ).length,
-            partitions: numbers.map((partition, index) => ({
+            partitions: partitionIds.map((partition, index) => ({
               partition,
               ...getPartitionProgress(latest, partition),
               lag: getPartitionLag(latest, partition),
@@ -185,7 +185,7 @@ export function diffMembers(
 
 const noRates: PartitionRates = { producedPerSecond: undefined, consumedPerSecond: undefined, observedMs: 0 };
 
-function partitionNumbers(topic: TopicInfo): readonly number[] {
+function listPartitionIds(topic: TopicInfo): readonly number[] {
   return topic.partitions.map((partition) => partition.partition).sort((a, b) => a - b);
 }
 

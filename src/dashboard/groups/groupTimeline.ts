@@ -66,13 +66,13 @@ class TimelineBuilder implements GroupTimeline {
     this.generation ??= generation;
     this.rebalancingSince ??= at;
     this.#pendingIndex = this.events.length;
-    const named = withClientIds(reason);
+    const reasonWithClientIds = withClientIds(reason);
     this.events.push({
       at,
       kind: 'rebalance',
       from: generation,
       to: null,
-      reason: named,
+      reason: reasonWithClientIds,
       joined: [],
       left: [],
     });
@@ -82,7 +82,7 @@ class TimelineBuilder implements GroupTimeline {
     generation,
     memberIds,
   }: Extract<CoordinatorEvent, { readonly type: 'generation' }>): void {
-    const before = this.#members;
+    const previousMemberIds = this.#members;
     this.generation = generation;
     this.#members = memberIds;
     if (memberIds.length === 0) this.rebalancingSince = null;
@@ -91,8 +91,11 @@ class TimelineBuilder implements GroupTimeline {
     const completed: Rebalance = {
       ...pending,
       to: generation,
-      joined: before === undefined && pending.from > 0 ? [] : listClientIdsNotIn(memberIds, before ?? []),
-      left: listClientIdsNotIn(before ?? [], memberIds),
+      joined:
+        previousMemberIds === undefined && pending.from > 0
+          ? []
+          : listClientIdsNotIn(memberIds, previousMemberIds ?? []),
+      left: listClientIdsNotIn(previousMemberIds ?? [], memberIds),
     };
     this.events[this.#pendingIndex] = completed;
     this.#pendingIndex = undefined;

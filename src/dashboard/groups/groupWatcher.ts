@@ -93,9 +93,9 @@ export class GroupWatcher {
       .slice(-maxEvents);
     recording.members = detail.members;
     const timeline = clusterEvents && buildGroupTimeline(clusterEvents.getGroupEvents(watch.group));
-    const seenSince = recording.rebalancingSince ?? at;
+    const firstSeenAt = recording.rebalancingSince ?? at;
     recording.rebalancingSince = isRebalancing(detail.state)
-      ? (timeline?.rebalancingSince ?? seenSince)
+      ? (timeline?.rebalancingSince ?? firstSeenAt)
       : null;
     const practiceConsumers = practice(watch.group);
     if (detail.type === 'consumer' && [...practiceConsumers.values()].some(({ killed }) => killed)) {
@@ -131,8 +131,8 @@ export class GroupWatcher {
     detail: GroupDetail,
     topic: TopicInfo,
   ): Promise<ReadonlyMap<number, number>> {
-    const described = detail.partitions.filter((entry) => entry.topic === topic.name).length;
-    if (described === topic.partitions.length) {
+    const describedCount = detail.partitions.filter((entry) => entry.topic === topic.name).length;
+    if (describedCount === topic.partitions.length) {
       return new Map();
     }
     const offsets = await service.offsets([topic.name]);
@@ -198,17 +198,17 @@ async function fetchOffsetsRetention(
  * Fills in each member's last assignment during a rebalance, when the coordinator reports none. This prevents
  * the view from changing twice.
  */
-function withLastAssignment(detail: GroupDetail, before: readonly GroupMember[]): GroupDetail {
+function withLastAssignment(detail: GroupDetail, previousMembers: readonly GroupMember[]): GroupDetail {
   if (!isRebalancing(detail.state)) {
     return detail;
   }
-  const earlier = new Map(before.map((member) => [member.memberId, member.assignment]));
+  const previousAssignments = new Map(previousMembers.map((member) => [member.memberId, member.assignment]));
   return {
     ...detail,
     members: detail.members.map((member) =>
       member.assignment.length > 0
         ? member
-        : { ...member, assignment: earlier.get(member.memberId) ?? member.assignment },
+        : { ...member, assignment: previousAssignments.get(member.memberId) ?? member.assignment },
     ),
   };
 }
@@ -217,7 +217,11 @@ function historyKey(group: string, topic: string): string {
   return JSON.stringify([group, topic]);
 }
 
-function chooseTopic(detail: GroupDetail, cluster: ClusterInfo, requested: string): TopicInfo | undefined {
-  const name = requested === '' ? listGroupTopics(detail)[0] : requested;
+function chooseTopic(
+  detail: GroupDetail,
+  cluster: ClusterInfo,
+  requestedTopic: string,
+): TopicInfo | undefined {
+  const name = requestedTopic === '' ? listGroupTopics(detail)[0] : requestedTopic;
   return cluster.topics.find((topic) => topic.name === name);
 }

@@ -51,8 +51,8 @@ export class GroupsSession implements ViewSession {
    * user approved.
    */
   readonly #approvedGroups = new Set<string>();
-  #watch: WatchTarget = { group: '', topic: '' };
-  #support: ProtocolSupport | undefined;
+  #watchTarget: WatchTarget = { group: '', topic: '' };
+  #protocolSupport: ProtocolSupport | undefined;
 
   constructor(frame: DashboardFrame, dependencies: GroupsDependencies) {
     this.#frame = frame;
@@ -69,38 +69,38 @@ export class GroupsSession implements ViewSession {
   sendInitialState(): void {
     this.#watcher.resend();
     this.#postPractice();
-    this.#postSupport();
+    this.#postProtocolSupport();
   }
 
   async reconnect(): Promise<void> {
     this.#watcher.clear();
     this.#frame.postIfChanged({ type: 'group' });
     this.#approvedGroups.clear();
-    this.#support = undefined;
+    this.#protocolSupport = undefined;
     await this.#pool.switchCluster(this.#frame.connection?.service.profile);
   }
 
   async poll(): Promise<void> {
     const { connection, cluster } = this.#frame;
     void this.#checkProtocolSupport(connection);
-    if (connection === undefined || cluster === undefined || this.#watch.group === '') {
+    if (connection === undefined || cluster === undefined || this.#watchTarget.group === '') {
       this.#frame.postIfChanged({ type: 'group' });
       return;
     }
     const { service } = connection;
-    const polled = this.#watcher.poll(
+    const pendingSnapshot = this.#watcher.poll(
       {
         describeGroup: (id) => this.#deps.live.describeGroup(id),
         offsets: (topics) => service.offsets(topics),
         admin: service.admin,
       },
       cluster,
-      this.#watch,
+      this.#watchTarget,
       (id) => this.#pool.getConsumerInfo(id),
       this.#deps.embedded()?.events,
       () => this.#frame.now(),
     );
-    const snapshot = await polled.catch((error: unknown) => {
+    const snapshot = await pendingSnapshot.catch((error: unknown) => {
       const { name, message } = toKafkaError(error);
       // The coordinator can be down while the rest of the cluster works. Other views must not show that as an
       // error.
@@ -145,8 +145,8 @@ export class GroupsSession implements ViewSession {
   }
 
   async #watchGroup(watch: WatchTarget): Promise<void> {
-    if (watch.group !== this.#watch.group || watch.topic !== this.#watch.topic) {
-      this.#watch = watch;
+    if (watch.group !== this.#watchTarget.group || watch.topic !== this.#watchTarget.topic) {
+      this.#watchTarget = watch;
       await this.#frame.poll();
     }
   }
@@ -157,7 +157,7 @@ export class GroupsSession implements ViewSession {
     if (connection === undefined || !exists || watch.group === '') {
       return;
     }
-    this.#watch = watch;
+    this.#watchTarget = watch;
     if (count > 0 && !(await this.#mayJoin(connection.service, watch.group))) {
       this.#frame.post({ type: 'practice', practice: this.#pool.view, rejected: true });
       return;
@@ -190,16 +190,16 @@ export class GroupsSession implements ViewSession {
 
   /** Checks on every poll until the consumer protocol is available, because it can be enabled at any time. */
   async #checkProtocolSupport(connection: SessionConnection | undefined): Promise<void> {
-    if (connection === undefined || this.#support === 'served') return;
+    if (connection === undefined || this.#protocolSupport === 'served') return;
     const level = await connection.service.admin.featureLevel('group.version').catch(() => null);
     if (level === null || connection !== this.#frame.connection) return;
-    this.#support = level === undefined ? 'absent' : level === 0 ? 'off' : 'served';
-    this.#postSupport();
+    this.#protocolSupport = level === undefined ? 'absent' : level === 0 ? 'off' : 'served';
+    this.#postProtocolSupport();
   }
 
-  #postSupport(): void {
-    if (this.#support !== undefined) {
-      this.#frame.postIfChanged({ type: 'newProtocol', support: this.#support });
+  #postProtocolSupport(): void {
+    if (this.#protocolSupport !== undefined) {
+      this.#frame.postIfChanged({ type: 'newProtocol', support: this.#protocolSupport });
     }
   }
 

@@ -44,9 +44,9 @@ export class LagHistory {
       this.#samples = [];
     }
     this.#samples.push(sample);
-    const oldest = sample.at - historySpanMs;
-    const keepFrom = this.#samples.findIndex((candidate) => candidate.at >= oldest);
-    this.#samples.splice(0, keepFrom);
+    const cutoffTime = sample.at - historySpanMs;
+    const firstRetainedIndex = this.#samples.findIndex((candidate) => candidate.at >= cutoffTime);
+    this.#samples.splice(0, firstRetainedIndex);
   }
 }
 
@@ -107,8 +107,8 @@ export function estimateTimeLag(
       continue;
     }
     if (end > next) {
-      const passed = earlier === undefined ? sample.at : interpolate(earlier, { at: sample.at, end }, next);
-      return { milliseconds: latest.at - passed, atLeast: earlier === undefined };
+      const passedAt = earlier === undefined ? sample.at : interpolate(earlier, { at: sample.at, end }, next);
+      return { milliseconds: latest.at - passedAt, atLeast: earlier === undefined };
     }
     earlier = { at: sample.at, end };
   }

@@ -42,7 +42,7 @@ export class PracticePool {
   readonly onDidChange = this.#changeEmitter.event;
   /** The cluster that the consumers run on. */
   #profile: ClusterProfile | undefined;
-  #watch: WatchTarget = { group: '', topic: '' };
+  #watchTarget: WatchTarget = { group: '', topic: '' };
   #protocol: PracticeProtocol = 'classic';
   #running: PracticeConsumer[] = [];
   #killed: PracticeConsumer[] = [];
@@ -61,7 +61,7 @@ export class PracticePool {
   }
 
   get view(): PracticeStatus {
-    return { ...this.#watch, protocol: this.#protocol, consumers: this.#running.map(toPracticeRow) };
+    return { ...this.#watchTarget, protocol: this.#protocol, consumers: this.#running.map(toPracticeRow) };
   }
 
   /**
@@ -70,7 +70,7 @@ export class PracticePool {
    */
   getConsumerInfo(group: string): ReadonlyMap<string, PracticeConsumerInfo> {
     const infos = new Map<string, PracticeConsumerInfo>();
-    const all = group === this.#watch.group ? [...this.#killed, ...this.#running] : [];
+    const all = group === this.#watchTarget.group ? [...this.#killed, ...this.#running] : [];
     for (const consumer of all) {
       infos.set(consumer.options.clientId, {
         messagesPerSecond: consumer.state.messagesPerSecond,
@@ -84,7 +84,7 @@ export class PracticePool {
    * Returns a group's practice consumers, including killed ones, with the offset ranges that each has read.
    */
   listConsumers(group: string): readonly ConsumerProgress[] {
-    if (group !== this.#watch.group) return [];
+    if (group !== this.#watchTarget.group) return [];
     return [...this.#killed, ...this.#running].map((consumer) => ({
       name: consumer.options.clientId,
       isKilled: this.#killed.includes(consumer),
@@ -114,10 +114,10 @@ export class PracticePool {
     protocol: PracticeProtocol,
   ): Promise<void> {
     await this.switchCluster(starter.profile);
-    const isSame = watch.group === this.#watch.group && watch.topic === this.#watch.topic;
+    const isSame = watch.group === this.#watchTarget.group && watch.topic === this.#watchTarget.topic;
     if (!isSame || protocol !== this.#protocol) {
       await this.closeAll();
-      this.#watch = watch;
+      this.#watchTarget = watch;
       this.#protocol = protocol;
     }
     const targetCount = Math.max(0, Math.min(count, maxPracticeConsumers));
@@ -186,8 +186,8 @@ export class PracticePool {
   #start(starter: PracticeStarter): PracticeConsumer {
     const consumer = starter.start({
       profile: starter.profile,
-      groupId: this.#watch.group,
-      topics: [this.#watch.topic],
+      groupId: this.#watchTarget.group,
+      topics: [this.#watchTarget.topic],
       clientId: this.#nextUnusedName(),
       messagesPerSecond: this.#rate,
       protocol: this.#protocol,
@@ -200,12 +200,12 @@ export class PracticePool {
   }
 
   #nextUnusedName(): string {
-    const taken = new Set([
+    const usedNames = new Set([
       ...[...this.#running, ...this.#killed].map((candidate) => candidate.options.clientId),
       ...this.#listForeignClientIds(),
     ]);
     let number = 1;
-    while (taken.has(practiceClientId(number))) {
+    while (usedNames.has(practiceClientId(number))) {
       number++;
     }
     return practiceClientId(number);
@@ -213,7 +213,7 @@ export class PracticePool {
 
   /** Returns the client IDs of the members that this pool did not start, such as those of other windows. */
   #listForeignClientIds(): readonly string[] {
-    const group = this.#live.snapshot?.groups.find(({ groupId }) => groupId === this.#watch.group);
+    const group = this.#live.snapshot?.groups.find(({ groupId }) => groupId === this.#watchTarget.group);
     const others = group?.members.filter(({ memberId }) => !this.#memberIds.has(memberId)) ?? [];
     return others.map(({ clientId }) => clientId);
   }
@@ -222,7 +222,7 @@ export class PracticePool {
     const consumers = this.#running.length;
     const activity = {
       kind: 'practice',
-      ...this.#watch,
+      ...this.#watchTarget,
       protocol: this.#protocol,
       consumers,
       messagesPerSecond: this.#rate,

@@ -32,11 +32,11 @@ export interface PartitionRates {
 /** Returns a partition's rates at the last sample. A rate is undefined while there are too few samples. */
 export function computePartitionRates(samples: readonly LagSample[], partition: number): PartitionRates {
   const recent = takeSinceLastGap(samples);
-  const busy = takeBusyPeriod(recent, partition);
+  const busySamples = takeBusyPeriod(recent, partition);
   return {
-    producedPerSecond: slope(takeWindow(recent, produceWindowMs), (sample) => sample.ends[partition]),
-    consumedPerSecond: slope(busy, (sample) => getProcessedOffset(sample, partition)),
-    observedMs: (busy.at(-1)?.at ?? 0) - (busy[0]?.at ?? 0),
+    producedPerSecond: computeRate(takeWindow(recent, produceWindowMs), (sample) => sample.ends[partition]),
+    consumedPerSecond: computeRate(busySamples, (sample) => getProcessedOffset(sample, partition)),
+    observedMs: (busySamples.at(-1)?.at ?? 0) - (busySamples[0]?.at ?? 0),
   };
 }
 
@@ -92,8 +92,10 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
       ages: partitions.map((partition) => ages[partition]?.[index] ?? null),
       // A sum that omits partitions would look like a jump in the chart.
       total: known.length === 0 || isPartial(sample) ? null : known.reduce((sum, lag) => sum + lag, 0),
-      produced: sumOfSlopes(window, partitions, (point, partition) => point.ends[partition]),
-      consumed: sumOfSlopes(window, partitions, (point, partition) => getProcessedOffset(point, partition)),
+      produced: sumPartitionRates(window, partitions, (point, partition) => point.ends[partition]),
+      consumed: sumPartitionRates(window, partitions, (point, partition) =>
+        getProcessedOffset(point, partition),
+      ),
     });
   });
   return points;
@@ -101,14 +103,14 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
 
 type OffsetSelector = (sample: LagSample, partition: number) => number | undefined;
 
-function sumOfSlopes(
+function sumPartitionRates(
   samples: readonly LagSample[],
   partitions: readonly number[],
-  pick: OffsetSelector,
+  getOffset: OffsetSelector,
 ): number | null {
   let sum: number | null = null;
   for (const partition of partitions) {
-    const rate = slope(samples, (sample) => pick(sample, partition));
+    const rate = computeRate(samples, (sample) => getOffset(sample, partition));
     sum = rate === undefined ? sum : (sum ?? 0) + rate;
   }
   return sum;
@@ -126,17 +128,17 @@ function sumKnown(
  * Returns the increase per second from the first to the last sample. It is never negative, even after an
  * offset reset.
  */
-function slope(
+function computeRate(
   samples: readonly LagSample[],
-  pick: (sample: LagSample) => number | undefined,
+  getOffset: (sample: LagSample) => number | undefined,
 ): number | undefined {
-  const known = samples.filter((sample) => pick(sample) !== undefined);
+  const known = samples.filter((sample) => getOffset(sample) !== undefined);
   const first = known[0];
   const last = known.at(-1);
   if (first === undefined || last === undefined || last.at - first.at < minSpanMs) {
     return undefined;
   }
-  const difference = (pick(last) ?? 0) - (pick(first) ?? 0);
+  const difference = (getOffset(last) ?? 0) - (getOffset(first) ?? 0);
   return (Math.max(0, difference) * 1_000) / (last.at - first.at);
 }
 

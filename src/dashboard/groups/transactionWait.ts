@@ -14,12 +14,15 @@ const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([
   'noConsumers',
 ]);
 
-export function withTransactionWait(group: GroupSnapshot, held: readonly BlockedPartition[]): GroupSnapshot {
+export function withTransactionWait(
+  group: GroupSnapshot,
+  blockedPartitions: readonly BlockedPartition[],
+): GroupSnapshot {
   const partitions = group.partitions.map((row) => ({ ...row, topic: group.topic }));
-  const wait = higherPriorityKinds.has(group.diagnosis.kind)
+  const blockedPartition = higherPriorityKinds.has(group.diagnosis.kind)
     ? undefined
-    : findBlockedPartition(partitions, held);
-  if (wait === undefined) return group;
-  const { partition, transactionalId, seconds } = wait;
+    : findBlockedPartition(partitions, blockedPartitions);
+  if (blockedPartition === undefined) return group;
+  const { partition, transactionalId, seconds } = blockedPartition;
   return { ...group, diagnosis: { kind: 'waitingForTransaction', partition, transactionalId, seconds } };
 }

@@ -19,7 +19,7 @@ export class ActiveFilter {
   #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
   #hasUnevaluated = false;
   /** The last summary and its input. Lists are immutable, so they can be compared by identity. */
-  #cachedCount:
+  #cachedSummary:
     | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
     | undefined;
 
@@ -30,7 +30,7 @@ export class ActiveFilter {
   get test(): RecordTest | undefined {
     const test = this.#test;
     const reasons = this.#reasons;
-    const only = this.#onlyUnevaluated;
+    const onlyUnevaluated = this.#onlyUnevaluated;
     return (
       test &&
       ((record) => {
@@ -38,9 +38,9 @@ export class ActiveFilter {
         if (typeof result === 'object') {
           reasons.set(record, result);
           this.#hasUnevaluated = true;
-          return only;
+          return onlyUnevaluated;
         }
-        return result && !only;
+        return result && !onlyUnevaluated;
       })
     );
   }
@@ -55,27 +55,27 @@ export class ActiveFilter {
     return true;
   }
 
-  showUnevaluated(only: boolean): void {
-    this.#reset(only);
+  showUnevaluated(onlyUnevaluated: boolean): void {
+    this.#reset(onlyUnevaluated);
   }
 
   /** Summarizes the records that the filter could not evaluate. Returns null if there are none. */
   summarizeUnevaluated(records: readonly StoredRecord[]): UnevaluatedRecords | null {
-    if (this.isFiltering) return this.#count(records);
-    if (this.#cachedCount?.input !== records) {
-      this.#cachedCount = { input: records, records: this.#count(records) };
+    if (this.isFiltering) return this.#buildSummary(records);
+    if (this.#cachedSummary?.input !== records) {
+      this.#cachedSummary = { input: records, records: this.#buildSummary(records) };
     }
-    return this.#cachedCount.records;
+    return this.#cachedSummary.records;
   }
 
   #reset(onlyUnevaluated: boolean): void {
     this.#onlyUnevaluated = onlyUnevaluated;
     this.#reasons = new WeakMap();
     this.#hasUnevaluated = false;
-    this.#cachedCount = undefined;
+    this.#cachedSummary = undefined;
   }
 
-  #count(records: readonly StoredRecord[]): UnevaluatedRecords | null {
+  #buildSummary(records: readonly StoredRecord[]): UnevaluatedRecords | null {
     const byReason = new Map<string, { readonly reason: EvaluationFailure; count: number }>();
     let count = 0;
     for (const record of this.#hasUnevaluated ? records : []) {

@@ -68,7 +68,7 @@ const layouts = {
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
 function createCsvLayout(records: readonly StoredRecord[]): Layout {
-  const [head, row] = records.some(isDecoded)
+  const [head, formatRow] = records.some(isDecoded)
     ? [decodedCsvHeader, writeDecodedCsvRow]
     : [csvHeader, writeCsvRow];
   const hasUncommitted = records.some(getUncommittedStatus);
@@ -76,7 +76,9 @@ function createCsvLayout(records: readonly StoredRecord[]): Layout {
     head: `${byteOrderMark}${head}${hasUncommitted ? ',transaction' : ''}\r\n`,
     separator: '\r\n',
     foot: '\r\n',
-    formatRecord: hasUncommitted ? (record) => `${row(record)},${getUncommittedStatus(record) ?? ''}` : row,
+    formatRecord: hasUncommitted
+      ? (record) => `${formatRow(record)},${getUncommittedStatus(record) ?? ''}`
+      : formatRow,
   };
 }
 
@@ -111,13 +113,13 @@ export function formatRecordJson(record: StoredRecord): string {
 }
 
 function formatValueFields(bytes: Uint8Array | null): readonly string[] {
-  const exact = bytesToJson(bytes);
+  const exactValue = bytesToJson(bytes);
   const text = (bytes && decodeLosslessText(bytes)) ?? '';
   const json = text.trim();
   const parsed = tryParseJson(json);
-  if (parsed === undefined) return [`"value":${exact}`];
+  if (parsed === undefined) return [`"value":${exactValue}`];
   const isLossless = json === text && parsed !== null && typeof parsed !== 'string' && !isBase64(parsed);
-  return [`"value":${json}`, ...(isLossless ? [] : [`"exactValue":${exact}`])];
+  return [`"value":${json}`, ...(isLossless ? [] : [`"exactValue":${exactValue}`])];
 }
 
 function tryParseJson(text: string): unknown {

@@ -8,7 +8,11 @@ import { SavedFilters, type WorkspaceState } from './savedFilters.ts';
 export interface FiltersDependencies {
   readonly workspaceState: WorkspaceState;
   /** Prompts for one of the topic's filters. Returns undefined if the user cancels. */
-  pickFilter(topic: string, saved: SavedFilters, current: MessageFilter): Promise<MessageFilter | undefined>;
+  pickFilter(
+    topic: string,
+    savedFilters: SavedFilters,
+    current: MessageFilter,
+  ): Promise<MessageFilter | undefined>;
 }
 
 export class FiltersSession implements ViewSession {
@@ -26,13 +30,13 @@ export class FiltersSession implements ViewSession {
   }
 
   async #handle({ type, topic, filter }: FiltersRequest): Promise<void> {
-    const saved = new SavedFilters(this.#deps.workspaceState, topic);
+    const savedFilters = new SavedFilters(this.#deps.workspaceState, topic);
     if (type === 'rememberFilter') {
-      return 'test' in compileFilter(filter) ? await saved.remember(filter) : undefined;
+      return 'test' in compileFilter(filter) ? await savedFilters.remember(filter) : undefined;
     }
-    const chosen = await this.#deps.pickFilter(topic, saved, filter);
-    if (chosen !== undefined) {
-      this.#frame.post({ type: 'filterChosen', filter: chosen });
+    const selectedFilter = await this.#deps.pickFilter(topic, savedFilters, filter);
+    if (selectedFilter !== undefined) {
+      this.#frame.post({ type: 'filterChosen', filter: selectedFilter });
     }
   }
 }

@@ -20,9 +20,9 @@ export interface FutureOutliers {
   /** The offset of the first outlier in each partition that has one. */
   readonly offsets: ReadonlyMap<number, number>;
   /** The records with plausible timestamps that follow the first outlier. */
-  readonly hidden: readonly TimedCount[];
+  readonly laterRecords: readonly TimedCount[];
   /** The timestamp of the record just before each partition's first outlier. */
-  readonly before: readonly number[];
+  readonly precedingTimestamps: readonly number[];
 }
 
 interface ChartRange {
@@ -30,7 +30,7 @@ interface ChartRange {
   readonly live: boolean;
   readonly future: FutureOutliers;
   /** The number of outliers before the range. */
-  readonly early: number;
+  readonly earlyOutlierCount: number;
 }
 
 type BoundaryLookup = (time: number) => Promise<ReadonlyMap<number, number>>;
@@ -63,22 +63,26 @@ export async function findChartRange(
   const times = collectTimestamps(first.items);
   if (times.length === 0) return undefined;
   const future = await findFutureOutliers(service, samples, query, offsets, collectTimestamps(last.items));
-  const isAll = range?.from === 0;
-  if (range !== null && !isAll) return { range, live: live && range.until >= now, future, early: 0 };
-  const hiddenTimes = future.hidden.map(({ timestamp }) => timestamp);
-  const known = [...times, ...collectTimestamps(last.items), ...future.before, ...hiddenTimes].filter(
-    (time) => time >= 0 && time < future.limit,
-  );
-  const from = known.reduce((min, time) => Math.min(min, time), now);
-  const latest = known.reduce((max, time) => Math.max(max, time), from);
+  const isWholeTopic = range?.from === 0;
+  if (range !== null && !isWholeTopic)
+    return { range, live: live && range.until >= now, future, earlyOutlierCount: 0 };
+  const laterRecordTimes = future.laterRecords.map(({ timestamp }) => timestamp);
+  const plausibleTimes = [
+    ...times,
+    ...collectTimestamps(last.items),
+    ...future.precedingTimestamps,
+    ...laterRecordTimes,
+  ].filter((time) => time >= 0 && time < future.limit);
+  const from = plausibleTimes.reduce((min, time) => Math.min(min, time), now);
+  const latest = plausibleTimes.reduce((max, time) => Math.max(max, time), from);
   const until = last.items.length === 0 ? await estimateMaxTimestamp(service, query, future, latest) : latest;
-  if (live && !isAll && now - until < recentWindowMs && until <= now + recentWindowMs) {
+  if (live && !isWholeTopic && now - until < recentWindowMs && until <= now + recentWindowMs) {
     const end = Math.max(now, until);
     return {
       range: { from: Math.max(from, end - recentWindowMs), until: end },
       live: true,
       future,
-      early: 0,
+      earlyOutlierCount: 0,
     };
   }
   const trimmed = await trimEarlyOutliers({ from, until: until + 1 }, offsets, future, offsetsAtTime);
@@ -96,24 +100,30 @@ async function findFutureOutliers(
   const isPlausible = (time: number): boolean => time >= 0 && time < limit;
   const isMostlyFuture = records.filter(({ timestamp }) => timestamp >= limit).length > records.length / 2;
   if (isMostlyFuture || (maxTimestamps.length > 0 && maxTimestamps.every((time) => time < limit))) {
-    return { limit: Number.POSITIVE_INFINITY, offsets: new Map(), hidden: [], before: [] };
+    return { limit: Number.POSITIVE_INFINITY, offsets: new Map(), laterRecords: [], precedingTimestamps: [] };
   }
-  const first = await fetchOffsetsForTime(service, topic, partitions, limit);
-  const hidden: TimedCount[] = [];
-  const before: number[] = [];
+  const outlierOffsets = await fetchOffsetsForTime(service, topic, partitions, limit);
+  const laterRecords: TimedCount[] = [];
+  const precedingTimestamps: number[] = [];
   for (const { partition, low, high } of offsets) {
-    const future = first.get(partition) ?? high;
-    if (future > low && future < high) {
-      before.push((await samples.getTimestamp(topic, partition, future - 1, high)) ?? now);
+    const outlierOffset = outlierOffsets.get(partition) ?? high;
+    if (outlierOffset > low && outlierOffset < high) {
+      precedingTimestamps.push(
+        (await samples.getTimestamp(topic, partition, outlierOffset - 1, high)) ?? now,
+      );
     }
-    const read = records.filter((record) => record.partition === partition && record.offset > future);
-    if (read.length === high - future - 1) {
-      hidden.push(...read.filter(({ timestamp }) => isPlausible(timestamp)).map(toTimedCount));
-    } else if (future + 1 < high) {
-      hidden.push(...(await samples.estimateRange(topic, partition, future + 1, high, isPlausible)));
+    const loadedRecords = records.filter(
+      (record) => record.partition === partition && record.offset > outlierOffset,
+    );
+    if (loadedRecords.length === high - outlierOffset - 1) {
+      laterRecords.push(...loadedRecords.filter(({ timestamp }) => isPlausible(timestamp)).map(toTimedCount));
+    } else if (outlierOffset + 1 < high) {
+      laterRecords.push(
+        ...(await samples.estimateRange(topic, partition, outlierOffset + 1, high, isPlausible)),
+      );
     }
   }
-  return { limit, offsets: first, hidden, before };
+  return { limit, offsets: outlierOffsets, laterRecords, precedingTimestamps };
 }
 
 function toTimedCount({ timestamp }: StoredRecord): TimedCount {
@@ -143,27 +153,27 @@ async function trimEarlyOutliers(
   const indexedCounts = offsets.map(
     ({ partition, low, high }) => (future.offsets.get(partition) ?? high) - low,
   );
-  const total = indexedCounts.reduce((sum, count) => sum + count, sumCounts(future.hidden));
+  const total = indexedCounts.reduce((sum, count) => sum + count, sumCounts(future.laterRecords));
   const maxOutliers = total < minRecords ? 0 : Math.max(1, Math.floor(total * maxOutlierRatio));
   const countBefore = async (time: number): Promise<number> => {
     const at = await offsetsAtTime(time);
-    const hidden = sumCounts(future.hidden.filter(({ timestamp }) => timestamp < time));
+    const hidden = sumCounts(future.laterRecords.filter(({ timestamp }) => timestamp < time));
     return offsets.reduce((sum, { partition, low }) => sum + (at.get(partition) ?? low) - low, hidden);
   };
   let { from } = range;
   let early = 0;
   for (let round = 0; maxOutliers > 0 && round < maxRounds; round++) {
-    const part = Math.floor((range.until - from) / partsPerRound);
-    let [next, skipped] = [from, early];
-    for (let index = 1; part > 0 && index < partsPerRound; index++) {
-      const before = await countBefore(from + index * part);
+    const partMs = Math.floor((range.until - from) / partsPerRound);
+    let [nextFrom, skippedCount] = [from, early];
+    for (let index = 1; partMs > 0 && index < partsPerRound; index++) {
+      const before = await countBefore(from + index * partMs);
       if (before > maxOutliers) break;
-      [next, skipped] = [from + index * part, before];
+      [nextFrom, skippedCount] = [from + index * partMs, before];
     }
     // The early records are outliers only if nearly the whole range is empty. Otherwise, the topic just
     // started slowly.
-    const isGap = next > from + (partsPerRound - 2) * part;
-    if (isGap || from !== range.from) [from, early] = [next, skipped];
+    const isGap = nextFrom > from + (partsPerRound - 2) * partMs;
+    if (isGap || from !== range.from) [from, early] = [nextFrom, skippedCount];
     if (!isGap) break;
   }
   return { range: { from, until: range.until }, early };

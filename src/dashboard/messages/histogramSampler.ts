@@ -71,7 +71,7 @@ export class HistogramSampler {
     const offsetsAtTime = (time: number) => this.#fetchBoundary(query, time, offsets);
     const chartRange = await findChartRange(this.#service, this.#samples, query, offsets, offsetsAtTime);
     if (chartRange === undefined) return null;
-    const { range, live, future, early } = chartRange;
+    const { range, live, future, earlyOutlierCount } = chartRange;
     const stepMs = chooseBucketMs(range);
     const times = bucketBoundaries(range, stepMs);
     const boundaries: ReadonlyMap<number, number>[] = [];
@@ -83,11 +83,18 @@ export class HistogramSampler {
     this.#evictBoundaries();
     const from = times[0] ?? now;
     const counts = [...countPerBucket(boundaries, partitions)];
-    for (const { timestamp, count } of future.hidden) {
+    for (const { timestamp, count } of future.laterRecords) {
       const index = Math.floor((timestamp - from) / stepMs);
       if (index in counts) counts[index] = (counts[index] ?? 0) + count;
     }
-    return { topic, from, stepMs, counts, live, outliers: early + countFutureOutliers(future, offsets) };
+    return {
+      topic,
+      from,
+      stepMs,
+      counts,
+      live,
+      outliers: earlyOutlierCount + countFutureOutliers(future, offsets),
+    };
   }
 
   async #fetchBoundary(
@@ -127,11 +134,11 @@ export class HistogramSampler {
 }
 
 function countFutureOutliers(
-  { offsets: future, hidden }: FutureOutliers,
+  { offsets: future, laterRecords }: FutureOutliers,
   offsets: readonly PartitionOffsets[],
 ): number {
   return offsets.reduce(
     (sum, { partition, high }) => sum + high - (future.get(partition) ?? high),
-    -sumCounts(hidden),
+    -sumCounts(laterRecords),
   );
 }

@@ -25,7 +25,7 @@ export class HistogramUpdater {
   #range: TimeRange | null = null;
   /** The target, record count and time of the last refresh. */
   #targetKey = '';
-  #count: number | undefined;
+  #recordCount: number | undefined;
   #refreshedAt = Number.NEGATIVE_INFINITY;
   #isRefreshing = false;
   #histogram: Histogram | null = null;
@@ -59,11 +59,11 @@ export class HistogramUpdater {
   refreshIfDue(target: HistogramTarget, { records, count }: ReadProgress): void {
     const now = this.#frame.now();
     const targetKey = JSON.stringify(target);
-    const isIdle = count !== undefined && count === this.#count && this.#error === null;
+    const isIdle = count !== undefined && count === this.#recordCount && this.#error === null;
     const isDue = now - this.#refreshedAt >= (isIdle ? recentWindowMs : refreshIntervalMs);
     if ((targetKey !== this.#targetKey || isDue) && !this.#isRefreshing) {
       this.#targetKey = targetKey;
-      this.#count = count;
+      this.#recordCount = count;
       this.#refreshedAt = now;
       void this.#refresh(target, records, now);
     }

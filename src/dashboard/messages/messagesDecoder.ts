@@ -30,7 +30,7 @@ export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
   #current: TopicDecoder | undefined;
   /** The decoder for the listed records, which remain after reading has ended. */
-  #last: RecordDecoder | undefined;
+  #lastDecoder: RecordDecoder | undefined;
 
   constructor(schemas: TopicSchemas) {
     this.#schemas = schemas;
@@ -44,7 +44,7 @@ export class MessagesDecoder {
   /** Creates a new decoder, which discards all cached schemas and failures. */
   async start(topic: string): Promise<void> {
     this.#current = await this.#schemas.createDecoder(topic);
-    this.#last = this.#current.decoder;
+    this.#lastDecoder = this.#current.decoder;
   }
 
   /** Stops decoding. Records in progress remain undecoded. */
@@ -58,7 +58,7 @@ export class MessagesDecoder {
   }
 
   async inspect(record: StoredRecord | undefined): Promise<InspectedSides> {
-    const decoder = this.#last;
+    const decoder = this.#lastDecoder;
     if (decoder === undefined || record?.decoded === undefined) return {};
     return { key: await decoder.inspect(record, 'key'), value: await decoder.inspect(record, 'value') };
   }

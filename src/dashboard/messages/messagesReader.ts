@@ -157,9 +157,9 @@ export class MessagesReader {
   }
 
   #createPosition(bounds: PartitionBounds, starts: ReadonlyMap<number, number> | undefined): ReadPosition {
-    const { partition, end, stable } = bounds;
+    const { partition, end, lastStableOffset } = bounds;
     const next = this.#resolveStartOffset(bounds, starts);
-    return { partition, next, end, last: end, stable };
+    return { partition, next, end, initialEndOffset: end, lastStableOffset };
   }
 
   #resolveStartOffset(
@@ -226,7 +226,7 @@ export class MessagesReader {
         return false;
       }
       if (result === 'enough') return true;
-      this.#finish(step.ranges);
+      this.#advanceToRangeEnds(step.ranges);
     }
     return true;
   }
@@ -262,7 +262,7 @@ export class MessagesReader {
    * after `maxSearchBytes`.
    */
   async #searchAfterRange(runId: number): Promise<boolean> {
-    for (const position of this.#positions) position.end = position.last;
+    for (const position of this.#positions) position.end = position.initialEndOffset;
     this.#skipLogAppendTimePartitions();
     if (this.#remainingOffsets === 0) return true;
     this.#setPhase('searching');
@@ -280,12 +280,12 @@ export class MessagesReader {
 
   /** Waits for leaderless partitions, and starts reading each one as soon as it has a leader. */
   async #awaitLeaders(runId: number): Promise<void> {
-    const isRead = (partition: number): boolean =>
+    const hasPosition = (partition: number): boolean =>
       this.#positions.some((position) => position.partition === partition);
-    while (runId === this.#runId && !this.#options.partitions.every(isRead)) {
+    while (runId === this.#runId && !this.#options.partitions.every(hasPosition)) {
       await sleep(leaderPollIntervalMs, undefined, { ref: false });
       const ends = await this.#fetchBounds().catch(() => new Map<number, PartitionBounds>());
-      const recovered = [...ends.values()].filter(({ partition }) => !isRead(partition));
+      const recovered = [...ends.values()].filter(({ partition }) => !hasPosition(partition));
       if (runId !== this.#runId || recovered.length === 0) continue;
       const starts = await this.#fetchStartOffsets().catch(() => undefined);
       for (const bounds of recovered) {
@@ -360,7 +360,7 @@ export class MessagesReader {
   }
 
   /** Moves the positions to the ends of the ranges, whose last offsets may hold no records. */
-  #finish(ranges: readonly ReadRange[]): void {
+  #advanceToRangeEnds(ranges: readonly ReadRange[]): void {
     const endOffsets = new Map(ranges.map(({ partition, until }) => [partition, until]));
     for (const position of this.#positions) {
       position.next = Math.max(position.next, endOffsets.get(position.partition) ?? 0);
@@ -406,7 +406,7 @@ export class MessagesReader {
 function extendToEnd(position: ReadPosition, ends: PartitionBounds | undefined): ReadPosition {
   if (ends === undefined) return position;
   const end = Math.max(position.next, ends.end);
-  return { ...position, end, last: end, stable: ends.stable };
+  return { ...position, end, initialEndOffset: end, lastStableOffset: ends.lastStableOffset };
 }
 
 /** Returns true if the query has a time range and the record's timestamp is outside it. */

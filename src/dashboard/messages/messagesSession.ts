@@ -33,8 +33,8 @@ export interface MessagesDependencies
 
 const megabyte = 1024 * 1024;
 /** The retention limits. A tail keeps the newest records. A query with a start position keeps more. */
-const tailBounds = { records: 5_000, bytes: 64 * megabyte };
-const rangeBounds = { records: 100_000, bytes: 192 * megabyte };
+const tailLimits = { records: 5_000, bytes: 64 * megabyte };
+const rangeLimits = { records: 100_000, bytes: 192 * megabyte };
 /** The minimum interval between updates that the user did not trigger. */
 const postIntervalMs = 100;
 
@@ -85,7 +85,7 @@ export class MessagesSession implements ViewSession {
     this.#deadLetters = new DeadLetters(frame, dependencies);
     this.#histogram = new HistogramUpdater(frame);
     this.#columns = new RecordColumns(dependencies);
-    this.#store = this.#newStore(tailBounds);
+    this.#store = this.#createStore(tailLimits);
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -228,11 +228,11 @@ export class MessagesSession implements ViewSession {
     this.#selected = undefined;
     this.#postDetail(false);
     this.#enqueue(async () => {
-      const before = this.#visibleStore;
+      const visibleStore = this.#visibleStore;
       await this.#stopReader();
-      const isSameTopic = before.list.all[0]?.topic === this.#query.topic;
-      this.#store = this.#newStore(tailBounds);
-      this.#previousStore = isSameTopic ? before : undefined;
+      const isSameTopic = visibleStore.list.all[0]?.topic === this.#query.topic;
+      this.#store = this.#createStore(tailLimits);
+      this.#previousStore = isSameTopic ? visibleStore : undefined;
       await this.#startReader();
     });
   }
@@ -252,7 +252,9 @@ export class MessagesSession implements ViewSession {
       return this.#schedulePost();
     }
     const { service } = connection;
-    this.#store = this.#newStore(from.kind === 'tail' || from.kind === 'latest' ? tailBounds : rangeBounds);
+    this.#store = this.#createStore(
+      from.kind === 'tail' || from.kind === 'latest' ? tailLimits : rangeLimits,
+    );
     const reader = new MessagesReader({
       service,
       // If the view was waiting for the topic, all of its records are new, so none must be skipped.
@@ -267,7 +269,7 @@ export class MessagesSession implements ViewSession {
     await reader.run();
   }
 
-  #newStore(bounds: RecordBounds): RecordStore {
+  #createStore(bounds: RecordBounds): RecordStore {
     const decode = (records: readonly StoredRecord[]) => this.#decoder.decode(records);
     return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now(), decode);
   }

@@ -9,7 +9,7 @@ export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
 
 export interface PartitionBounds extends PartitionOffsets {
   /** The last stable offset. */
-  readonly stable: number;
+  readonly lastStableOffset: number;
   /** The end offset for the query's isolation level. */
   readonly end: number;
 }
@@ -20,17 +20,21 @@ export async function fetchPartitionBounds(
   { topic, uncommitted }: MessagesQuery,
   partitions: readonly number[],
 ): Promise<ReadonlyMap<number, PartitionBounds>> {
-  const [all, committed] = await Promise.all([
+  const [uncommittedOffsets, committedOffsets] = await Promise.all([
     service.offsets([topic]),
     service.offsets([topic], { isolation: 'read_committed' }),
   ]);
   const requested = new Set(partitions);
-  const stableEnds = new Map(committed.map(({ partition, high }) => [partition, high]));
+  const lastStableOffsets = new Map(committedOffsets.map(({ partition, high }) => [partition, high]));
   const bounds = new Map<number, PartitionBounds>();
-  for (const offsets of all) {
-    const stable = stableEnds.get(offsets.partition);
-    if (stable !== undefined && requested.has(offsets.partition)) {
-      bounds.set(offsets.partition, { ...offsets, stable, end: uncommitted ? offsets.high : stable });
+  for (const offsets of uncommittedOffsets) {
+    const lastStableOffset = lastStableOffsets.get(offsets.partition);
+    if (lastStableOffset !== undefined && requested.has(offsets.partition)) {
+      bounds.set(offsets.partition, {
+        ...offsets,
+        lastStableOffset,
+        end: uncommitted ? offsets.high : lastStableOffset,
+      });
     }
   }
   return bounds;

@@ -70,12 +70,12 @@ async function readRanges(
   isFirst: boolean,
 ): Promise<readonly RecordStamp[] | Exclude<ReadStepResult, 'read'>> {
   const { records: maxRecords, bytes: maxBytes } = store.bounds;
-  const marks: RecordStamp[] = [];
+  const readPositions: RecordStamp[] = [];
   const olderRecords: StoredRecord[] = [];
   let bytes = 0;
   const onRecords: RecordsHandler = async (records) => {
     for (const { partition, offset, timestamp, size } of records) {
-      marks.push({ partition, offset, timestamp });
+      readPositions.push({ partition, offset, timestamp });
       bytes += size;
     }
     if (isFirst) {
@@ -83,13 +83,13 @@ async function readRanges(
       return true;
     }
     olderRecords.push(...records);
-    return marks.length < maxRecords * maxOverreadFactor && bytes < maxBytes;
+    return readPositions.length < maxRecords * maxOverreadFactor && bytes < maxBytes;
   };
-  for (const part of splitByIsolation(topic, ranges, positions)) {
+  for (const step of splitByIsolation(topic, ranges, positions)) {
     // A transaction that ends in one range may have started in an earlier range, which is read later.
-    const result = await read(part, onRecords, isFirst ? transactions : new Map());
+    const result = await read(step, onRecords, isFirst ? transactions : new Map());
     if (result !== 'read') return result;
   }
   await store.add(olderRecords, false);
-  return marks;
+  return readPositions;
 }

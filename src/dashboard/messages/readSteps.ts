@@ -11,9 +11,9 @@ export interface ReadPosition {
   /** The end of the range that is currently being read. */
   end: number;
   /** The partition's end offset when reading started. */
-  readonly last: number;
+  readonly initialEndOffset: number;
   /** The last stable offset when reading started. Transactions after it may be open. */
-  readonly stable: number;
+  readonly lastStableOffset: number;
 }
 
 /** Ranges that are read together with the same isolation level. */
@@ -46,9 +46,11 @@ export function splitByIsolation(
   offsetRanges: readonly PlannedRange[],
   positions: readonly ReadPosition[],
 ): readonly ReadStep[] {
-  const stableOffsets = new Map(positions.map(({ partition, stable }) => [partition, stable]));
+  const lastStableOffsets = new Map(
+    positions.map(({ partition, lastStableOffset }) => [partition, lastStableOffset]),
+  );
   const split = offsetRanges.map(({ partition, offset, until }) => {
-    const boundary = Math.min(until, Math.max(offset, stableOffsets.get(partition) ?? until));
+    const boundary = Math.min(until, Math.max(offset, lastStableOffsets.get(partition) ?? until));
     return {
       settled: { topic, partition, offset, until: boundary },
       open: { topic, partition, offset: boundary, until },

@@ -21,10 +21,10 @@ export interface RecordActionsDependencies {
 export class RecordActions {
   readonly #frame: DashboardFrame;
   readonly #deps: RecordActionsDependencies;
-  readonly #decoding: MessagesDecoder;
+  readonly #decoder: MessagesDecoder;
 
-  constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoding: MessagesDecoder) {
-    this.#decoding = decoding;
+  constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoder: MessagesDecoder) {
+    this.#decoder = decoder;
     this.#frame = frame;
     this.#deps = dependencies;
   }
@@ -33,7 +33,7 @@ export class RecordActions {
     if (record === undefined) {
       return this.#report({ kind: 'gone' });
     }
-    await this.#deps.copyText(formatForClipboard(record, part, await this.#decoding.inspect(record)));
+    await this.#deps.copyText(formatForClipboard(record, part, await this.#decoder.inspect(record)));
     this.#report({ kind: 'copied', part });
   }
 
@@ -41,7 +41,7 @@ export class RecordActions {
     if (record === undefined) {
       this.#report({ kind: 'gone' });
     } else {
-      const text = toEditableText(record, await this.#decoding.inspect(record));
+      const text = toEditableText(record, await this.#decoder.inspect(record));
       this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
     }
   }

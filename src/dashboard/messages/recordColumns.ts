@@ -35,7 +35,7 @@ export class RecordColumns {
   set topic(topic: string) {
     if (topic !== this.#topic) {
       this.#topic = topic;
-      const stored = this.#deps.workspaceState.get(this.#key);
+      const stored = this.#deps.workspaceState.get(this.#storageKey);
       this.#setPaths(
         Array.isArray(stored) ? stored.filter((path) => columnPath.safeParse(path).success) : [],
       );
@@ -67,19 +67,19 @@ export class RecordColumns {
     }
   }
 
-  get #key(): string {
+  get #storageKey(): string {
     return `eddy.messages.columns.${this.#topic}`;
   }
 
   async #save(paths: readonly string[]): Promise<void> {
     this.#setPaths(paths);
-    await this.#deps.workspaceState.update(this.#key, this.#paths);
+    await this.#deps.workspaceState.update(this.#storageKey, this.#paths);
   }
 
   #setPaths(paths: readonly string[]): void {
     const compiled = paths.flatMap((path) => {
-      const part = compileSelector(path);
-      return 'read' in part ? [{ path, read: part.read }] : [];
+      const selector = compileSelector(path);
+      return 'read' in selector ? [{ path, read: selector.read }] : [];
     });
     this.#paths = compiled.map(({ path }) => path);
     this.#accessors = compiled.map(({ read }) => read);

@@ -28,8 +28,8 @@ export class RecordStore {
   /** Serializes the adding and filtering of records. */
   #queue: Promise<void> = Promise.resolve();
   #isPaused = false;
-  #newer = 0;
-  #read = 0;
+  #bufferedMatchCount = 0;
+  #addedCount = 0;
 
   constructor(
     bounds: RecordBounds,
@@ -47,7 +47,7 @@ export class RecordStore {
 
   /** The total number of records added, including evicted ones. */
   get read(): number {
-    return this.#read;
+    return this.#addedCount;
   }
 
   get isPaused(): boolean {
@@ -56,7 +56,7 @@ export class RecordStore {
 
   /** The number of matching records that arrived while the list was paused. */
   get newer(): number {
-    return this.#newer;
+    return this.#bufferedMatchCount;
   }
 
   /** The number of records that can be added before the record limit is reached. */
@@ -97,7 +97,7 @@ export class RecordStore {
   /** Moves the buffered records into the list. */
   resume(): void {
     this.#isPaused = false;
-    this.#newer = 0;
+    this.#bufferedMatchCount = 0;
     this.#markNew(this.#buffered.all);
     this.list.append(this.#buffered);
     this.list.evict(this.bounds);
@@ -108,7 +108,7 @@ export class RecordStore {
   retain(test: (record: StoredRecord) => boolean): void {
     this.list.retain(test);
     this.#buffered.retain(test);
-    this.#newer = this.#buffered.shown.length;
+    this.#bufferedMatchCount = this.#buffered.shown.length;
   }
 
   /**
@@ -150,7 +150,7 @@ export class RecordStore {
         this.#test = test;
         this.list.shown = shown;
         this.#buffered.shown = shownBuffered;
-        this.#newer = shownBuffered.length;
+        this.#bufferedMatchCount = shownBuffered.length;
         return true;
       }
     }
@@ -162,8 +162,8 @@ export class RecordStore {
     if (isLive && !this.#isPaused) this.#markNew(records);
     list.add(records, shown, isLive);
     list.evict(this.bounds);
-    this.#read += records.length;
-    this.#newer += this.#isPaused ? shown.length : 0;
+    this.#addedCount += records.length;
+    this.#bufferedMatchCount += this.#isPaused ? shown.length : 0;
   }
 
   #markNew(records: readonly StoredRecord[]): void {

@@ -65,11 +65,11 @@ export function getUncommittedStatus({ transaction }: StoredRecord): Uncommitted
 /** Returns a record's details. Unless `all` is true, key and value are truncated to 256 KB. */
 export function toRecordDetail(
   record: StoredRecord,
-  all: boolean,
+  isComplete: boolean,
   inspected: InspectedSides = {},
 ): RecordDetail {
   const { batch, headers } = record;
-  const maxBytes = all ? maxDetailBytes : previewBytes;
+  const maxBytes = isComplete ? maxDetailBytes : previewBytes;
   return {
     partition: record.partition,
     offset: record.offset,
@@ -118,8 +118,8 @@ function formatHeaderValue(value: Uint8Array): string {
  */
 function copyBytes(bytes: Uint8Array, maxBytes: number): RecordBytes {
   const isText = isReadableText(bytes);
-  const part = bytes.subarray(0, maxBytes);
-  const truncated = part.length < bytes.length && isText ? trimPartialCharacter(part) : part;
+  const prefix = bytes.subarray(0, maxBytes);
+  const truncated = prefix.length < bytes.length && isText ? trimPartialCharacter(prefix) : prefix;
   return { bytes: new Uint8Array(truncated), size: bytes.length, text: isText };
 }
 

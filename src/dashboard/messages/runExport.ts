@@ -47,15 +47,15 @@ export async function runExport(
       return;
     }
     const scopes = { all, shown, selected: selected === undefined ? [] : [selected] };
-    const chosen = scopes[target.scope];
+    const recordsToExport = scopes[target.scope];
     try {
-      await writeRecords(chosen, target.format, target, (done) =>
-        report({ kind: 'exporting', done, total: chosen.length }),
+      await writeRecords(recordsToExport, target.format, target, (done) =>
+        report({ kind: 'exporting', done, total: recordsToExport.length }),
       );
     } finally {
       await target.close();
     }
-    report({ kind: 'exported', count: chosen.length, file: target.name });
+    report({ kind: 'exported', count: recordsToExport.length, file: target.name });
   } catch (error) {
     report({ kind: 'exportFailed', message: errorMessage(error) });
   }

@@ -73,16 +73,16 @@ export async function sendBack(
   const { records, isPartial } = selection;
   const unsent = records.filter((record) => !selection.wasSent(record));
   const isResend = unsent.length === 0;
-  const chosen = byAge(isResend ? records : unsent);
-  const unknownOrigin = chosen.filter((record) => findOriginalTopic(record) === undefined);
+  const recordsToSend = byAge(isResend ? records : unsent);
+  const unknownOrigin = recordsToSend.filter((record) => findOriginalTopic(record) === undefined);
   const topics = await fetchTopicNames(service);
   let fallbackTopic: string | null | undefined = null;
   if (unknownOrigin.length > 0) {
-    const others = topics.filter((topic) => topic !== unknownOrigin[0]?.topic);
-    fallbackTopic = await dialogs.chooseTopic(unknownOrigin.length, chosen.length, others);
+    const otherTopics = topics.filter((topic) => topic !== unknownOrigin[0]?.topic);
+    fallbackTopic = await dialogs.chooseTopic(unknownOrigin.length, recordsToSend.length, otherTopics);
     if (fallbackTopic === undefined) return;
   }
-  const routes = groupByOriginalTopic(chosen, fallbackTopic);
+  const routes = groupByOriginalTopic(recordsToSend, fallbackTopic);
   const existingRoutes = routes.filter(({ topic }) => topics.includes(topic));
   const confirmation = await dialogs.confirmSendBack({
     cluster: service.profile.name,

@@ -42,7 +42,7 @@ export class DraftSchemas {
   readonly #frame: Frame;
   readonly #deps: FormSchemas;
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
-  readonly #recent = new RecentEncoders();
+  readonly #encoderCache = new RecentEncoders();
   /** The last field that was checked on each side. Results for earlier ones are discarded. */
   readonly #latestFields = new Map<RecordSide, SchemaField>();
 
@@ -62,7 +62,7 @@ export class DraftSchemas {
 
   /** Clears the cache and checks again, because the registry or a schema file may have changed. */
   async recheck(): Promise<void> {
-    this.#recent.clear();
+    this.#encoderCache.clear();
     await Promise.all([...this.#latestFields.values()].map((field) => this.check({ ...field })));
   }
 
@@ -100,7 +100,7 @@ export class DraftSchemas {
     };
     const request = { ...requested, topic, side };
     const registry = this.#frame.connection?.registry;
-    return this.#recent.get([request, registry?.url], this.#frame.now(), () =>
+    return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
       this.#deps.load(request, registry),
     );
   }

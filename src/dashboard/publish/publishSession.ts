@@ -74,7 +74,7 @@ export class PublishSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: PublishDependencies;
   readonly #schemas: DraftSchemas;
-  #inspected = { topic: '', key: '', keyFormat: '' };
+  #inspectedFields = { topic: '', key: '', keyFormat: '' };
   #history: readonly PublishResult[] = [];
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   /**
@@ -170,10 +170,10 @@ export class PublishSession implements ViewSession {
   }
 
   #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
-    if (topic !== this.#inspected.topic) {
+    if (topic !== this.#inspectedFields.topic) {
       this.#frame.clearActionError(); // The error concerned the previous topic.
     }
-    this.#inspected = { topic, key, keyFormat };
+    this.#inspectedFields = { topic, key, keyFormat };
     this.#postDraftInfo();
   }
 
@@ -199,10 +199,10 @@ export class PublishSession implements ViewSession {
     if (connection === undefined || !this.#canSend(draft)) return undefined;
     const texts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)];
     const functions = texts.some(isTemplate) ? await this.#deps.loadTemplates() : undefined;
-    const planned = planProducerText(draft, functions);
-    if ('plan' in planned)
-      return await this.#withSchemas({ id, connection, draft, plan: planned.plan, functions });
-    const problems = planned.problems.map(({ field, problem }) => ({
+    const planResult = planProducerText(draft, functions);
+    if ('plan' in planResult)
+      return await this.#withSchemas({ id, connection, draft, plan: planResult.plan, functions });
+    const problems = planResult.problems.map(({ field, problem }) => ({
       field,
       message: this.#deps.problemText(problem),
     }));
@@ -349,7 +349,7 @@ export class PublishSession implements ViewSession {
   }
 
   #postDraftInfo(): void {
-    const { topic, key, keyFormat } = this.#inspected;
+    const { topic, key, keyFormat } = this.#inspectedFields;
     const info = this.#inspectDraft(topic, key, keyFormat);
     if (info !== undefined) {
       this.#frame.postIfChanged({ type: 'draftInfo', info });

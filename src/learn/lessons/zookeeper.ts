@@ -100,7 +100,7 @@ function simulateLastFault({ now, events }: StepHistory): FaultComparison | unde
     events,
     brokers: now.nodes.length,
     // The value is irrelevant, because this lesson does not show durations.
-    sessionMs: 1_000,
+    sessionTimeoutMs: 1_000,
     now: now.at,
   });
   return scenario?.kind === 'fault' ? scenario : undefined;

@@ -70,7 +70,7 @@ function compare(
     cluster: metadata,
     events,
     brokers: 3,
-    sessionMs: 1_000,
+    sessionTimeoutMs: 1_000,
     now: at,
   });
   assert.ok(comparison.scenario?.kind === 'fault');
