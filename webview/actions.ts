@@ -1,6 +1,6 @@
 /**
- * The page's startup and the user's actions in the dashboard frame. Each action updates the state and
- * notifies the host.
+ * The page's startup and the user's actions in the dashboard frame, the part of the page that all views
+ * share. Each action updates the state and notifies the extension host.
  */
 import { effect } from '@preact/signals-core';
 import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
@@ -17,7 +17,8 @@ export function connect(views: readonly ViewModel[]): void {
   listen((message) => {
     state.receive(message);
     example.receive(message);
-    // Confirm the view, because an in-flight `ready` request may still name the previous one.
+    // Confirm the new view. Otherwise, a `ready` request that is still in flight could switch the host back
+    // to the previous view.
     if (message.type === 'show') post({ type: 'openView', view: message.view });
     for (const view of views) {
       view.receive(message);

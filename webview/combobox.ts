@@ -1,7 +1,7 @@
 /**
- * A text field with a list that is filtered as the user types (WAI-ARIA combobox with list autocomplete),
- * which the toolkit lacks. Each instance holds the typed text and the open state of one field. The caller
- * owns the value.
+ * A text field with a list that is filtered as the user types (WAI-ARIA combobox with list autocomplete). VS
+ * Code's Webview UI Toolkit has no such control. Each instance holds the typed text and the open state of one
+ * field. The caller owns the value.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -2,8 +2,8 @@
 import { toTimeParts } from './timeZone.ts';
 
 /**
- * Formats numbers for one language. Counts get digit separators. Offsets are identifiers, so they must not be
- * formatted with it.
+ * Formats numbers for one language. Counts get digit separators. Do not use this class for offsets, which are
+ * identifiers.
  */
 export class NumberFormatter {
   readonly #locale: string;

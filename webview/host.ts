@@ -24,8 +24,8 @@ export function post(message: DashboardRequest): void {
 }
 
 /**
- * Returns the saved state. VS Code stores it while the page is hidden, and the extension after the dashboard
- * was closed.
+ * Returns the saved state. VS Code stores it while the page is hidden. After the dashboard was closed, the
+ * extension provides it in the page's HTML.
  */
 export function readState(): unknown {
   return vscodeApi().getState() ?? JSON.parse(document.getElementById('panel')?.dataset.kept ?? 'null');

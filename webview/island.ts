@@ -1,6 +1,6 @@
 /**
- * A directive that re-renders part of the page on its own when a signal that it reads changes. It is for
- * content that changes on every frame, such as a scrolling list.
+ * A Lit directive that renders an island: a part of the page that is updated on its own when a signal that it
+ * reads changes. It is for content that changes on every frame, such as a scrolling list.
  */
 import { effect } from '@preact/signals-core';
 import { noChange } from 'lit-html';

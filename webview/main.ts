@@ -34,7 +34,7 @@ function start(root: HTMLElement): void {
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'F6') {
     event.preventDefault();
-    // VS Code listens on the window and would focus its own next part.
+    // Otherwise, VS Code would also handle F6 and move the focus out of the dashboard.
     event.stopPropagation();
     focusRegion(event.shiftKey ? -1 : 1);
   } else if (!isControl(event.target)) {

@@ -15,7 +15,8 @@ export interface PartitionStyle {
 }
 
 /**
- * The orange of class symbols is preferred, because charts.orange is translucent in VS Code's default themes.
+ * The second style prefers the theme's colour for class icons, which is orange, because `charts.orange` is
+ * translucent in VS Code's default themes.
  */
 const styles: readonly PartitionStyle[] = [
   { hue: ['--vscode-charts-blue'], dash: [], width: 1.5 },

@@ -1,4 +1,7 @@
-/** Builds the cluster summary for the dashboard frame: the name, broker counts, topics and groups. */
+/**
+ * Builds the cluster summary: the name, broker counts, topics and groups. It is used by the dashboard frame,
+ * the part of the page that all views share.
+ */
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
 import type { GroupSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import type { ClusterSummary } from './dashboardProtocol.ts';

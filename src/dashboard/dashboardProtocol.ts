@@ -1,6 +1,7 @@
 /**
- * The types of all messages between the dashboard's host and its webview. The webview imports only this file
- * from `src/dashboard`, and only as types, so the request schemas stay out of its bundle.
+ * The types of all messages between the extension host ("the host") and the dashboard's webview. The webview
+ * imports only this file from `src/dashboard`, and only as types, so the request schemas stay out of its
+ * bundle.
  */
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';
@@ -84,10 +85,13 @@ export interface ClusterSummary {
   readonly name: string;
   readonly brokers: number;
   /**
-   * The number of brokers that are registered or host a replica. It exceeds `brokers` while a broker is down.
+   * The number of brokers that are registered or have a replica. It exceeds `brokers` while a broker is down.
    */
   readonly expectedBrokers: number;
-  /** True if no quorum leader or partition leader can be elected. */
+  /**
+   * True if the cluster has lost its quorum majority, so that no quorum leader or partition leader can be
+   * elected.
+   */
   readonly withoutMajority: boolean;
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly groups: readonly string[];

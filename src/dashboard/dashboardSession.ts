@@ -1,7 +1,8 @@
 /**
- * The host side of the dashboard. Holds the connection, routes each message to its view, and polls the views
- * while the dashboard is visible. The session and its activities outlive a closed dashboard. It uses VS Code
- * only through `SessionDependencies`, so it runs in unit tests.
+ * The part of the dashboard that runs in the extension host. Holds the connection, routes each webview
+ * request to its view, and polls the views while the dashboard is visible. The session and its background
+ * activities, such as practice consumers, continue after the dashboard is closed. It uses VS Code only
+ * through `SessionDependencies`, so it runs in unit tests.
  */
 import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
@@ -148,8 +149,8 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /**
-   * Switches to the selected cluster. This also stops the old cluster's activities while the dashboard is
-   * closed.
+   * Switches to the selected cluster, and stops the background activities on the previous one, even if the
+   * dashboard is closed.
    */
   async syncConnection(): Promise<void> {
     await this.#polling;
@@ -182,7 +183,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   notifyActivity(): void {
-    // While the dashboard is hidden, the other views rely on their own polling.
+    // While the dashboard is hidden, the explorer relies on its own polling.
     if (this.#visible) this.#deps.refreshExplorer();
   }
 

@@ -1,5 +1,6 @@
 /**
- * The requests that the dashboard's frame sends to the host. Each view has its own requests in its folder.
+ * The requests that the dashboard frame (the part of the page that all views share) sends to the extension
+ * host. Each view has its own requests in its folder.
  */
 import * as z from 'zod/mini';
 import { anyObject, type Infer, request, resourceName } from './requestSchema.ts';

@@ -1,6 +1,7 @@
 /**
- * The interface between the dashboard session and the host side of each view. `dashboardSession.ts` owns the
- * connection, the metadata and the errors. A view handles its own requests and receives lifecycle calls.
+ * The interface between the dashboard session and the part of each view that runs in the extension host.
+ * `dashboardSession.ts` owns the connection, the metadata and the errors. A view handles its own requests and
+ * receives lifecycle calls.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';

@@ -177,7 +177,7 @@ function getFootnote({ embedded }: ClusterView, strings: DashboardStrings): stri
 
 /**
  * Renders the health summary. The cluster is never reported as healthy while the data is stale or there is no
- * majority.
+ * quorum majority.
  */
 function renderHealth(view: ClusterView, strings: DashboardStrings): TemplateResult | typeof nothing {
   const error = frame.error.value;

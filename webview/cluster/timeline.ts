@@ -10,7 +10,7 @@ import { describeEvent } from './describeEvent.ts';
 import { groupEventsByCause } from './eventBlocks.ts';
 import { findEventTarget } from './eventTarget.ts';
 
-/** The maximum number of rendered rows. The filter searches all of them. */
+/** The maximum number of rendered rows. The filter also searches the rows beyond this limit. */
 const maxRows = 300;
 
 export function renderTimeline(strings: DashboardStrings): TemplateResult {

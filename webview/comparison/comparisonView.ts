@@ -73,7 +73,7 @@ export function renderFaultPicker(strings: DashboardStrings): TemplateResult {
     onChoose: (value) =>
       state.changeSelection({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),
   });
-  // Recreate the dropdown, because the toolkit keeps showing an option's old label.
+  // Recreate the dropdown, because the Webview UI Toolkit keeps showing an option's old label.
   return html`${keyed(latest?.at, picker)}`;
 }
 

@@ -78,7 +78,10 @@ function renderNoConsumers({
   </div>`;
 }
 
-/** Blames too many consumers only if the group is stable and has more members than partitions. */
+/**
+ * Explains why consumers are idle. The text reports too many consumers only if the group is stable and has
+ * more members than partitions.
+ */
 function explainIdle({ strings, snapshot }: ConsumersInput, idle: number): string {
   const { state, consumers, partitions } = snapshot;
   return state === 'Stable' && consumers.length > partitions.length

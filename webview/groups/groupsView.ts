@@ -213,8 +213,8 @@ function renderLinks(snapshot: GroupSnapshot, height: number, strings: Dashboard
 }
 
 /**
- * Lists each partition's consumer by name. Used instead of links, which become unreadable for many
- * partitions.
+ * Lists each partition's consumer by name. With many partitions, the names replace the connecting lines,
+ * which would be unreadable.
  */
 function renderOwnerNames(snapshot: GroupSnapshot, strings: DashboardStrings): TemplateResult {
   return html`<div class="names">

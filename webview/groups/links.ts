@@ -26,7 +26,10 @@ export function isIdle({ partitions, otherTopicPartitions, tasks }: ConsumerRow)
   return partitions.length + otherTopicPartitions + passiveTasks === 0;
 }
 
-/** Returns the row height in pixels. Rows are lower for more partitions, so that a dozen still fit. */
+/**
+ * Returns the row height in pixels. With more than four partitions, rows are smaller, so that a dozen still
+ * fit.
+ */
 export function getRowHeight(partitions: number): number {
   return partitions <= 4 ? 44 : 30;
 }

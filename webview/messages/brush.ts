@@ -1,6 +1,6 @@
 /**
- * Converts between time ranges and the histogram's brush, which is its range of selected buckets, and moves
- * the brush's edges.
+ * The brush is the range of buckets that is selected in the histogram. This module converts between brushes
+ * and time ranges, and moves a brush's edges.
  */
 import type { Histogram, TimeRange } from '../../src/dashboard/dashboardProtocol.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Renders the histogram of records over time above the list. A brush marks the time range of the list, and
- * moving it reads another range. The counts come from offsets, so no records are read for them.
+ * Renders the histogram of records over time above the list. A brush (the selected range of buckets) marks
+ * the time range of the list, and moving it reads another range. The counts come from offsets, so no records
+ * are read for them.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

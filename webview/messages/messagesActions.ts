@@ -325,12 +325,15 @@ function handleMessage(message: DashboardUpdate): void {
 }
 
 /**
- * The last known position of the selected record. Updates that were sent before the selection do not include
- * it.
+ * The last known position of the selected record. It is stored here because updates that the host sent before
+ * the selection do not include it.
  */
 let lastSelected: MessagesState['selected'] = null;
 
-/** Scrolls so that the selected row stays in place when late rows or a new filter change its index. */
+/**
+ * Scrolls so that the selected row stays at the same height when newly loaded rows or a new filter change its
+ * index.
+ */
 function keepSelectionInPlace(): void {
   const selected = state.records.value?.selected ?? null;
   if (selected === null || lastSelected === null || selected.index < 0) {

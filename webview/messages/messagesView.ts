@@ -93,7 +93,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   return renderEmptyList(records, strings, numbers);
 }
 
-/** Rendered as an island, because it changes on every frame during scrolling. */
+/** Renders the table as an island (see `island.ts`), because it changes on every frame during scrolling. */
 function renderTable(): TemplateResult | typeof nothing {
   const strings = frame.strings.value;
   const records = state.records.value;

@@ -237,7 +237,7 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
 function onFilterKey(event: KeyboardEvent): void {
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
-    rememberFilter(); // Without a list, the field keeps the focus and fires no change event.
+    rememberFilter(); // If there is no list, the field keeps the focus and fires no change event, so the filter is remembered here.
     document.getElementById('records')?.focus();
   }
 }

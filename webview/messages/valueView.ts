@@ -107,8 +107,8 @@ function renderLine(line: ValueLine | undefined, text: string, strings: Dashboar
 }
 
 /**
- * Renders a token. Clicking a key adds its field as a column. Keyboard users have the button in the table's
- * header.
+ * Renders a token. Clicking a JSON key adds its field as a column. Keyboard users can add a column with the
+ * button in the table's header.
  */
 function renderToken(
   { kind, text: tokenText, at }: Token,

@@ -17,7 +17,10 @@ export function setPracticeConsumers(watch: WatchTarget, count: number): void {
   post({ type: 'practice', watch, count, protocol: isSupported ? state.protocol.value : 'classic' });
 }
 
-/** Sets the protocol of new practice consumers. Those that run in `watch` rejoin with it. */
+/**
+ * Sets the group protocol of practice consumers. Those that already run in the target `watch` rejoin with the
+ * new protocol.
+ */
 export function choosePracticeProtocol(watch: WatchTarget, protocol: PracticeProtocol): void {
   state.protocol.value = protocol;
   const count = getPracticeCount(watch);

@@ -14,7 +14,10 @@ export interface LiveGroup {
 }
 
 export const watch = signal<WatchTarget>({ group: '', topic: '' });
-/** The latest snapshot with all points; null = nothing to show, undefined = no response yet. */
+/**
+ * The latest snapshot with all chart points. null if there is nothing to show, and undefined until the host
+ * has responded.
+ */
 export const live = signal<LiveGroup | null | undefined>(undefined);
 /** The reason why an existing group cannot be shown. */
 export const failure = signal<GroupFailure | undefined>(undefined);

@@ -1,6 +1,6 @@
 /**
- * Sends a large value to the host, which stores it while the page is hidden or closed. It is sent in parts,
- * because one message or the page's own state would block the page.
+ * Sends a large value to the host, which stores it while the page is hidden or closed. Saving it in the
+ * page's state, or posting it all at once, would block the page, so it is sent in parts.
  */
 import { effect } from '@preact/signals-core';
 import { post } from '../host.ts';

@@ -14,8 +14,8 @@ export interface TextPosition {
 }
 
 /**
- * Templates are replaced with digits before parsing. Digits are valid JSON both inside a string and as a
- * value, and an equal number of them preserves columns.
+ * Matches templates, which are replaced with digits before parsing. Digits are valid JSON both inside a
+ * string and as a value. The replacement has the same length, so error positions stay correct.
  */
 const template = new RegExp(`${literalPattern}|${templatePattern}`, 'g');
 export function classifyValue(value: string): ValueHint {

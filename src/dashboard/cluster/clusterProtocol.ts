@@ -15,8 +15,8 @@ export interface ClusterView {
   /** True for the embedded cluster, the only one that supports faults, events and request tracing. */
   readonly embedded: boolean;
   /**
-   * False for a ZooKeeper cluster, which has only a controller, and before Kafka 3.3, which cannot describe
-   * its quorum.
+   * False if the cluster uses ZooKeeper, and therefore has no quorum. Also false before Kafka 3.3, which
+   * cannot describe its quorum.
    */
   readonly hasQuorum: boolean;
   /** The ID of the quorum leader or the controller, or -1 if there is none or it is unknown. */
@@ -72,7 +72,7 @@ export interface BrokerCard {
   readonly requestsPerSecond: number | null;
   /** null if the lag is unknown or the broker is not a voter. */
   readonly quorumLag: number | null;
-  /** The number of replicas on this broker. `leads` and `inSync` count subsets of them. */
+  /** The number of replicas on this broker. Of these, `leads` are leaders, and `inSync` are in the ISR. */
   readonly replicas: number;
   readonly leads: number;
   readonly inSync: number;

@@ -29,7 +29,7 @@ export interface ClusterDependencies {
   formatFault(fault: Fault): string;
 }
 
-/** The limit is short because the user may be waiting to see a new leader. */
+/** The metadata is refreshed this often, because the user may be waiting to see a new leader. */
 const maxMetadataAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
 

@@ -8,7 +8,10 @@ import { brokerIds } from '../../clusters/live/brokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
-/** A topic with more partitions on a broker shows counts instead of chips. */
+/**
+ * Each replica is drawn as a small badge, called a chip. If a topic has more replicas on a broker, only their
+ * counts are shown.
+ */
 const maxChips = 12;
 const maxTopics = 200;
 /** A voter is unresponsive if it has not fetched for this long. */

@@ -5,8 +5,8 @@ import { type Infer, integer, request } from '../requestSchema.ts';
 export type ComparisonSelection = Infer<typeof selection>;
 const selection = z.object({
   /**
-   * The injection time of a fault in milliseconds since the epoch, the latest fault, or an outage of
-   * ZooKeeper itself.
+   * The scenario to show: a fault, identified by its injection time in milliseconds since the epoch, or
+   * `latest`, or `zookeeper` for an outage of ZooKeeper itself.
    */
   fault: z.union([integer(0), z.enum(['latest', 'zookeeper'])]),
   /** The size of the large cluster whose metadata a new controller reads. */
@@ -64,7 +64,7 @@ export interface FaultComparison {
   readonly largeCluster: { readonly partitions: number; readonly reads: number; readonly ms: number };
 }
 
-/** A temporary loss of ZooKeeper's own majority. KRaft has no equivalent. */
+/** A period in which ZooKeeper itself has no quorum majority. KRaft has no equivalent. */
 export interface OutageScenario {
   readonly kind: 'outage';
   readonly endMs: number;

@@ -1,4 +1,7 @@
-/** Builds the two lanes of the comparison's time axis: the measured KRaft events, and the ZooKeeper model. */
+/**
+ * Builds the two lanes (horizontal bars) on the comparison's time axis. One shows the measured KRaft events,
+ * and the other the ZooKeeper model.
+ */
 import type { ClusterEvent } from '../../server/control.ts';
 import type {
   ComparedFault,
@@ -78,7 +81,7 @@ export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison
   };
 }
 
-/** Builds an example in which ZooKeeper has no majority for ten seconds. */
+/** Builds an example in which ZooKeeper has no quorum majority for ten seconds. */
 export function buildOutageScenario(): OutageScenario {
   const toMs = simulateOutage(outageMs).at(-1)?.at ?? 0;
   const outageSegment: LaneSegment = { kind: 'zookeeper', fromMs: 0, toMs };

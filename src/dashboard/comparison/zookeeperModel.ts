@@ -105,8 +105,8 @@ export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings
 }
 
 /**
- * Simulates a period in which ZooKeeper has no majority. Sessions do not expire during it, so no broker is
- * lost, but no metadata can change.
+ * Simulates a period in which ZooKeeper has no quorum majority. No metadata can change in this period. No
+ * broker is lost either, because sessions do not expire.
  */
 export function simulateOutage(durationMs: number): readonly ModelStep[] {
   const simulation = new Simulation(createModelSettings(0));

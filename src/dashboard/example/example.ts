@@ -30,11 +30,11 @@ export interface ExampleConnection extends Pick<SessionConnection, 'startPractic
 }
 
 export interface ExampleDependencies {
-  /** The embedded cluster is undefined unless it is running and selected. */
+  /** `embedded` is undefined unless the embedded cluster is running and selected. */
   readonly clusters: { readonly embedded: unknown; readonly current: ExampleConnection | undefined };
   readonly practice: PracticePool;
   readonly activities: Activities;
-  /** Stores the ID of the example's topic, because the cluster's data may be persisted across sessions. */
+  /** Stores the ID of the example's topic, because the topic can still exist after VS Code restarts. */
   readonly workspaceState: WorkspaceState;
   readonly templates: Pick<TemplateFunctionLoader, 'load'>;
   every(intervalMs: number, tick: () => void): () => void;

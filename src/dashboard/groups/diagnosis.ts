@@ -1,6 +1,6 @@
 /**
- * Diagnoses a group from its numbers. Rules are checked from the most to the least severe. The webview turns
- * the result into a sentence.
+ * Diagnoses a group from its state, lag and rates. Rules are checked from the most to the least severe. The
+ * webview turns the result into a sentence.
  */
 import { type ConsumerProgress, isBeyondEnd } from '../../client/groups/lag.ts';
 import type { GroupDiagnosis } from '../dashboardProtocol.ts';

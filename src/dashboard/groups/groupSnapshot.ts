@@ -1,6 +1,6 @@
 /**
  * Builds the snapshot of one group on one topic from the group's description and its lag history. Rows are
- * sorted by partition number and by name, so that a rebalance changes only the links between them.
+ * sorted by partition number and by consumer name, so that they keep their positions during a rebalance.
  */
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
 import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
@@ -35,13 +35,16 @@ export interface SnapshotInput {
   readonly events: readonly GroupEvent[];
   readonly generation: number | null;
   readonly rebalancingSince: number | null;
-  /** This window's practice consumers in the group, including killed ones, keyed by client ID. */
+  /**
+   * The group's practice consumers that run in this VS Code window, including killed ones, keyed by client
+   * ID.
+   */
   readonly practice: ReadonlyMap<string, PracticeConsumerInfo>;
   /** The coordinator's `offsets.retention.minutes`, if the user may read it. */
   readonly retentionMinutes?: number | undefined;
   /** The session timeout of a killed practice consumer. With the consumer protocol, the cluster sets it. */
   readonly sessionTimeoutMs?: number | undefined;
-  /** Only points after this time are sent. -Infinity sends all of them. */
+  /** Only the chart points after this time are included. -Infinity includes all of them. */
   readonly since: number;
 }
 

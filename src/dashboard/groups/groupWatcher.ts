@@ -195,8 +195,8 @@ async function fetchOffsetsRetention(
 }
 
 /**
- * Fills in each member's last assignment during a rebalance, when the coordinator reports none. This prevents
- * the view from changing twice.
+ * Fills in each member's last assignment during a rebalance, when the coordinator reports none. Otherwise,
+ * the view would briefly show all members without partitions.
  */
 function withLastAssignment(detail: GroupDetail, previousMembers: readonly GroupMember[]): GroupDetail {
   if (!isRebalancing(detail.state)) {

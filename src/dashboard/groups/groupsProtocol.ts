@@ -171,7 +171,7 @@ export type GroupEvent =
     }
   | { readonly at: number; readonly kind: 'fault'; readonly request: NodeRequest };
 
-/** A rule-based interpretation of the group's numbers. The webview turns it into a sentence. */
+/** A rule-based interpretation of the group's state, lag and rates. The webview turns it into a sentence. */
 export type GroupDiagnosis =
   | { readonly kind: 'unknown' | 'rebalancing' | 'idle' | 'neverCommitted' }
   /** A Kafka Streams application is waiting for its source topics. */

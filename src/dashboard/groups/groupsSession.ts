@@ -174,7 +174,8 @@ export class GroupsSession implements ViewSession {
   async #mayJoin(service: PracticeCluster, group: string): Promise<boolean> {
     const isPracticeGroup = practiceGroups.includes(group);
     const isEmbedded = this.#deps.embedded() !== undefined;
-    // These groups need no check. In a new cluster, no coordinator would respond yet.
+    // These groups need no check. For a practice group, the check could also block, because a new cluster has
+    // no coordinator yet.
     if (this.#approvedGroups.has(group) || (isPracticeGroup && isEmbedded)) return true;
     const { members, partitions } = await service.describeGroup(group);
     const isUnused = isPracticeGroup || (members.length === 0 && partitions.length === 0);

@@ -142,7 +142,10 @@ export function estimateTimeLagSeries(
   });
 }
 
-/** Estimates when the end offset passed `next`. `index` is the first sample in which it had. */
+/**
+ * Estimates when the end offset passed the offset `next`. `index` is the first sample whose end offset is
+ * greater than `next`.
+ */
 function estimatePassTime(
   samples: readonly LagSample[],
   index: number,

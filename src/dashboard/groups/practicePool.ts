@@ -1,6 +1,7 @@
 /**
- * Manages the dashboard's practice consumers: at most five, all in one group on one topic. They are real
- * Kafka clients. The pool only starts, names and stops them.
+ * Manages the practice consumers, which the user starts from the dashboard to see how a group behaves. There
+ * are at most five, all in one group on one topic. They are real Kafka clients. The pool only starts, names
+ * and stops them.
  */
 
 import { Emitter } from '../../base/emitter.ts';
@@ -103,7 +104,7 @@ export class PracticePool {
     protocol: PracticeProtocol = 'classic',
   ): Promise<void> {
     const done = this.#queue.then(() => this.#set(starter, watch, count, protocol));
-    this.#queue = done.catch(() => undefined); // The caller receives the error. It must not fail the next call.
+    this.#queue = done.catch(() => undefined); // The caller receives the error through `done`. The queue ignores it, so that the next call still runs.
     return done;
   }
 

@@ -160,8 +160,9 @@ function takeSinceLastGap(samples: readonly LagSample[]): readonly LagSample[] {
 }
 
 /**
- * Returns the samples that show a consumer's speed. With lag, they start at the last sample without lag,
- * because the consumer was idle before it. Without lag, they cover the last few seconds.
+ * Returns the samples from which a consumer's speed is measured. If the partition has lag, they start at the
+ * last sample without lag, because the consumer was idle until then. Otherwise, they cover the last few
+ * seconds.
  */
 function takeBusyPeriod(recent: readonly LagSample[], partition: number): readonly LagSample[] {
   const last = recent.at(-1);

@@ -26,7 +26,7 @@ export interface ExportTarget {
   write(text: string): Promise<void>;
 }
 
-/** Without it, Excel reads UTF-8 as a legacy encoding. */
+/** Without a byte order mark, Excel reads UTF-8 as a legacy encoding. */
 const byteOrderMark = '\uFEFF';
 
 /** The number of characters to buffer before a write. */

@@ -19,7 +19,9 @@ export interface FutureOutliers {
   readonly limit: number;
   /** The offset of the first outlier in each partition that has one. */
   readonly offsets: ReadonlyMap<number, number>;
-  /** The records with plausible timestamps that follow the first outlier. */
+  /**
+   * The records with plausible timestamps that follow the first outlier. A lookup by time cannot find them.
+   */
   readonly laterRecords: readonly TimedCount[];
   /** The timestamp of the record just before each partition's first outlier. */
   readonly precedingTimestamps: readonly number[];

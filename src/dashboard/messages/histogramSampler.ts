@@ -26,7 +26,9 @@ export interface HistogramQuery {
   readonly records: readonly StoredRecord[];
 }
 
-/** A boundary this far in the past no longer changes, unless producer clocks are wrong. */
+/**
+ * The offsets at a boundary that is this far in the past no longer change, unless producer clocks are wrong.
+ */
 const settleTimeMs = 10_000;
 const maxConcurrentRequests = 6;
 const maxCachedBoundaries = 600;

@@ -29,7 +29,9 @@ export type InspectedSides = { readonly [side in RecordSide]?: InspectedPayload 
 export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
   #current: TopicDecoder | undefined;
-  /** The decoder for the listed records, which remain after reading has ended. */
+  /**
+   * The last decoder. It is retained after `stop`, because the records in the list can still be inspected.
+   */
   #lastDecoder: RecordDecoder | undefined;
 
   constructor(schemas: TopicSchemas) {

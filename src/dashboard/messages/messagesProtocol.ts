@@ -116,7 +116,7 @@ export interface MessagesProblem {
   readonly offset: number | null;
 }
 
-/** A window of the list, newest first. */
+/** A contiguous part of the list, newest first. `first` is the index of its first row. */
 export interface RecordRows {
   readonly first: number;
   /** The number of rows in the whole list. */

@@ -402,7 +402,10 @@ export class MessagesReader {
   }
 }
 
-/** Extends a position to the partition's current end, so that a tail catches up after an interruption. */
+/**
+ * Extends a position to the partition's current end, so that a live tail also reads the records that arrived
+ * during an interruption.
+ */
 function extendToEnd(position: ReadPosition, ends: PartitionBounds | undefined): ReadPosition {
   if (ends === undefined) return position;
   const end = Math.max(position.next, ends.end);

@@ -46,7 +46,7 @@ const query = z.object({
   /** If empty, nothing is read. */
   topic: resourceName,
   from,
-  /** null = all. */
+  /** null selects all partitions. */
   partitions: z.nullable(z.array(partition).check(z.maxLength(10_000))),
   /** Includes the records of aborted and open transactions. */
   uncommitted: z.boolean(),
@@ -79,7 +79,7 @@ export const messagesRequest = z.discriminatedUnion('type', [
   // Switches between the records that the filter could not evaluate and those that match it.
   request('showUnevaluated', { only: z.boolean() }),
   request('orderRecords', { order }),
-  // The visible rows and some around them. The host sends them again whenever they change.
+  // Requests the visible rows and some around them. The host sends them again whenever they change.
   request('recordsWindow', { first: integer(0), count: integer(0, maxWindowRows) }),
   // Pauses the list. New records are counted and buffered.
   request('pauseRecords', { isPaused: z.boolean() }),
@@ -92,7 +92,7 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
   request('exportRecords', {}),
-  // Sends a dead letter to the topic in its headers. null = all records that are shown.
+  // Sends a dead letter to the topic in its headers. If `position` is null, sends all records that are shown.
   request('sendBack', { position: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one.
   request(['decodeAs', 'openSchema'], { side }),

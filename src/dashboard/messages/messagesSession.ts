@@ -32,7 +32,10 @@ export interface MessagesDependencies
 }
 
 const megabyte = 1024 * 1024;
-/** The retention limits. A tail keeps the newest records. A query with a start position keeps more. */
+/**
+ * The retention limits of the list. A live tail keeps only the newest records. A query with a start position
+ * keeps more.
+ */
 const tailLimits = { records: 5_000, bytes: 64 * megabyte };
 const rangeLimits = { records: 100_000, bytes: 192 * megabyte };
 /** The minimum interval between updates that the user did not trigger. */

@@ -8,7 +8,6 @@ export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
 };
 
 export interface PartitionBounds extends PartitionOffsets {
-  /** The last stable offset. */
   readonly lastStableOffset: number;
   /** The end offset for the query's isolation level. */
   readonly end: number;

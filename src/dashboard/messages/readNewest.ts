@@ -25,7 +25,8 @@ interface ReadNewestOptions {
 }
 
 /**
- * An older range that holds this many times the store's limit is abandoned and read again in shorter ranges.
+ * If an older range turns out to hold this many times the store's record limit, it is abandoned and read
+ * again in shorter ranges.
  */
 const maxOverreadFactor = 4;
 
@@ -53,8 +54,8 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
     isFirst = false;
   }
   for (const position of positions) position.next = position.end;
-  // The markers of older open transactions may be in the skipped range, so their outcome is unknown. Drop
-  // their records.
+  // The commit or abort marker of an older open transaction may be in the skipped range, so its outcome is
+  // unknown. Drop the records of such transactions.
   const isOpen = ({ transaction }: StoredRecord): boolean => transaction?.outcome === 'open';
   store.retain((record) => record.offset >= getStart(record.partition) || !isOpen(record));
   return true;

@@ -17,7 +17,10 @@ export interface RecordActionsDependencies {
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
 
-/** A record is undefined if it was evicted from the list. The action then reports that to the user. */
+/**
+ * Runs the actions. If the record was evicted from the list, its argument is undefined, and the action
+ * reports the eviction to the user.
+ */
 export class RecordActions {
   readonly #frame: DashboardFrame;
   readonly #deps: RecordActionsDependencies;

@@ -79,8 +79,8 @@ export class RecordStore {
   }
 
   /**
-   * Adds records in any order. At the limits, the records that are oldest in their partition or arrived first
-   * are evicted.
+   * Adds records in any order. If a limit is exceeded, old records are evicted: those with the lowest offsets
+   * in their partition, or those that arrived first.
    * @param isLive false for records that existed before reading started.
    */
   async add(records: readonly StoredRecord[], isLive = true): Promise<void> {

@@ -62,7 +62,7 @@ export function getUncommittedStatus({ transaction }: StoredRecord): Uncommitted
   return transaction === undefined || transaction.outcome === 'committed' ? null : transaction.outcome;
 }
 
-/** Returns a record's details. Unless `all` is true, key and value are truncated to 256 KB. */
+/** Returns a record's details. Unless `isComplete` is true, key and value are truncated to 256 KB. */
 export function toRecordDetail(
   record: StoredRecord,
   isComplete: boolean,
@@ -113,8 +113,8 @@ function formatHeaderValue(value: Uint8Array): string {
 }
 
 /**
- * Copies the bytes. A record shares its buffer with other records, and posting a view would send the whole
- * buffer.
+ * Copies the bytes. A record shares its buffer with other records, so posting the original `Uint8Array` would
+ * send the whole buffer.
  */
 function copyBytes(bytes: Uint8Array, maxBytes: number): RecordBytes {
   const isText = isReadableText(bytes);

@@ -43,7 +43,9 @@ export class DraftSchemas {
   readonly #deps: FormSchemas;
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #encoderCache = new RecentEncoders();
-  /** The last field that was checked on each side. Results for earlier ones are discarded. */
+  /**
+   * The last key field and the last value field that were checked. Results for earlier ones are discarded.
+   */
   readonly #latestFields = new Map<RecordSide, SchemaField>();
 
   constructor(frame: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {

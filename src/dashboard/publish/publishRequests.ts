@@ -78,16 +78,16 @@ const send = {
 
 export type PublishRequest = Infer<typeof publishRequest>;
 export const publishRequest = z.discriminatedUnion('type', [
-  // The host responds with `facts`.
+  // The host responds with `draftInfo`.
   request('inspect', { topic: resourceName, key, keyFormat: format }),
-  // The host responds with `getSchemaStatus`.
+  // The host responds with `schemaStatus`.
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
   request('publish', send),
   // A part of a value that is too long for the page's state. `length` is the total length. An empty value
   // deletes the stored one.
   request('storeLargeValue', { part: value, from: valuePosition, length: valuePosition }),
-  // Stops waiting for that send. `sends` reports its result.
+  // Stops waiting for the send with this ID. The host reports its result in a `sends` update.
   request('cancelPublish', { id: sendId }),
   // Publishes now, and then at the draft's interval. Only one schedule runs at a time.
   request('schedule', send),

@@ -191,8 +191,8 @@ export class PublishSession implements ViewSession {
   }
 
   /**
-   * Validates the draft and plans its records. Returns undefined if it cannot be sent. Form problems are
-   * posted here, and the draft info reports a deleted topic.
+   * Validates the draft and plans its records. Returns undefined if it cannot be sent. This method posts the
+   * problems in the form's fields. A deleted topic is reported separately, in `draftInfo`.
    */
   async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
     const { connection } = this.#frame;

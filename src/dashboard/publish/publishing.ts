@@ -91,7 +91,7 @@ export async function publish(
 
 /**
  * Renders the copies lazily. Copies without a key or partition are distributed round-robin. A normal producer
- * would send a whole batch to one partition, which looks like a bug next to "3 partitions" in the form.
+ * would send a whole batch to one partition, which the user could mistake for a bug.
  */
 export function* renderCopies({
   draft,
