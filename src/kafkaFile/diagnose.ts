@@ -153,7 +153,7 @@ function checkConsumerProperty(property: BlockProperty): readonly KafkaFileProbl
   if (name.text === '') {
     return [createProblem('property-name', 'error', property, 'Write the name of a property before ":".')];
   }
-  return consumerProperties.some((cached) => cached === name.text)
+  return consumerProperties.some((propertyName) => propertyName === name.text)
     ? []
     : [
         {

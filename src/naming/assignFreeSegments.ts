@@ -23,21 +23,23 @@ export function assignFreeSegments(
     return assign(allParts, freeSegments, { free: freeSegments, template, context });
   }
   const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
-  const leadingItems = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
+  const segmentsBeforeType = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
   const tail = freeSegments.filter((segment) => template.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && tail.length > 0) {
     const assignmentContext = { free: freeSegments, template, context };
     return new Map([
-      ...assign(before, leadingItems, assignmentContext),
+      ...assign(before, segmentsBeforeType, assignmentContext),
       ...assign(after, tail, assignmentContext),
     ]);
   }
   // In `shop.order.event`, the parts are already in position and only the description is missing.
   const isCommand = /^(?:cmd|command)/i.test(type.text);
   const isInPosition =
-    after.length === 0 && before.length === leadingItems.length && !endsInAction(before.at(-1), isCommand);
+    after.length === 0 &&
+    before.length === segmentsBeforeType.length &&
+    !endsInAction(before.at(-1), isCommand);
   return isInPosition
-    ? zip(before, leadingItems)
+    ? zip(before, segmentsBeforeType)
     : assign(allParts, freeSegments, { free: freeSegments, template, context });
 }
 
@@ -179,17 +181,17 @@ function splitLastPart(
     return undefined;
   }
   const words = splitWords(last);
-  const leadingItems = parts.slice(0, -1);
+  const leadingParts = parts.slice(0, -1);
   const service = context.service === undefined ? [] : joinWords(context.service, '_').split('_');
   const lowerCaseWords = words.map((word) => word.text.toLowerCase());
-  if (leadingItems.length > 0 && startsDescription(lowerCaseWords[0] ?? '', lowerCaseWords[1]))
+  if (leadingParts.length > 0 && startsDescription(lowerCaseWords[0] ?? '', lowerCaseWords[1]))
     return undefined;
   if (
     service.length > 0 &&
     words.length > service.length &&
     service.every((word, index) => word === lowerCaseWords[index])
   ) {
-    return [...leadingItems, ...splitWordsAt(words, service.length)];
+    return [...leadingParts, ...splitWordsAt(words, service.length)];
   }
   const domains = slots.find((slot) => slot.name === 'domain')?.values ?? [];
   const domain = lowerCaseWords.findIndex((word) => domains.includes(word));
@@ -200,9 +202,9 @@ function splitLastPart(
     const objectPart = wordsToPart(object === undefined ? [] : [object]);
     return objectPart === undefined || action === undefined
       ? undefined
-      : [...leadingItems, objectPart, action];
+      : [...leadingParts, objectPart, action];
   }
-  return [...leadingItems, ...splitWordsAt(words, domain > 0 ? domain : 1)];
+  return [...leadingParts, ...splitWordsAt(words, domain > 0 ? domain : 1)];
 }
 
 /** Descriptions use snake case, so a snake-case part is only split if it is the whole name. */
