@@ -24,12 +24,12 @@ export function assignFreeSegments(
   }
   const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
   const segmentsBeforeType = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
-  const tail = freeSegments.filter((segment) => template.segments.indexOf(segment) > typeIndex);
-  if (after.length > 0 && tail.length > 0) {
+  const segmentsAfterType = freeSegments.filter((segment) => template.segments.indexOf(segment) > typeIndex);
+  if (after.length > 0 && segmentsAfterType.length > 0) {
     const assignmentContext = { free: freeSegments, template, context };
     return new Map([
       ...assign(before, segmentsBeforeType, assignmentContext),
-      ...assign(after, tail, assignmentContext),
+      ...assign(after, segmentsAfterType, assignmentContext),
     ]);
   }
   // In `shop.order.event`, the parts are already in position and only the description is missing.

@@ -72,9 +72,12 @@ export function topicLocations(
   const occurrences = names.filter(
     (occurrence) => !occurrence.mention && !directedKeys.has(fileAndName(occurrence)),
   );
-  const known = new Set([...directedKeys, ...occurrences.map(fileAndName)]);
-  const others = [...occurrences, ...uses.filter((use) => use.name !== '' && !known.has(fileAndName(use)))];
-  const named = others.map(({ name, path, line }) => ({ name, path, line, act: 'named' }) as const);
+  const knownKeys = new Set([...directedKeys, ...occurrences.map(fileAndName)]);
+  const undirectedUses = [
+    ...occurrences,
+    ...uses.filter((use) => use.name !== '' && !knownKeys.has(fileAndName(use))),
+  ];
+  const named = undirectedUses.map(({ name, path, line }) => ({ name, path, line, act: 'named' }) as const);
   const locations = [...directedUses, ...named];
   return [
     ...new Map(
@@ -94,7 +97,7 @@ export function buildTopicMap<Location extends ServiceLocation>(
     if (location.name !== '') byName.set(location.name, topicUses);
   }
   return [...byName]
-    .map(([name, topicUses]) => mappedTopic(name, topicUses))
+    .map(([name, topicUses]) => createMappedTopic(name, topicUses))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -102,18 +105,18 @@ export function buildTopicMap<Location extends ServiceLocation>(
 export function unknownTopics<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): MappedTopic<Location> | undefined {
-  const unnamed = locations.filter(({ name }) => name === '');
-  return unnamed.length === 0 ? undefined : mappedTopic('', unnamed);
+  const unnamedLocations = locations.filter(({ name }) => name === '');
+  return unnamedLocations.length === 0 ? undefined : createMappedTopic('', unnamedLocations);
 }
 
-function mappedTopic<Location extends ServiceLocation>(
+function createMappedTopic<Location extends ServiceLocation>(
   name: string,
   locations: readonly Location[],
 ): MappedTopic<Location> {
   const withAct = (act: TopicLocation['act']) => locations.filter((location) => location.act === act);
   const [writes, reads] = [withAct('writes'), withAct('reads')];
-  const directed = serviceNamesIn([...writes, ...reads]);
-  const unknown = withAct('unknown').filter(({ service }) => !directed.includes(service));
+  const directedServices = serviceNamesIn([...writes, ...reads]);
+  const unknown = withAct('unknown').filter(({ service }) => !directedServices.includes(service));
   return { name, writes, reads, named: withAct('named'), unknown };
 }
 

@@ -49,7 +49,7 @@ export class TopicOrigins {
    */
   readonly #services = new Map<string, string>();
   /** The names of projects that have several services. Topic names often start with them. */
-  readonly #systems = new Set<string>();
+  readonly #systemNames = new Set<string>();
   readonly #project: string | undefined;
   /**
    * The project name, if versioned topics such as `shop.order.event.created.v1` already use it as their
@@ -63,7 +63,7 @@ export class TopicOrigins {
     for (const folder of folders) this.#add(folder);
     this.#establishedService = [...this.#references.keys()]
       .map((name) => /^([^.]+)\..+\.v\d+$/.exec(name)?.[1])
-      .find((prefix) => prefix !== undefined && this.#systems.has(prefix));
+      .find((prefix) => prefix !== undefined && this.#systemNames.has(prefix));
   }
 
   /** A value that changes whenever `getOrigin` can return a different result. */
@@ -72,7 +72,7 @@ export class TopicOrigins {
       [...this.#references],
       this.#rules,
       [...this.#services],
-      [...this.#systems],
+      [...this.#systemNames],
       this.#project,
     ]);
   }
@@ -83,7 +83,7 @@ export class TopicOrigins {
     const words = joinWords(name, '-')
       .split('-')
       .filter((word) => !isEnvironment(word));
-    const isPrefix = this.#systems.has(words[0] ?? '');
+    const isPrefix = this.#systemNames.has(words[0] ?? '');
     return {
       service: isPrefix
         ? words[0]
@@ -109,13 +109,13 @@ export class TopicOrigins {
     );
     const words = [...services]
       .filter((service) => service !== project)
-      .flatMap((service) => service.split('-').map((word) => [singular(word), service] as const));
+      .flatMap((service) => service.split('-').map((word) => [toSingular(word), service] as const));
     for (const [word, service] of words) {
       if (words.every(([other, owner]) => other !== word || owner === service))
         this.#services.set(word, service);
     }
-    for (const service of services) this.#services.set(singular(service), service);
-    for (const system of systemNames(origins)) this.#systems.add(system);
+    for (const service of services) this.#services.set(toSingular(service), service);
+    for (const system of systemNames(origins)) this.#systemNames.add(system);
   }
 
   #findOwner(references: readonly TopicReference[], prefixService: string | undefined): string | undefined {
@@ -136,7 +136,7 @@ export class TopicOrigins {
   /** Returns the service that the name starts with: `orders` for `order-created`. */
   #findServiceByPrefix(words: readonly string[]): string | undefined {
     return [3, 2, 1]
-      .map((count) => this.#services.get(singular(words.slice(0, count).join('-'))))
+      .map((count) => this.#services.get(toSingular(words.slice(0, count).join('-'))))
       .find((service) => service !== undefined);
   }
 }
@@ -154,9 +154,10 @@ function servicesWith(
 function findService(folder: string, { serviceNames }: NameOrigins): string | undefined {
   let isModuleFound = false;
   for (let current = folder; ; current = parentPath(current)) {
-    const declared = Object.hasOwn(serviceNames, current) ? serviceNames[current] : undefined;
-    isModuleFound ||= declared !== undefined || (serviceFolder.test(current) && !sourceFolder.test(current));
-    const names = isModuleFound ? [...(declared ?? []), lastPart(current)] : [];
+    const declaredNames = Object.hasOwn(serviceNames, current) ? serviceNames[current] : undefined;
+    isModuleFound ||=
+      declaredNames !== undefined || (serviceFolder.test(current) && !sourceFolder.test(current));
+    const names = isModuleFound ? [...(declaredNames ?? []), lastPart(current)] : [];
     const service = names.map(serviceSegment).find((segment) => segment !== undefined);
     if (service !== undefined || current === '.') return service;
   }
@@ -168,11 +169,13 @@ function findService(folder: string, { serviceNames }: NameOrigins): string | un
  */
 function systemNames({ serviceNames }: NameOrigins): readonly string[] {
   const { '.': names = [], ...modules } = serviceNames;
-  const moduleNames = Object.keys(modules).map((module) => singular(serviceSegment(lastPart(module)) ?? ''));
+  const moduleNames = Object.keys(modules).map((module) =>
+    toSingular(serviceSegment(lastPart(module)) ?? ''),
+  );
   if (moduleNames.length < 2) return [];
   return names
     .flatMap((name) => serviceSegment(name.toLowerCase()) ?? [])
-    .filter((name) => !moduleNames.includes(singular(name)));
+    .filter((name) => !moduleNames.includes(toSingular(name)));
 }
 
 function lastPart(path: string): string {
@@ -183,6 +186,6 @@ function parentPath(path: string): string {
   return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
 }
 
-function singular(name: string): string {
+function toSingular(name: string): string {
   return name.replace(/s$/, '');
 }

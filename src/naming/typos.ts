@@ -10,7 +10,7 @@ import { createNameSpan, splitWords } from './words.ts';
 const minWordLength = 5;
 /** Final letters that inflect a word: `created`, `orders`, `publisher`, `taken`, `delivery`. */
 const inflectionEndings = 'dsreny';
-const keyboard = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
+const keyboardRows = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
 
 /** Lowercases a name and removes its separators, except between digits, because `1-2` differs from `12`. */
 export function normalizeSpelling(name: string): string {
@@ -25,9 +25,11 @@ export function differByTypo(a: string, b: string): boolean {
   const words = lowerWords(a);
   const others = lowerWords(b);
   if (words.length !== others.length) return false;
-  const different = words.flatMap((word, index) => (word === others[index] ? [] : [index]));
-  const [at] = different;
-  return different.length === 1 && at !== undefined && isTypo(words[at] ?? '', others[at] ?? '');
+  const differingIndexes = words.flatMap((word, index) => (word === others[index] ? [] : [index]));
+  const [index] = differingIndexes;
+  return (
+    differingIndexes.length === 1 && index !== undefined && isTypo(words[index] ?? '', others[index] ?? '')
+  );
 }
 
 function lowerWords(name: string): readonly string[] {
@@ -39,29 +41,36 @@ function lowerWords(name: string): readonly string[] {
  * The words must differ.
  */
 function isTypo(a: string, b: string): boolean {
-  const [short, long] = a.length <= b.length ? [a, b] : [b, a];
-  const isWord = short.length >= minWordLength && /^[a-z]+$/.test(a + b);
+  const [shorter, longer] = a.length <= b.length ? [a, b] : [b, a];
+  const isWord = shorter.length >= minWordLength && /^[a-z]+$/.test(a + b);
   if (!isWord || a[0] !== b[0] || isEnvironment(a) || isEnvironment(b)) return false;
-  let at = 1;
-  while (short[at] === long[at]) at += 1;
-  const letter = long[at] ?? '';
-  const isEnding = at === long.length - 1 && inflectionEndings.includes(letter);
-  if (short.length < long.length) {
-    return short.slice(at) === long.slice(at + 1) && (!isEnding || letter === long[at - 1]);
+  let index = 1;
+  while (shorter[index] === longer[index]) index += 1;
+  const letter = longer[index] ?? '';
+  const isEnding = index === longer.length - 1 && inflectionEndings.includes(letter);
+  if (shorter.length < longer.length) {
+    return shorter.slice(index) === longer.slice(index + 1) && (!isEnding || letter === longer[index - 1]);
   }
-  const other = short[at] ?? '';
-  if (short.slice(at + 1) === long.slice(at + 1)) {
+  const other = shorter[index] ?? '';
+  if (shorter.slice(index + 1) === longer.slice(index + 1)) {
     return areAdjacentKeys(letter, other) && !(isEnding && inflectionEndings.includes(other));
   }
-  return letter === short[at + 1] && other === long[at + 1] && short.slice(at + 2) === long.slice(at + 2);
+  return (
+    letter === shorter[index + 1] &&
+    other === longer[index + 1] &&
+    shorter.slice(index + 2) === longer.slice(index + 2)
+  );
 }
 
 /** Returns true for adjacent keys. Each key also touches two in the row below, as `w` touches `a` and `s`. */
 function areAdjacentKeys(a: string, b: string): boolean {
-  const rowIndex = (letter: string) => keyboard.findIndex((row) => row.includes(letter));
+  const rowIndex = (letter: string) => keyboardRows.findIndex((row) => row.includes(letter));
   const [upper, lower] = rowIndex(a) <= rowIndex(b) ? [a, b] : [b, a];
-  const columns =
-    (keyboard[rowIndex(upper)] ?? '').indexOf(upper) - (keyboard[rowIndex(lower)] ?? '').indexOf(lower);
-  const rows = rowIndex(lower) - rowIndex(upper);
-  return rows === 0 ? Math.abs(columns) === 1 : rows === 1 && (columns === 0 || columns === 1);
+  const columnDistance =
+    (keyboardRows[rowIndex(upper)] ?? '').indexOf(upper) -
+    (keyboardRows[rowIndex(lower)] ?? '').indexOf(lower);
+  const rowDistance = rowIndex(lower) - rowIndex(upper);
+  return rowDistance === 0
+    ? Math.abs(columnDistance) === 1
+    : rowDistance === 1 && (columnDistance === 0 || columnDistance === 1);
 }

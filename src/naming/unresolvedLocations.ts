@@ -21,7 +21,7 @@ const administrationPaths: readonly RegExp[] = [
 export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicLocation[] {
   const locations = uses
     .filter(({ name, role, path }) =>
-      name === '' ? role !== undefined : role === undefined && !isManagement(path),
+      name === '' ? role !== undefined : role === undefined && !isManagementPath(path),
     )
     .filter(
       ({ role, path, isAdministrative }) => !isTestPath(path) && !(isAdministrative && role === undefined),
@@ -30,7 +30,7 @@ export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicL
   return [...new Map(locations.map((location) => [JSON.stringify(location), location])).values()];
 }
 
-function isManagement(path: string): boolean {
+function isManagementPath(path: string): boolean {
   const matches = (pattern: RegExp) => pattern.test(path);
   if (toolingPaths.some(matches)) return true;
   return isConfigPath(path) ? matches(deploymentPath) : administrationPaths.some(matches);

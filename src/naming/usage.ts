@@ -31,17 +31,19 @@ export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, 
     if (!isTestPath(path)) roles.set(name, (roles.get(name) ?? new Set()).add(role));
   }
   // The roles of the uses whose topic is only known at run time.
-  const unknown = roles.get('') ?? new Set();
-  const known = [...roles].filter(([name, topicRoles]) => name !== '' && !topicRoles.has(undefined));
-  const oneSided = known.flatMap(([name, topicRoles]): readonly (readonly [string, OneSidedUsage])[] => {
-    if (topicRoles.size > 1) return [];
-    return [[name, topicRoles.has('writes') ? 'never-read' : 'never-written']];
-  });
-  if (oneSided.length * 2 >= known.length || unknown.has(undefined)) return new Map();
+  const unknownTopicRoles = roles.get('') ?? new Set();
+  const knownTopics = [...roles].filter(([name, topicRoles]) => name !== '' && !topicRoles.has(undefined));
+  const oneSided = knownTopics.flatMap(
+    ([name, topicRoles]): readonly (readonly [string, OneSidedUsage])[] => {
+      if (topicRoles.size > 1) return [];
+      return [[name, topicRoles.has('writes') ? 'never-read' : 'never-written']];
+    },
+  );
+  if (oneSided.length * 2 >= knownTopics.length || unknownTopicRoles.has(undefined)) return new Map();
   return new Map(
     oneSided.filter(
       ([name, side]) =>
-        !unknown.has(side === 'never-read' ? 'reads' : 'writes') && !failureTopicPattern.test(name),
+        !unknownTopicRoles.has(side === 'never-read' ? 'reads' : 'writes') && !failureTopicPattern.test(name),
     ),
   );
 }

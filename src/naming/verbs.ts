@@ -48,10 +48,10 @@ const irregularPasts = new Set(
 );
 
 /** Words for requests and their responses. */
-const exchanges = /^(?:requests?|reply|replies|responses?|results?)$/;
+const exchangePattern = /^(?:requests?|reply|replies|responses?|results?)$/;
 
 /** Words for the result of an operation. A name with such a word is an event. */
-const outcomes =
+const outcomePattern =
   /^(?:ok|success(?:ful)?|succeed|fails?|failures?|errors?|exceptions?|timeouts?|invalid|(?:un)?available|ready)$/;
 
 /**
@@ -98,7 +98,7 @@ export function isImperative(word: string, includeNouns = false): boolean {
 
 /** Returns true for words such as `request` and `reply`. */
 export function isExchange(word: string): boolean {
-  return exchanges.test(word);
+  return exchangePattern.test(word);
 }
 
 /**
@@ -111,7 +111,7 @@ export function isAction(word: string, isAtEnd = false): boolean {
 
 /** Returns true for a word that reports what happened: `created`, `success`, `timeout`. */
 export function isResult(word: string): boolean {
-  return isPastTense(word) || outcomes.test(word);
+  return isPastTense(word) || outcomePattern.test(word);
 }
 
 export function isOutcomeVerb(word: string): boolean {

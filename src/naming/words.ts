@@ -10,17 +10,17 @@ export interface NameSpan {
   readonly end: number;
 }
 
-const word = /\p{Lu}+(?![\p{Ll}])\d*|\p{Lu}?\p{Ll}+\d*|\p{L}+|\d+\p{Ll}*/gu;
+const wordPattern = /\p{Lu}+(?![\p{Ll}])\d*|\p{Lu}?\p{Ll}+\d*|\p{L}+|\d+\p{Ll}*/gu;
 
 /** The fast path for the common case of a single lowercase word. */
-const plainWord = /^[a-z]+\d*$/;
+const plainWordPattern = /^[a-z]+\d*$/;
 
 /** Splits `orderHTTPCreated_v1` into order, HTTP, Created and v1. Digits stay with the preceding letters. */
 export function splitWords(piece: NameSpan): readonly NameSpan[] {
-  if (plainWord.test(piece.text)) return [createNameSpan(piece.text, piece.start)];
+  if (plainWordPattern.test(piece.text)) return [createNameSpan(piece.text, piece.start)];
   let at = 0;
   // There are no letters between the words, so `indexOf` finds each word where it was matched.
-  return (piece.text.match(word) ?? []).map((text) => {
+  return (piece.text.match(wordPattern) ?? []).map((text) => {
     const start = piece.text.indexOf(text, at);
     at = start + text.length;
     return createNameSpan(text, piece.start + start);
@@ -56,19 +56,20 @@ export function joinWords(text: string, joiner: string): string {
  * `b`.
  */
 export function withinOneEdit(a: string, b: string): boolean {
-  const [short, long] = a.length <= b.length ? [a, b] : [b, a];
-  if (long.length - short.length > 1) {
+  const [shorter, longer] = a.length <= b.length ? [a, b] : [b, a];
+  if (longer.length - shorter.length > 1) {
     return false;
   }
   let at = 0;
-  while (at < short.length && short[at] === long[at]) {
+  while (at < shorter.length && shorter[at] === longer[at]) {
     at += 1;
   }
-  if (short.length < long.length) {
-    return short.slice(at) === long.slice(at + 1);
+  if (shorter.length < longer.length) {
+    return shorter.slice(at) === longer.slice(at + 1);
   }
-  const swapped = short[at] === long[at + 1] && short[at + 1] === long[at];
+  const isSwapped = shorter[at] === longer[at + 1] && shorter[at + 1] === longer[at];
   return (
-    short.slice(at + 1) === long.slice(at + 1) || (swapped && short.slice(at + 2) === long.slice(at + 2))
+    shorter.slice(at + 1) === longer.slice(at + 1) ||
+    (isSwapped && shorter.slice(at + 2) === longer.slice(at + 2))
   );
 }

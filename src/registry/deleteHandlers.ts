@@ -70,10 +70,10 @@ function hardDeleteRecords(
  * references cannot be deleted permanently.
  */
 function checkNotReferenced(context: HandlerContext, versions: readonly SchemaVersion[]): void {
-  const remains = (other: SchemaVersion): boolean =>
+  const survivesDeletion = (other: SchemaVersion): boolean =>
     !versions.includes(other) && (isFlagSet(context, 'permanent') || !other.deleted);
   for (const version of versions) {
-    const referrer = context.store.referrers(version).find(remains);
+    const referrer = context.store.referrers(version).find(survivesDeletion);
     if (referrer === undefined) continue;
     throw new RegistryApiError(
       'referenced',

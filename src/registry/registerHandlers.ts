@@ -47,8 +47,8 @@ export function register(context: HandlerContext): HandlerResult {
     guid: schemas.guid(definition),
   };
   const version = (store.versions(subject, true).at(-1)?.version ?? 0) + 1;
-  const added = { ...schema, subject, version, deleted: false };
-  return { response: toJsonFields(added), records: [versionRecord(added)] };
+  const newVersion = { ...schema, subject, version, deleted: false };
+  return { response: toJsonFields(newVersion), records: [versionRecord(newVersion)] };
 }
 
 export function findBySchemaText(context: HandlerContext): SchemaVersion {
@@ -74,13 +74,13 @@ export function checkForSubject(context: HandlerContext): HandlerResult {
 
 export function checkAgainstVersion(context: HandlerContext): HandlerResult {
   const [subject, versionNumber] = [getSubjectParam(context), getVersionParam(context)];
-  const earlier =
+  const earlierVersions =
     versionNumber === -1
       ? context.store.versions(subject).slice(-1)
       : [context.store.version(subject, versionNumber)];
   return compatibilityResponse(
     context,
-    findIncompatibilities(context, readRequestDefinition(context), earlier),
+    findIncompatibilities(context, readRequestDefinition(context), earlierVersions),
   );
 }
 
@@ -113,16 +113,24 @@ function getVersionsToCompare(context: HandlerContext): readonly SchemaVersion[]
 function findIncompatibilities(
   context: HandlerContext,
   definition: SchemaDefinition,
-  earlier: readonly SchemaVersion[],
+  earlierVersions: readonly SchemaVersion[],
 ): readonly string[] {
   const level = context.store.level(getSubjectParam(context));
   if (level === 'NONE') return [];
-  for (const old of earlier.toReversed()) {
-    const backward = level.startsWith('FORWARD') ? [] : context.schemas.findReadProblems(definition, old);
-    const forward = level.startsWith('BACKWARD') ? [] : context.schemas.findReadProblems(old, definition);
+  for (const oldVersion of earlierVersions.toReversed()) {
+    const backwardProblems = level.startsWith('FORWARD')
+      ? []
+      : context.schemas.findReadProblems(definition, oldVersion);
+    const forwardProblems = level.startsWith('BACKWARD')
+      ? []
+      : context.schemas.findReadProblems(oldVersion, definition);
     const messages = [
-      ...backward.map((reason) => `Reading version ${old.version} with the new schema: ${reason}`),
-      ...forward.map((reason) => `Reading the new schema with version ${old.version}: ${reason}`),
+      ...backwardProblems.map(
+        (reason) => `Reading version ${oldVersion.version} with the new schema: ${reason}`,
+      ),
+      ...forwardProblems.map(
+        (reason) => `Reading the new schema with version ${oldVersion.version}: ${reason}`,
+      ),
     ];
     if (messages.length > 0) return messages;
   }

@@ -27,20 +27,20 @@ export class SchemaInspector {
    * Returns the schema in its stored form, with resolved reference versions and Protobuf as text.
    * @throws {RegistryApiError} if the schema is invalid
    */
-  normalize(sent: SchemaDefinition): SchemaDefinition {
+  normalize(definition: SchemaDefinition): SchemaDefinition {
     const { kinds } = this.#tools;
-    const references = sent.references.map((reference) => ({
+    const references = definition.references.map((reference) => ({
       ...reference,
       version: this.#resolve(reference, false).version,
     }));
-    const source = this.#toSource({ ...sent, references });
+    const source = this.#toSource({ ...definition, references });
     const [problem] = kinds.findSchemaProblems(source);
     if (problem !== undefined)
       throw new RegistryApiError('invalidSchema', `Invalid schema: ${problem.message}`);
     return {
-      ...sent,
+      ...definition,
       references,
-      schema: source.kind === 'PROTOBUF' ? kinds.protobufText(source) : sent.schema,
+      schema: source.kind === 'PROTOBUF' ? kinds.protobufText(source) : definition.schema,
     };
   }
 
@@ -110,12 +110,12 @@ export class SchemaInspector {
   /** Resolves the references transitively. If two have the same name, the nearer one wins. */
   #toSource({ schemaType, schema, references }: SchemaDefinition): SchemaSource {
     const texts = new Map<string, string>();
-    const pending = [...references];
-    for (const reference of pending) {
+    const pendingReferences = [...references];
+    for (const reference of pendingReferences) {
       if (texts.has(reference.name)) continue;
       const referenced = this.#resolve(reference, true);
       texts.set(reference.name, referenced.schema);
-      pending.push(...referenced.references);
+      pendingReferences.push(...referenced.references);
     }
     return {
       kind: schemaType,

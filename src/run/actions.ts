@@ -20,7 +20,7 @@ interface ActionPosition {
 interface BlockAction extends ActionPosition {
   /** `consumer` is a CONSUMER block without an expectation. */
   readonly kind: 'producer' | 'expectation' | 'consumer';
-  readonly placed: PositionedBlock;
+  readonly positionedBlock: PositionedBlock;
 }
 
 export type RunAction = BlockAction | (ActionPosition & { readonly kind: 'step'; readonly pragma: Pragma });
@@ -28,7 +28,7 @@ export type RunAction = BlockAction | (ActionPosition & { readonly kind: 'step';
 export function listActions(file: KafkaFile): readonly RunAction[] {
   const lines = LineIndex.forEditor(file.text);
   const titles = new Set<string>();
-  const position = (name: string, offset: number): ActionPosition => {
+  const createPosition = (name: string, offset: number): ActionPosition => {
     let title = name;
     for (let number = 2; titles.has(title); number += 1) title = `${name} (${number})`;
     titles.add(title);
@@ -37,14 +37,14 @@ export function listActions(file: KafkaFile): readonly RunAction[] {
   const stepsAbove = (index: number): readonly RunAction[] =>
     pragmasAbove(file, index)
       .filter(({ name }) => name.text === 'do')
-      .map((pragma) => ({ kind: 'step', pragma, ...position(pragma.value.text, pragma.start) }));
+      .map((pragma) => ({ kind: 'step', pragma, ...createPosition(pragma.value.text, pragma.start) }));
   return [
-    ...file.blocks.flatMap((placed, index): readonly RunAction[] => [
+    ...file.blocks.flatMap((positionedBlock, index): readonly RunAction[] => [
       ...stepsAbove(index),
       {
-        kind: hasExpectation(placed.block) ? 'expectation' : placed.block.kind,
-        placed,
-        ...position(blockTitle(placed.block), placed.start),
+        kind: hasExpectation(positionedBlock.block) ? 'expectation' : positionedBlock.block.kind,
+        positionedBlock,
+        ...createPosition(blockTitle(positionedBlock.block), positionedBlock.start),
       },
     ]),
     ...stepsAbove(file.blocks.length),
@@ -54,8 +54,8 @@ export function listActions(file: KafkaFile): readonly RunAction[] {
 function blockTitle(block: KafkaFileBlock): string {
   const name = block.label.text || (findProperty(block, 'topic')?.value.text ?? '');
   if (!hasExpectation(block)) return `${block.kind.toUpperCase()} ${name}`;
-  const expected = block.pragmas
+  const expectations = block.pragmas
     .filter(isExpectation)
     .map(({ name, value }) => `${name.text} ${value.text}`.trim());
-  return block.label.text || `${name}: ${expected.join(', ')}`;
+  return block.label.text || `${name}: ${expectations.join(', ')}`;
 }

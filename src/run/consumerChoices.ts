@@ -11,17 +11,17 @@ import type { RecordSide } from '../schema/wire.ts';
 
 export function consumerSchemaChoices(
   plan: ConsumerPlan,
-  { choices: team, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
+  { choices: teamChoices, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
 ): DecoderOptions['choices'] {
   const choose = (side: RecordSide): SchemaChoice | undefined => {
     const format = plan[`${side}Format`];
-    const teamChoice = findTopicChoice(team, plan.topic.text, side);
+    const teamChoice = findTopicChoice(teamChoices, plan.topic.text, side);
     if (format.name !== 'schema') return format === plainText ? teamChoice : noDecodingChoice;
     const blockChoice = originToChoice(format.origin, folder);
     const choice =
       blockChoice === undefined
         ? teamChoice
-        : { ...blockChoice, protoPaths: team.protoPaths, ...(root && { root }) };
+        : { ...blockChoice, protoPaths: teamChoices.protoPaths, ...(root && { root }) };
     return format.message === undefined ? choice : { ...choice, message: format.message };
   };
   return { key: choose('key'), value: choose('value') };

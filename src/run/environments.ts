@@ -98,10 +98,12 @@ export function selectEnvironment({ sets }: Environments, ...names: readonly str
   const [name] = names.flatMap((requested) =>
     [...sets.keys()].filter((setName) => setName.toLowerCase() === requested.toLowerCase()),
   );
-  const all = [...new Map([...(sets.get(sharedSetName) ?? []), ...(sets.get(name ?? sharedSetName) ?? [])])];
+  const mergedVariables = [
+    ...new Map([...(sets.get(sharedSetName) ?? []), ...(sets.get(name ?? sharedSetName) ?? [])]),
+  ];
   return {
     name,
-    values: new Map(all.flatMap(([key, value]) => (value === null ? [] : [[key, value]]))),
-    secrets: all.flatMap(([key, value]) => (value === null ? [key] : [])),
+    values: new Map(mergedVariables.flatMap(([key, value]) => (value === null ? [] : [[key, value]]))),
+    secrets: mergedVariables.flatMap(([key, value]) => (value === null ? [key] : [])),
   };
 }

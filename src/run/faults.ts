@@ -35,41 +35,41 @@ export class RunFaults {
   async apply(fault: FaultStep, signal: AbortSignal): Promise<void> {
     this.#affectedBrokers.add(fault.broker);
     await this.#brokers.changeNode(toFaultRequest(fault));
-    await this.#settle(signal);
+    await this.#waitUntilSettled(signal);
   }
 
   /** Reverts the faults of this run. Faults that existed before the run remain. */
   async undo(): Promise<void> {
     if (this.#affectedBrokers.size === 0) return;
     for (const { nodeId, state, networkFault } of this.#brokers.nodes()) {
-      const initial = this.#initialNodes.find((node) => node.nodeId === nodeId);
+      const initialNode = this.#initialNodes.find((node) => node.nodeId === nodeId);
       if (!this.#affectedBrokers.has(nodeId)) continue;
       if (networkFault !== undefined)
-        await this.#brokers.changeNode(restoreRequest(initial?.networkFault, nodeId));
-      if (state !== 'running' && initial?.state === 'running')
+        await this.#brokers.changeNode(restoreRequest(initialNode?.networkFault, nodeId));
+      if (state !== 'running' && initialNode?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
     // The next run needs a settled cluster, even if this one was cancelled.
-    await this.#settle(AbortSignal.timeout(settleTimeoutMs));
+    await this.#waitUntilSettled(AbortSignal.timeout(settleTimeoutMs));
   }
 
   /**
    * Waits until leaders have moved and replicas are in sync, so that a file behaves the same on fast and slow
    * machines. Without a majority, nothing can change and it returns immediately.
    */
-  async #settle(signal: AbortSignal): Promise<void> {
+  async #waitUntilSettled(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();
-    const healthy = nodes
+    const healthyNodeIds = nodes
       .filter(({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated')
       .map(({ nodeId }) => nodeId);
-    if (healthy.length <= nodes.length / 2) return;
+    if (healthyNodeIds.length <= nodes.length / 2) return;
     const isSettled = ({ brokers, topics }: ClusterInfo): boolean =>
-      brokers.length === healthy.length &&
+      brokers.length === healthyNodeIds.length &&
       topics
         .flatMap(({ partitions }) => partitions)
         .every(
           ({ leader, replicas, isr }) =>
-            leader === -1 || replicas.every((id) => isr.includes(id) === healthy.includes(id)),
+            leader === -1 || replicas.every((id) => isr.includes(id) === healthyNodeIds.includes(id)),
         );
     const poll = () => this.#service.metadata().then(isSettled, () => false);
     await pollUntil(poll, { timeoutMs: settleTimeoutMs, delayMs: pollIntervalMs, signal });

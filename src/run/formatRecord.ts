@@ -33,23 +33,23 @@ const maxHexBytes = 256;
 export function formatRecord(record: DisplayRecord, formats: RecordFormats, l10n: Localizer): string {
   const position = l10n.t('partition {0}  offset {1}', record.partition, record.offset);
   const lines = [`${position}  ${formatTimestamp(record.timestamp, formats.utc, l10n)}`];
-  const add = (label: string, text: string | undefined): void => {
+  const addLine = (label: string, text: string | undefined): void => {
     if (text !== undefined) {
       const masked = formats.variables === undefined ? text : maskSecrets(text, formats.variables);
       lines.push(`    ${label}: ${masked.replaceAll(/\r\n|\n|\r/g, '\n      ')}`);
     }
   };
-  add(
+  addLine(
     l10n.t('key'),
     formats.keyFormat.name === 'none' ? undefined : formatKeyOrValue(record, 'key', formats.keyFormat, l10n),
   );
-  add(l10n.t('headers'), formatHeaders(record));
+  addLine(l10n.t('headers'), formatHeaders(record));
   if (formats.valueFormat.name !== 'none') {
     const value =
       record.value === null
         ? l10n.t('(tombstone)')
         : formatKeyOrValue(record, 'value', formats.valueFormat, l10n);
-    add(l10n.t('value'), value);
+    addLine(l10n.t('value'), value);
   }
   return lines.join('\n');
 }
@@ -95,8 +95,8 @@ function formatHeaders({ headers }: DisplayRecord): string | undefined {
 function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
   // Shift the timestamp so that formatting it in UTC shows the local time.
-  const local = timestamp - new Date(timestamp).getTimezoneOffset() * 60_000;
-  const date = new Date(utc ? timestamp : local);
+  const localTimestamp = timestamp - new Date(timestamp).getTimezoneOffset() * 60_000;
+  const date = new Date(utc ? timestamp : localTimestamp);
   if (Number.isNaN(date.getTime())) return String(timestamp);
   return date
     .toISOString()

@@ -9,13 +9,13 @@ export interface FileResults {
   readonly results: readonly ActionResult[];
 }
 
-const elements = { failed: 'failure', errored: 'error', skipped: 'skipped' } as const;
+const elementByState = { failed: 'failure', errored: 'error', skipped: 'skipped' } as const;
 
 export function formatJunitXml(files: readonly FileResults[]): string {
-  const all = files.flatMap(({ results }) => results);
+  const allResults = files.flatMap(({ results }) => results);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites ${attributes({ name: 'eddy', ...totals(all) })}>`,
+    `<testsuites ${attributes({ name: 'eddy', ...totals(allResults) })}>`,
     ...files.flatMap(({ path, results }) => [
       `  <testsuite ${attributes({ name: path, ...totals(results), skipped: countTests(results, 'skipped') })}>`,
       ...results.filter(isTestResult).map((result) => testCase(path, result)),
@@ -27,11 +27,11 @@ export function formatJunitXml(files: readonly FileResults[]): string {
 }
 
 function testCase(path: string, { state, title, line, ms, text }: ActionResult): string {
-  const open = `    <testcase ${attributes({ name: title, classname: path, file: path, line: line + 1, time: formatSeconds(ms) })}`;
-  if (state === 'passed') return `${open}/>`;
-  const element = elements[state];
+  const openingTag = `    <testcase ${attributes({ name: title, classname: path, file: path, line: line + 1, time: formatSeconds(ms) })}`;
+  if (state === 'passed') return `${openingTag}/>`;
+  const element = elementByState[state];
   const message = attributes({ message: text.split('\n')[0] ?? '' });
-  return `${open}>\n      <${element} ${message}>${escapeXml(text)}</${element}>\n    </testcase>`;
+  return `${openingTag}>\n      <${element} ${message}>${escapeXml(text)}</${element}>\n    </testcase>`;
 }
 
 type Attributes = Readonly<Record<string, string | number>>;

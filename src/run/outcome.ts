@@ -67,12 +67,12 @@ export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly s
   );
 }
 
-const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
+const stateSymbols = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
 
 /** Formats a result for a terminal, with the control characters of messages made printable. */
 export function resultLines({ state, title, text, ms }: ActionResult): readonly string[] {
-  const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${formatSeconds(ms)})`}`;
-  return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
+  const titleLine = `${stateSymbols[state]} ${title}${ms === 0 ? '' : ` (${formatSeconds(ms)})`}`;
+  return [titleLine, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
     escapeUnprintable(line),
   );
 }

@@ -98,19 +98,19 @@ export async function prepareProducer(
 ): Promise<PreparedProducer | { readonly failure: PublishFailure }> {
   const guardError = checkClusterGuard(scope.cluster, context.service.profile, context.l10n);
   if (guardError !== undefined) return { failure: { message: guardError } };
-  const planned = planProducer(block, scope.variables.functions, scope);
-  if ('problems' in planned) {
-    const problem = planned.error;
+  const planResult = planProducer(block, scope.variables.functions, scope);
+  if ('problems' in planResult) {
+    const problem = planResult.error;
     return { failure: { message: formatProblem(problem, scope, context.l10n), problem } };
   }
-  const { rowFile, values } = planned.plan;
+  const { rowFile, values } = planResult.plan;
   const rowResult =
     rowFile === undefined
       ? { rows: values?.map((template) => ({ template })) }
       : await readRowFile(rowFile, context);
   if ('failure' in rowResult)
     return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
-  const loaded = await withEncoders(planned.plan, (request) => loadEncoder(request, context));
+  const loaded = await withEncoders(planResult.plan, (request) => loadEncoder(request, context));
   if ('failure' in loaded) {
     return {
       failure: { message: maskSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
@@ -160,7 +160,7 @@ export async function publishPrepared(
       await publisher.send(withTimestamps(messages, plan));
     }
     if (publisher.failure === undefined) return finish();
-    if (publisher.failure.batch.length === 0) return finish(cancelled(context.l10n));
+    if (publisher.failure.batch.length === 0) return finish(cancellationFailure(context.l10n));
     throw publisher.failure.error;
   } catch (thrown) {
     const error = toKafkaError(thrown);
@@ -211,12 +211,12 @@ async function renderMessages(
       return { message: `${location}: ${message}` };
     }
     if (messages.push(rendered.value) % batchSize === 0) await pause();
-    if (signal?.aborted) return cancelled(l10n);
+    if (signal?.aborted) return cancellationFailure(l10n);
   }
   return messages;
 }
 
-function cancelled(l10n: Localizer): PublishFailure {
+function cancellationFailure(l10n: Localizer): PublishFailure {
   return { message: l10n.t('Publishing was cancelled.'), isCancelled: true };
 }
 

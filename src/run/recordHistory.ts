@@ -20,7 +20,7 @@ export class RecordHistory {
   readonly #l10n: Localizer;
   #formats: RecordFormats;
   #pending: ReceivedRecord[] = [];
-  #skipped = 0;
+  #skippedCount = 0;
   #entries: readonly HistoryEntry[] = [];
   #isTruncated = false;
 
@@ -38,7 +38,7 @@ export class RecordHistory {
   add(record: ReceivedRecord): void {
     this.#pending.push(record);
     if (this.#pending.length >= 2 * maxBurstRecords) {
-      this.#skipped += this.#pending.length - maxBurstRecords;
+      this.#skippedCount += this.#pending.length - maxBurstRecords;
       this.#pending = this.#pending.slice(-maxBurstRecords);
     }
   }
@@ -63,21 +63,21 @@ export class RecordHistory {
       entry.text = await entry.decode();
       entry.decode = undefined;
     }
-    const head = this.#isTruncated
+    const truncationNote = this.#isTruncated
       ? [`— ${this.#l10n.t('Older messages were removed from this view.')}`]
       : [];
-    return `${[...head, ...entries.map(({ text }) => text)].join('\n')}\n`;
+    return `${[...truncationNote, ...entries.map(({ text }) => text)].join('\n')}\n`;
   }
 
   #flushPending(): void {
     const records = this.#pending.slice(-maxBurstRecords);
-    const skipped = this.#skipped + this.#pending.length - records.length;
+    const skippedCount = this.#skippedCount + this.#pending.length - records.length;
     this.#pending = [];
-    this.#skipped = 0;
+    this.#skippedCount = 0;
     const note =
-      skipped === 0
+      skippedCount === 0
         ? []
-        : [`— ${this.#l10n.t('Messages not shown because too many arrived at once: {0}.', skipped)}`];
+        : [`— ${this.#l10n.t('Messages not shown because too many arrived at once: {0}.', skippedCount)}`];
     this.#append([...note.map((text) => ({ text })), ...records.map((record) => this.#createEntry(record))]);
   }
 
@@ -91,14 +91,14 @@ export class RecordHistory {
   }
 
   #append(entries: readonly HistoryEntry[]): void {
-    const all = [...this.#entries, ...entries];
+    const allEntries = [...this.#entries, ...entries];
     let characters = 0;
-    let first = all.length;
-    while (first > 0 && all.length - first < maxEntries && characters <= maxCharacters) {
-      first -= 1;
-      characters += all[first]?.text.length ?? 0;
+    let firstIndex = allEntries.length;
+    while (firstIndex > 0 && allEntries.length - firstIndex < maxEntries && characters <= maxCharacters) {
+      firstIndex -= 1;
+      characters += allEntries[firstIndex]?.text.length ?? 0;
     }
-    this.#isTruncated ||= first > 0;
-    this.#entries = first === 0 ? all : all.slice(first);
+    this.#isTruncated ||= firstIndex > 0;
+    this.#entries = firstIndex === 0 ? allEntries : allEntries.slice(firstIndex);
   }
 }

@@ -60,9 +60,9 @@ function* csvRows(text: string, l10n: Localizer): RowGenerator {
   // The separator is detected from the header line, so remove Excel's "sep=;" line and any empty lines above
   // the header.
   const table = text.replace(/^sep=.(?=\r?\n)/, '').replace(/^\s*\n/, '');
-  const skipped = lineNumberAt(text, text.length - table.length) - 1;
+  const skippedLineCount = lineNumberAt(text, text.length - table.length) - 1;
   for (const { cells, isBroken, ...row } of parseCsvRows(table)) {
-    const line = row.line + skipped;
+    const line = row.line + skippedLineCount;
     const texts = cells.map((cell) => cell.text);
     const cellCount = texts.findLastIndex((cell) => cell.trim() !== '') + 1;
     if (cellCount === 0) continue;

@@ -47,12 +47,12 @@ export function findRunBlockers(
     .sort((a, b) => a.start - b.start)
     .map(({ start, template, values }) => ({ line: lines.lineAt(start), text: l10n.t(template, ...values) }));
   if (problems.length > 0) return problems;
-  const ignored = findIgnoredLines(file, actions);
-  if (ignored.length > 0) {
+  const ignoredLines = findIgnoredLines(file, actions);
+  if (ignoredLines.length > 0) {
     const text = l10n.t(
       'This line would be ignored. Write "-- @expect" inside a CONSUMER block and "-- @do:" after "###", at the start of a line.',
     );
-    return ignored.map((line) => ({ line, text }));
+    return ignoredLines.map((line) => ({ line, text }));
   }
   if (actions.length === 0) return [{ line: 0, text: l10n.t('The file has no PRODUCER or CONSUMER block.') }];
   for (const action of actions) {
@@ -84,10 +84,10 @@ const expectationOrStep =
 
 /** Returns the lines that look like an expectation or a step but have no effect where they are. */
 function findIgnoredLines({ text }: KafkaFile, actions: readonly RunAction[]): readonly number[] {
-  const used = new Set(
+  const effectivePragmaOffsets = new Set(
     actions.flatMap((action) => {
       if (action.kind === 'step') return [action.pragma.start];
-      const { start, block } = action.placed;
+      const { start, block } = action.positionedBlock;
       return block.kind === 'producer'
         ? []
         : block.pragmas.filter(isExpectation).map((pragma) => start + pragma.start);
@@ -95,7 +95,7 @@ function findIgnoredLines({ text }: KafkaFile, actions: readonly RunAction[]): r
   );
   const lines = LineIndex.forEditor(text);
   return [...normalizeLookalikes(text).matchAll(expectationOrStep)]
-    .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
+    .filter(({ index, 1: indent = '' }) => !effectivePragmaOffsets.has(index + indent.length))
     .map(({ index }) => lines.lineAt(index));
 }
 
@@ -105,7 +105,7 @@ function checkCluster(
   { service, brokers, l10n }: RunContext,
 ): string | undefined {
   const guardError = checkClusterGuard(
-    clusterAt(file, action.kind === 'step' ? undefined : action.placed),
+    clusterAt(file, action.kind === 'step' ? undefined : action.positionedBlock),
     service.profile,
     l10n,
   );

@@ -63,7 +63,7 @@ export async function runFile(
     for (const action of actions.filter(({ line }) => line <= lastLine)) {
       const { kind, title, line } = action;
       if (!hasErrored && !signal.aborted) await options.before?.(action);
-      const started = performance.now();
+      const startMs = performance.now();
       const outcome: ActionOutcome = hasErrored
         ? createOutcome('skipped', l10n.t('Not run because of an earlier error.'))
         : await tryAction(action, run);
@@ -73,7 +73,7 @@ export async function runFile(
         kind,
         title,
         line,
-        ms: outcome.state === 'skipped' ? 0 : performance.now() - started,
+        ms: outcome.state === 'skipped' ? 0 : performance.now() - startMs,
       });
     }
   } finally {
@@ -111,8 +111,8 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
     return createOutcome('passed', '');
   }
   if (action.kind === 'consumer') return createOutcome('skipped', l10n.t('The block has no expectation.'));
-  const { block } = action.placed;
-  const scope = createBlockScope(file, action.placed, variables);
+  const { block } = action.positionedBlock;
+  const scope = createBlockScope(file, action.positionedBlock, variables);
   const outcome =
     block.kind === 'producer'
       ? await produce(block, scope, context)
@@ -130,10 +130,10 @@ async function produce(
 ): Promise<ActionOutcome> {
   const { l10n, signal } = context;
   const { sent, messages, failure } = await publishBlock(block, scope, context, { signal });
-  const count = sent[0] && l10n.t('Messages published to {0}: {1}.', sent[0].topic, sent.length);
+  const countSummary = sent[0] && l10n.t('Messages published to {0}: {1}.', sent[0].topic, sent.length);
   return {
     state: failure === undefined ? 'passed' : 'errored',
-    text: [failure?.message, count].filter((line) => line !== undefined).join('\n'),
+    text: [failure?.message, countSummary].filter((line) => line !== undefined).join('\n'),
     messages: messages.slice(-maxReportedMessages).map((message) => messageLines(message, l10n)),
   };
 }

@@ -21,8 +21,9 @@ export function summarizeSent(sent: readonly SentRecord[], l10n: Localizer): str
     const offsets = from === to ? String(from) : `${from}–${to}`;
     return `${partition}: ${offsets}`;
   });
-  const more = ranges.length > maxPartitions ? [l10n.t('and {0} more', ranges.length - maxPartitions)] : [];
-  return l10n.t('{0} messages, {1}', sent.length, [...labels, ...more].join(', '));
+  const overflowNote =
+    ranges.length > maxPartitions ? [l10n.t('and {0} more', ranges.length - maxPartitions)] : [];
+  return l10n.t('{0} messages, {1}', sent.length, [...labels, ...overflowNote].join(', '));
 }
 
 interface OffsetRange {

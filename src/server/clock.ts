@@ -14,30 +14,30 @@ const systemTime: TimeSource = { wall: () => Date.now(), elapsed: () => performa
 
 export class Clock {
   readonly #source: TimeSource;
-  #wall: number;
-  #elapsed: number;
-  #now: number;
+  #lastWallMs: number;
+  #lastElapsedMs: number;
+  #nowMs: number;
 
   constructor(source = systemTime) {
     this.#source = source;
-    this.#wall = source.wall();
-    this.#elapsed = source.elapsed();
-    this.#now = this.#wall;
+    this.#lastWallMs = source.wall();
+    this.#lastElapsedMs = source.elapsed();
+    this.#nowMs = this.#lastWallMs;
   }
 
   /** Moves this clock ahead of the system clock permanently. */
   jumpForward(ms: number): void {
-    this.#now += ms;
+    this.#nowMs += ms;
   }
 
   /** Returns whole milliseconds since the epoch. Backward jumps of the system clock are ignored. */
   now(): number {
     const wall = this.#source.wall();
     const elapsed = this.#source.elapsed();
-    const wallDeltaMs = wall - this.#wall;
-    this.#now += wallDeltaMs >= 0 ? wallDeltaMs : elapsed - this.#elapsed;
-    this.#wall = wall;
-    this.#elapsed = elapsed;
-    return Math.floor(this.#now);
+    const wallDeltaMs = wall - this.#lastWallMs;
+    this.#nowMs += wallDeltaMs >= 0 ? wallDeltaMs : elapsed - this.#lastElapsedMs;
+    this.#lastWallMs = wall;
+    this.#lastElapsedMs = elapsed;
+    return Math.floor(this.#nowMs);
   }
 }

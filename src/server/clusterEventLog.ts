@@ -37,7 +37,7 @@ export interface ClusterEventListener {
 export class ClusterEventLog {
   readonly #listener: ClusterEventListener;
   readonly #now: () => number;
-  #controller = -1;
+  #controllerId = -1;
   #offset = -1;
   #brokers = new Map<number, BrokerRegistration>();
   /** The topics at the previous update, by ID. Undefined before the first update. */
@@ -60,13 +60,13 @@ export class ClusterEventLog {
    * @param image the committed metadata of the active controller `nodeId`
    */
   update(nodeId: number, image: MetadataImage): void {
-    if (nodeId === this.#controller && image.offset === this.#offset) return;
-    if (nodeId !== this.#controller) {
-      this.#emit({ type: 'controller', at: this.#now(), nodeId, before: this.#controller });
+    if (nodeId === this.#controllerId && image.offset === this.#offset) return;
+    if (nodeId !== this.#controllerId) {
+      this.#emit({ type: 'controller', at: this.#now(), nodeId, before: this.#controllerId });
     }
     // A new controller may not have replayed all committed records yet.
     if (image.offset > this.#offset) this.#compare(image);
-    this.#controller = nodeId;
+    this.#controllerId = nodeId;
     this.#offset = Math.max(image.offset, this.#offset);
   }
 
@@ -99,11 +99,11 @@ export class ClusterEventLog {
 
   /** Compares only the topics that changed since the last update, because there may be thousands. */
   #compareTopics(image: MetadataImage, at: number): void {
-    const isFirst = this.#topics === undefined;
+    const isFirstUpdate = this.#topics === undefined;
     const previousTopics = this.#topics ?? new Map<string, TopicImage>();
     this.#topics = previousTopics;
-    const recent = isFirst ? undefined : image.topicsChangedSince(this.#offset);
-    const ids = recent ?? new Set([...previousTopics.keys(), ...image.topicsById.keys()]);
+    const changedTopicIds = isFirstUpdate ? undefined : image.topicsChangedSince(this.#offset);
+    const ids = changedTopicIds ?? new Set([...previousTopics.keys(), ...image.topicsById.keys()]);
     const wasHealthy = this.#unhealthyTopicIds.size === 0;
     const changes = new PartitionChanges();
     for (const id of ids) {
@@ -114,7 +114,7 @@ export class ClusterEventLog {
         if (before !== undefined) this.#emitDeleted(before.name, at);
         continue;
       }
-      if (before === undefined && !isFirst) this.#emitCreated(current.name, at);
+      if (before === undefined && !isFirstUpdate) this.#emitCreated(current.name, at);
       for (const [index, partition] of current.partitions.entries()) {
         const registration = before?.partitions[index];
         if (registration === undefined || registration === partition) continue;
@@ -201,24 +201,24 @@ function diffPartition(
 ): readonly PartitionEvent[] {
   const removed = before.isr.filter((id) => !current.isr.includes(id)).toSorted();
   const added = current.isr.filter((id) => !before.isr.includes(id)).toSorted();
-  const none: readonly string[] = [];
-  const changed = {
+  const noPartitions: readonly string[] = [];
+  const leaderEvent = {
     type: 'leader',
     at,
     leader: current.leader,
     before: before.leader,
-    partitions: none,
+    partitions: noPartitions,
   } as const;
   return [
     ...(current.leader === before.leader
       ? []
-      : [{ ...changed, why: getLeaderChangeReason(before, current, getAbsenceReason) }]),
+      : [{ ...leaderEvent, why: getLeaderChangeReason(before, current, getAbsenceReason) }]),
     ...(removed.length === 0
       ? []
-      : [{ type: 'isr', at, change: 'shrinks', replicas: removed, partitions: none } as const]),
+      : [{ type: 'isr', at, change: 'shrinks', replicas: removed, partitions: noPartitions } as const]),
     ...(added.length === 0
       ? []
-      : [{ type: 'isr', at, change: 'grows', replicas: added, partitions: none } as const]),
+      : [{ type: 'isr', at, change: 'grows', replicas: added, partitions: noPartitions } as const]),
   ];
 }
 

@@ -122,9 +122,9 @@ function parseBrokerArg(
   if (brokerArg === undefined) throw new UsageError(`${command}: missing broker ID. Use one of: ${ids}`);
   const node = nodes.find(({ nodeId }) => String(nodeId) === brokerArg);
   if (node === undefined) throw new UsageError(`${command}: unknown broker ${brokerArg}. Use one of: ${ids}`);
-  const excess = extraArgs.slice(brokerCommandArgCounts[command]).join(' ');
-  if (excess !== '') {
-    throw new UsageError(`${command} ${brokerArg}: unexpected arguments: ${excess}`);
+  const unexpectedArgs = extraArgs.slice(brokerCommandArgCounts[command]).join(' ');
+  if (unexpectedArgs !== '') {
+    throw new UsageError(`${command} ${brokerArg}: unexpected arguments: ${unexpectedArgs}`);
   }
   return node;
 }

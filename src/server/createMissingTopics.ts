@@ -33,9 +33,10 @@ export function createMissingTopics(
       const { maxVersion } = createTopicsApi;
       const deadline = broker.timers.now + timeoutMs;
       broker.controllerChannel.sendWithRetries(createTopicsApi, maxVersion, body, deadline, (response) => {
-        const rejected = response?.topics.find(({ errorCode }) => !successCodes.has(errorCode));
+        const rejectedTopic = response?.topics.find(({ errorCode }) => !successCodes.has(errorCode));
         if (response === undefined) reject(new RangeError('No controller responded.'));
-        else if (rejected !== undefined) reject(new RangeError(`${rejected.name}: ${rejected.errorMessage}`));
+        else if (rejectedTopic !== undefined)
+          reject(new RangeError(`${rejectedTopic.name}: ${rejectedTopic.errorMessage}`));
         else resolve();
       });
     });

@@ -34,12 +34,12 @@ export async function readNodeFiles(
     for (const nodeId of ownerIds) {
       const file = await readStoredFile(join(directory, nodeDirectoryName(nodeId), path));
       const matchingCopy = copies.find(({ bytes }) => startsWithBytes(bytes, file.bytes));
-      const shared =
+      const deduplicatedFile =
         matchingCopy === undefined
           ? file
           : { ...file, bytes: matchingCopy.bytes.subarray(0, file.bytes.length) };
-      copies.push(shared);
-      nodes.get(nodeId)?.set(path, shared);
+      copies.push(deduplicatedFile);
+      nodes.get(nodeId)?.set(path, deduplicatedFile);
     }
   }
   return nodes;

@@ -135,15 +135,15 @@ export class FileStorage {
   /** Writes a temporary file and renames it, as Kafka does for checkpoints. */
   async #replace(path: string, bytes: Buffer): Promise<void> {
     await this.#close(path);
-    const temporary = `${path}${temporarySuffix}`;
-    const handle = await this.#create(temporary, 'w');
+    const temporaryPath = `${path}${temporarySuffix}`;
+    const handle = await this.#create(temporaryPath, 'w');
     try {
       await handle.writeFile(bytes);
       if (this.#flush === 'always') await handle.sync();
     } finally {
       await handle.close();
     }
-    await rename(join(this.#root, temporary), join(this.#root, path));
+    await rename(join(this.#root, temporaryPath), join(this.#root, path));
     if (this.#flush === 'always') this.#unsynced.remove(path);
     else this.#unsynced.fileChanged(path);
     this.#unsynced.directoryChanged(dirname(path));
@@ -214,8 +214,8 @@ async function forEachConcurrently<Item>(
   action: (item: Item) => Promise<void>,
 ): Promise<void> {
   const iterator = items.values();
-  const work = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     for (const item of iterator) await action(item);
   };
-  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, work));
+  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, runWorker));
 }

@@ -38,8 +38,9 @@ export function listen(listener: NodeListener): Promise<void> {
 function createListenerServer(tls: ListenerSecurity['tls']): Server {
   if (tls === undefined) return createServer();
   const { cert, key, clientCa } = tls;
-  const client = clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: true };
-  return createTlsServer({ cert, key, ...client });
+  const clientAuthOptions =
+    clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: true };
+  return createTlsServer({ cert, key, ...clientAuthOptions });
 }
 
 /**

@@ -32,7 +32,7 @@ export interface WriteBudget {
   readonly bytes: number;
 }
 
-export interface SavedMemory {
+export interface MemoryFileContents {
   readonly nodes: ReadonlyMap<number, StoredFiles>;
   /** The number of omitted messages by topic. They are the oldest of their partitions. */
   readonly missing: ReadonlyMap<string, number>;
@@ -65,7 +65,7 @@ interface SharedSegment {
 
 /** The last bytes of the footer, which starts with the table's length and checksum. */
 const magic = Buffer.from('eddy-memory-1\n');
-const footerSize = 8 + magic.length;
+const footerBytes = 8 + magic.length;
 
 /** Returns the path that the file has until it is complete. */
 export function temporaryPath(path: string): string {
@@ -77,13 +77,13 @@ export function writeMemoryFile(
   nodes: ReadonlyMap<number, ExportedDisk>,
   budget: WriteBudget,
 ): void {
-  const temporary = temporaryPath(path);
-  const file = openSync(temporary, 'w');
+  const temporaryFilePath = temporaryPath(path);
+  const file = openSync(temporaryFilePath, 'w');
   try {
     writeAll(file, nodes, budget);
-    renameSync(temporary, path);
+    renameSync(temporaryFilePath, path);
   } catch (error) {
-    rmSync(temporary, { force: true });
+    rmSync(temporaryFilePath, { force: true });
     throw error;
   } finally {
     closeSync(file);
@@ -91,20 +91,21 @@ export function writeMemoryFile(
 }
 
 /** Returns undefined if the file is incomplete. */
-export function readMemoryFile(path: string): SavedMemory | undefined {
+export function readMemoryFile(path: string): MemoryFileContents | undefined {
   const file = openSync(path, 'r');
   try {
     const { size } = fstatSync(file);
-    const footer = readFully(file, Math.max(0, size - footerSize), Math.min(size, footerSize));
-    if (footer.length < footerSize || !footer.subarray(8).equals(magic)) return undefined;
+    const footer = readFully(file, Math.max(0, size - footerBytes), Math.min(size, footerBytes));
+    if (footer.length < footerBytes || !footer.subarray(8).equals(magic)) return undefined;
     const tableSize = footer.readUInt32BE(0);
-    const table = readFully(file, Math.max(0, size - footerSize - tableSize), tableSize);
+    const table = readFully(file, Math.max(0, size - footerBytes - tableSize), tableSize);
     if (crc32c(table) !== footer.readUInt32BE(4)) return undefined;
     const { missing, entries }: FileTable = JSON.parse(table.toString('utf8'));
     const nodes = new Map<number, Map<string, StoredFile>>();
     for (const entry of entries) {
-      const stored = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
-      for (const node of entry.nodes) nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, stored));
+      const storedFile = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
+      for (const node of entry.nodes)
+        nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
     }
     return { nodes, missing: new Map(missing) };
   } finally {
@@ -120,7 +121,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
    * Writes one entry. Returns false if the deadline passes, and the next entry then overwrites the partial
    * data.
    */
-  const add = (
+  const writeEntry = (
     entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
     parts: readonly Buffer[],
     deadline?: number,
@@ -135,19 +136,20 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
     return true;
   };
   for (const [node, { smallFiles }] of nodes)
-    for (const [path, bytes] of smallFiles) add({ nodes: [node], path, modified: now }, [bytes]);
-  const skipped: SharedSegment[] = [];
-  for (const shared of listSegmentsNewestFirst(nodes)) {
-    const { exported, segment, parts, path } = shared;
-    const entry = { nodes: shared.nodes, path, modified: segment.lastModifiedMs };
-    if (exported.isInternal) add(entry, parts);
+    for (const [path, bytes] of smallFiles) writeEntry({ nodes: [node], path, modified: now }, [bytes]);
+  const skippedSegments: SharedSegment[] = [];
+  for (const sharedSegment of listSegmentsNewestFirst(nodes)) {
+    const { exported, segment, parts, path } = sharedSegment;
+    const entry = { nodes: sharedSegment.nodes, path, modified: segment.lastModifiedMs };
+    if (exported.isInternal) writeEntry(entry, parts);
     // After one segment is skipped, skip all older ones, so that no log has a gap.
-    else if (skipped.length > 0 || position + segment.sizeBytes > budget.bytes) skipped.push(shared);
-    else if (!add(entry, parts, budget.deadline)) skipped.push(shared);
+    else if (skippedSegments.length > 0 || position + segment.sizeBytes > budget.bytes)
+      skippedSegments.push(sharedSegment);
+    else if (!writeEntry(entry, parts, budget.deadline)) skippedSegments.push(sharedSegment);
   }
   for (const [node, path] of emptySegmentPaths(nodes, entries))
-    add({ nodes: [node], path, modified: now }, []);
-  const missing = [...countMissingMessages(skipped, entries)];
+    writeEntry({ nodes: [node], path, modified: now }, []);
+  const missing = [...countMissingMessages(skippedSegments, entries)];
   const table = Buffer.from(JSON.stringify({ missing, entries } satisfies FileTable));
   const footer = Buffer.alloc(8);
   footer.writeUInt32BE(table.length, 0);
@@ -162,13 +164,13 @@ function* emptySegmentPaths(
   nodes: ReadonlyMap<number, ExportedDisk>,
   entries: readonly FileTableEntry[],
 ): Generator<readonly [node: number, path: string]> {
-  const written = new Set(
+  const writtenPaths = new Set(
     entries.flatMap(({ nodes: ownerIds, path }) => ownerIds.map((node) => `${node}/${path}`)),
   );
   for (const [node, { logs }] of nodes) {
     for (const exported of logs) {
       const last = exported.log.segments.at(-1);
-      if (last === undefined || !written.has(`${node}/${segmentPath(exported, last.baseOffset)}`))
+      if (last === undefined || !writtenPaths.has(`${node}/${segmentPath(exported, last.baseOffset)}`))
         yield [node, segmentPath(exported, exported.log.logEndOffset)];
     }
   }
@@ -199,11 +201,11 @@ function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): read
 }
 
 /** Followers hold views of their leader's buffers, so comparing references is enough. */
-function areSameMemory(some: readonly Buffer[], others: readonly Buffer[]): boolean {
+function areSameMemory(parts: readonly Buffer[], otherParts: readonly Buffer[]): boolean {
   return (
-    some.length === others.length &&
-    some.every((part, index) => {
-      const other = others[index];
+    parts.length === otherParts.length &&
+    parts.every((part, index) => {
+      const other = otherParts[index];
       return (
         part.buffer === other?.buffer && part.byteOffset === other.byteOffset && part.length === other.length
       );
@@ -213,14 +215,14 @@ function areSameMemory(some: readonly Buffer[], others: readonly Buffer[]): bool
 
 /** Counts, by topic, the messages that were saved for no replica. */
 function countMissingMessages(
-  skipped: readonly SharedSegment[],
+  skippedSegments: readonly SharedSegment[],
   entries: readonly FileTableEntry[],
 ): ReadonlyMap<string, number> {
-  const seen = new Set(entries.map(({ path }) => path));
+  const seenPaths = new Set(entries.map(({ path }) => path));
   const counts = new Map<string, number>();
-  for (const { path, exported, segment } of skipped) {
-    if (seen.has(path)) continue;
-    seen.add(path);
+  for (const { path, exported, segment } of skippedSegments) {
+    if (seenPaths.has(path)) continue;
+    seenPaths.add(path);
     const count = segment.nextOffset - Math.max(segment.baseOffset, exported.log.logStartOffset);
     counts.set(exported.topic, (counts.get(exported.topic) ?? 0) + count);
   }
@@ -229,8 +231,8 @@ function countMissingMessages(
 
 /** Writes all bytes. A single system call may write only some. */
 function writeFully(file: number, bytes: Buffer, position: number): number {
-  for (let done = 0; done < bytes.length; )
-    done += writeSync(file, bytes, done, bytes.length - done, position + done);
+  for (let doneBytes = 0; doneBytes < bytes.length; )
+    doneBytes += writeSync(file, bytes, doneBytes, bytes.length - doneBytes, position + doneBytes);
   return bytes.length;
 }
 
@@ -240,8 +242,8 @@ function writeFully(file: number, bytes: Buffer, position: number): number {
  */
 function readFully(file: number, position: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length);
-  let done = 0;
-  for (let bytesRead = -1; done < length && bytesRead !== 0; done += bytesRead)
-    bytesRead = readSync(file, bytes, done, length - done, position + done);
-  return bytes.subarray(0, done);
+  let doneBytes = 0;
+  for (let bytesRead = -1; doneBytes < length && bytesRead !== 0; doneBytes += bytesRead)
+    bytesRead = readSync(file, bytes, doneBytes, length - doneBytes, position + doneBytes);
+  return bytes.subarray(0, doneBytes);
 }

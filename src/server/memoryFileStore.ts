@@ -106,31 +106,31 @@ export class MemoryFileStore {
 function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): InitialDisks | undefined {
   if (!existsSync(file)) return undefined;
   try {
-    const saved = readMemoryFile(file);
-    if (saved === undefined) throw new RecoveryError('The saved file is incomplete.');
-    const [savedCount, currentCount] = [saved.nodes.size, nodeIds.length];
-    if (savedCount !== currentCount)
-      throw new RecoveryError(`The broker count changed from ${savedCount} to ${currentCount}.`);
+    const fileContents = readMemoryFile(file);
+    if (fileContents === undefined) throw new RecoveryError('The saved file is incomplete.');
+    const [savedBrokerCount, currentBrokerCount] = [fileContents.nodes.size, nodeIds.length];
+    if (savedBrokerCount !== currentBrokerCount)
+      throw new RecoveryError(`The broker count changed from ${savedBrokerCount} to ${currentBrokerCount}.`);
     const memory = new LogMemory();
-    const clusterIds = Array.from(saved.nodes, ([nodeId, files]) =>
+    const clusterIds = Array.from(fileContents.nodes, ([nodeId, files]) =>
       readStoredClusterId(nodeId, nodeIds, files),
     );
     const clusterId = clusterIds.find((id) => id !== undefined) ?? newClusterId(Math.random);
-    const recoveries = nodeIds.map((nodeId) => ({
+    const recoveryOptions = nodeIds.map((nodeId) => ({
       nodeId,
       clusterId,
       directoryId: randomUuid(Math.random),
       voters: nodeIds,
       path: undefined,
-      files: saved.nodes.get(nodeId) ?? new Map(),
+      files: fileContents.nodes.get(nodeId) ?? new Map(),
       storage: discardingStorage,
       options: { compression: codecs, memory, random: Math.random },
       report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
     }));
-    const disks = recoverDisks(recoveries);
-    for (const [topic, messages] of saved.missing)
+    const disks = recoverDisks(recoveryOptions);
+    for (const [topic, messageCount] of fileContents.missing)
       log(
-        `${topic}: the oldest ${messages === 1 ? 'message was' : `${messages} messages were`} not saved because of the time or size limit`,
+        `${topic}: the oldest ${messageCount === 1 ? 'message was' : `${messageCount} messages were`} not saved because of the time or size limit`,
         'lost',
       );
     return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };

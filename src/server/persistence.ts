@@ -62,23 +62,25 @@ export class Persistence {
       const files = await readNodeFiles(directory, nodeIds);
       const queue = new StorageQueue();
       const memory = new LogMemory();
-      const storedIds = [...files].map(([nodeId, stored]) => readStoredClusterId(nodeId, nodeIds, stored));
+      const storedIds = [...files].map(([nodeId, storedFiles]) =>
+        readStoredClusterId(nodeId, nodeIds, storedFiles),
+      );
       const clusterIds = new Set(storedIds.filter((id) => id !== undefined));
       if (clusterIds.size > 1) throw new RecoveryError('The stored brokers belong to different clusters.');
       const [clusterId = newClusterId(Math.random)] = clusterIds;
-      const recoveries = Array.from(files, ([nodeId, stored]) => ({
+      const recoveryOptions = Array.from(files, ([nodeId, storedFiles]) => ({
         nodeId,
         clusterId,
         directoryId: randomUuid(Math.random),
         voters: nodeIds,
         path: resolve(directory, nodeDirectoryName(nodeId)),
-        files: stored,
+        files: storedFiles,
         storage: queue.forDirectory(nodeDirectoryName(nodeId)),
         options: { compression: codecs, memory, random: Math.random },
         restoresStrays,
         report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
       }));
-      const disks = recoverDisks(recoveries);
+      const disks = recoverDisks(recoveryOptions);
       await requireDiskSpace(directory, queue.pendingBytes);
       return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
     } catch (error) {
@@ -156,11 +158,11 @@ export class Persistence {
   #releaseResponses(position: number): void {
     this.#writtenPosition = position;
     const firstPending = this.#heldResponses.findIndex((response) => response.position > position);
-    const ready = this.#heldResponses.splice(
+    const readyResponses = this.#heldResponses.splice(
       0,
       firstPending === -1 ? this.#heldResponses.length : firstPending,
     );
-    for (const { send } of ready) send();
+    for (const { send } of readyResponses) send();
     if (!this.#isBackpressured) return;
     this.#isBackpressured = false;
     this.#listener?.onDrain();

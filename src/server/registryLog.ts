@@ -56,14 +56,16 @@ export class RegistryLog {
   /**
    * Returns the response of `decide` once its records are on all in-sync replicas. A read-only request also
    * works while the brokers are down.
-   * @param decide must have no side effects, because it may be called twice
+   * @param handleRequest must have no side effects, because it may be called twice
    * @throws a registry error if the request is invalid or cannot be stored
    */
-  async respond(decide: (store: RegistryStore) => HandlerResult): Promise<unknown> {
+  async respond(handleRequest: (store: RegistryStore) => HandlerResult): Promise<unknown> {
     const deadline = performance.now() + timeoutMs;
-    const { response, records } = decide(await this.#waitFor(deadline, () => this.#store));
+    const { response, records } = handleRequest(await this.#waitFor(deadline, () => this.#store));
     const result =
-      records === undefined ? response : await this.#enqueue(() => this.#change(decide, deadline));
+      records === undefined
+        ? response
+        : await this.#enqueue(() => this.#applyChange(handleRequest, deadline));
     await this.#host.written();
     return result;
   }
@@ -74,10 +76,13 @@ export class RegistryLog {
     return result;
   }
 
-  async #change(decide: (store: RegistryStore) => HandlerResult, deadline: number): Promise<unknown> {
+  async #applyChange(
+    handleRequest: (store: RegistryStore) => HandlerResult,
+    deadline: number,
+  ): Promise<unknown> {
     while (this.#topicId === undefined) await this.#createTopic(deadline);
     const store = await this.#waitFor(deadline, () => this.#getStableLeader() && this.#store);
-    const { response, records } = decide(store);
+    const { response, records } = handleRequest(store);
     let isStored = records === undefined;
     while (!isStored) {
       const leader = await this.#waitFor(deadline, () => this.#getStableLeader());
@@ -93,8 +98,8 @@ export class RegistryLog {
   async #createTopic(deadline: number): Promise<void> {
     const { cluster, run } = this.#host;
     const controller = await this.#waitFor(deadline, () => findActiveController(cluster));
-    const active = cluster.nodeIds.filter((nodeId) => controller.image.isActive(nodeId));
-    const replicationFactor = Math.min(3, active.length);
+    const activeNodeIds = cluster.nodeIds.filter((nodeId) => controller.image.isActive(nodeId));
+    const replicationFactor = Math.min(3, activeNodeIds.length);
     const request = {
       name: schemasTopic,
       partitions: 1,
@@ -126,18 +131,18 @@ export class RegistryLog {
       );
     const { leaderEpoch } = partition;
     let resultCode: number | undefined;
-    const done = (errorCode: number): void => {
+    const onResult = (errorCode: number): void => {
       resultCode = errorCode;
     };
     this.#host.run(() => {
-      if (partition.role !== 'leader') return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
+      if (partition.role !== 'leader') return onResult(errorCodes.NOT_LEADER_OR_FOLLOWER);
       const { error, lastOffset } = partition.append(
         encodeRecords(records, broker.timers.now),
         'coordinator',
       );
       if (error === errorCodes.NONE)
-        whenReplicated(broker, partition, { leaderEpoch, lastOffset }, timeoutMs, done);
-      else done(error);
+        whenReplicated(broker, partition, { leaderEpoch, lastOffset }, timeoutMs, onResult);
+      else onResult(error);
     });
     await this.#waitFor(
       deadline,
@@ -202,8 +207,8 @@ export class RegistryLog {
     for (const position of batchPositions(batches)) {
       if (isControl(batches, position)) continue;
       for (const { offset, key, value } of decodeRecords(batchView(batches, position), codecs)) {
-        const isUsed = store.replay({ key: key?.toString() ?? '', value: value?.toString() ?? null });
-        if (!isUsed)
+        const isValid = store.replay({ key: key?.toString() ?? '', value: value?.toString() ?? null });
+        if (!isValid)
           this.#host.log(`the schema registry skipped offset ${offset} of ${schemasTopic}: unknown format`);
       }
     }

@@ -53,8 +53,8 @@ function createMechanisms({
       return plainMechanism((user, password) => passwordMatches(passwords.get(user) ?? '', password));
     }
     if (name === 'OAUTHBEARER') {
-      const check = tokens.keys && createSignatureCheck(tokens.keys);
-      return oauthBearerMechanism((token, now) => checkToken(token, tokens, now, check));
+      const checkSignature = tokens.keys && createSignatureCheck(tokens.keys);
+      return oauthBearerMechanism((token, now) => checkToken(token, tokens, now, checkSignature));
     }
     return createScramMechanism(name, passwords);
   });
@@ -69,8 +69,8 @@ function createScramMechanism(
   const createCredential = (password: string): ScramCredential => {
     const salt = randomBytes(20);
     const length = algorithm === 'sha256' ? 32 : 64;
-    const salted = pbkdf2Sync(password, salt, iterations, length, algorithm);
-    return { salt, iterations, ...deriveScramKeys(hash, salted) };
+    const saltedPassword = pbkdf2Sync(password, salt, iterations, length, algorithm);
+    return { salt, iterations, ...deriveScramKeys(hash, saltedPassword) };
   };
   const credentials = new Map([...passwords].map(([user, password]) => [user, createCredential(password)]));
   return scramMechanism({

@@ -18,11 +18,11 @@ interface TrustedKey {
 
 /** @throws {Error} if a key cannot be parsed */
 export function createSignatureCheck(keys: readonly JsonWebKey[]): CheckSignature {
-  const trusted = keys.map(toTrustedKey);
+  const trustedKeys = keys.map(toTrustedKey);
   return (parts) => {
     const { kid, alg } = parts.header;
     // A token without a key ID is checked against all keys.
-    const candidates = trusted.filter(({ id }) => kid === undefined || id === undefined || id === kid);
+    const candidates = trustedKeys.filter(({ id }) => kid === undefined || id === undefined || id === kid);
     if (candidates.length === 0) return `no trusted key has the ID ${String(kid)} (kid)`;
     const results = candidates.map((key) => key.check(parts));
     if (results.includes(true)) return undefined;

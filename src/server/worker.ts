@@ -16,7 +16,7 @@ import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
 
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'activity', events, requests }));
-const naming = new NamingGuard((message) => postEvent({ type: 'log', message }));
+const namingGuard = new NamingGuard((message) => postEvent({ type: 'log', message }));
 let server: KafkaServer | undefined;
 /** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
@@ -45,7 +45,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       return { type: 'done', id };
     }
     case 'enforceNaming':
-      naming.enforce(message.policy);
+      namingGuard.enforce(message.policy);
       return { type: 'done', id };
     case 'advance':
       requireServer().advance(message.by);
@@ -73,7 +73,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
 }
 
 async function start(options: ServerOptions): Promise<KafkaServer> {
-  naming.enforce(options.naming);
+  namingGuard.enforce(options.naming);
   const log = (text: string, loss?: StorageLoss): void =>
     postEvent({ type: 'log', message: text, ...(loss && { loss }) });
   const nodeIds = options.ports.map((_, index) => index + 1);
@@ -82,9 +82,9 @@ async function start(options: ServerOptions): Promise<KafkaServer> {
       ? undefined
       : await MemoryFileStore.open(options.memoryFile, nodeIds, log);
   try {
-    const started = await startCluster(options, {
+    const startedServer = await startCluster(options, {
       disks: memoryStore?.disks,
-      createTopicPolicy: (name) => naming.validate(name),
+      createTopicPolicy: (name) => namingGuard.validate(name),
       onFailure: (error) => {
         void memoryStore?.close();
         postEvent(toFailedEvent(undefined, error));
@@ -95,7 +95,7 @@ async function start(options: ServerOptions): Promise<KafkaServer> {
       memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
     });
     memoryStore?.deleteFile();
-    return started;
+    return startedServer;
   } catch (error) {
     await memoryStore?.close();
     throw error;

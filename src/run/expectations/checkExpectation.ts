@@ -30,10 +30,10 @@ type Offsets = readonly PartitionOffset[];
 export async function captureStartOffsets(file: KafkaFile, context: RunContext): Promise<Offsets> {
   const names = file.blocks
     .filter(({ block }) => hasExpectation(block))
-    .map((placed) =>
+    .map((positionedBlock) =>
       substituteText(
-        findProperty(placed.block, 'topic')?.value.text ?? '',
-        createBlockScope(file, placed, context.variables),
+        findProperty(positionedBlock.block, 'topic')?.value.text ?? '',
+        createBlockScope(file, positionedBlock, context.variables),
       ),
     );
   return await fetchCurrentOffsets(
@@ -58,8 +58,8 @@ export async function checkExpectation(
     if ('value' in result) return result.value;
     throw new RunError(l10n.t(result.problem.template, ...result.problem.values));
   };
-  const planned = planConsumer(block, scope);
-  const plan = unwrap('plan' in planned ? { value: planned.plan } : { problem: planned.error });
+  const planResult = planConsumer(block, scope);
+  const plan = unwrap('plan' in planResult ? { value: planResult.plan } : { problem: planResult.error });
   const {
     topic: { text: topic },
     partitions,
@@ -68,7 +68,7 @@ export async function checkExpectation(
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
   const group = expectation.group && unwrap(substituteText(expectation.group.text, scope));
-  const tally = new MatchCounter(
+  const matchCounter = new MatchCounter(
     expectation.expressions.flatMap((expression) => unwrap(readConditions(expression, scope))),
     expectation,
   );
@@ -82,22 +82,22 @@ export async function checkExpectation(
       topic,
       partitions,
       starts,
-      tally,
+      matchCounter,
       decode: createDecoder(plan, context),
       signal,
       l10n,
     });
     await watch.watch(expectation.withinMs);
-    if (group !== undefined) await commit(group, watch.positions, context);
+    if (group !== undefined) await commitOffsets(group, watch.positions, context);
   } catch (error) {
     throw error instanceof RunError
       ? error
       : new RunError(describeKafkaError(toKafkaError(error), topic, l10n).message);
   }
   return {
-    state: tally.isMet ? 'passed' : 'failed',
-    text: tally.report(topic, l10n),
-    messages: tally.messages.map((record) => recordLines(record, l10n)),
+    state: matchCounter.isMet ? 'passed' : 'failed',
+    text: matchCounter.report(topic, l10n),
+    messages: matchCounter.messages.map((record) => recordLines(record, l10n)),
   };
 }
 
@@ -107,10 +107,10 @@ async function resolveStartOffsets(
   context: RunContext,
 ): Promise<Offsets> {
   if (from === 'latest') return startOffsets;
-  const oldest = await fetchCurrentOffsets((name) => name === topic.text, 'earliest', context);
+  const earliestOffsets = await fetchCurrentOffsets((name) => name === topic.text, 'earliest', context);
   return from === 'earliest'
-    ? oldest
-    : oldest.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
+    ? earliestOffsets
+    : earliestOffsets.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
 }
 
 function fetchCurrentOffsets(
@@ -150,7 +150,11 @@ async function fetchCommittedOffsets(
   );
 }
 
-async function commit(group: string, positions: Offsets, { service, signal }: RunContext): Promise<void> {
+async function commitOffsets(
+  group: string,
+  positions: Offsets,
+  { service, signal }: RunContext,
+): Promise<void> {
   if (positions.length === 0) return;
   await retryRequest(async () => {
     const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;

@@ -31,15 +31,17 @@ function applyFormat(
   const bytes = record[side];
   const isPlain = format.name === 'none' || (format.name === 'string' && format.encoding === 'utf8');
   if (bytes === null || isPlain || record.decoded?.[side] !== undefined) return record;
-  const undecoded = (reason: string): StoredRecord => ({
+  const markUndecoded = (reason: string): StoredRecord => ({
     ...record,
     decoded: { ...record.decoded, [side]: { reason } },
   });
   if (format.name === 'schema') {
-    return undecoded(l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side));
+    return markUndecoded(
+      l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side),
+    );
   }
   const result = decodeWithFormat(bytes, format);
   return 'value' in result
     ? { ...record, [side]: Buffer.from(result.value) }
-    : undecoded(l10n.t(result.problem.template, ...result.problem.values));
+    : markUndecoded(l10n.t(result.problem.template, ...result.problem.values));
 }

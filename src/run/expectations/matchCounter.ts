@@ -15,7 +15,7 @@ export class MatchCounter {
   #readCount = 0;
   #matchCount = 0;
   #lastMatch: StoredRecord | undefined;
-  #nearest: { readonly record: StoredRecord; readonly score: number } | undefined;
+  #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
   /** The first message for which a condition could not be evaluated and none was false. */
   #firstUndetermined: StoredRecord | undefined;
 
@@ -36,7 +36,7 @@ export class MatchCounter {
     if (!results.includes(false)) this.#firstUndetermined ??= record;
     // The first condition breaks ties, because it usually identifies the intended message.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
-    if (score >= (this.#nearest?.score ?? 0)) this.#nearest = { record, score };
+    if (score >= (this.#closestMismatch?.score ?? 0)) this.#closestMismatch = { record, score };
   }
 
   /** True if no further message can change the result. */
@@ -53,9 +53,9 @@ export class MatchCounter {
 
   /** The first matching messages, or the nearest one if the expectation failed without a match. */
   get messages(): readonly StoredRecord[] {
-    return this.#matchCount > 0 || this.isMet || this.#nearest === undefined
+    return this.#matchCount > 0 || this.isMet || this.#closestMismatch === undefined
       ? this.#matches
-      : [this.#nearest.record];
+      : [this.#closestMismatch.record];
   }
 
   /** Returns a summary, followed by the message that explains a failure. */
@@ -80,12 +80,15 @@ export class MatchCounter {
 
   #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
     const { count, withinMs } = this.#expected;
-    const nearest = { title: l10n.t('Nearest message:'), record: this.#nearest?.record };
+    const closestMismatch = { title: l10n.t('Nearest message:'), record: this.#closestMismatch?.record };
     if (count === undefined)
-      return { ...nearest, sentence: l10n.t('No message matched within {0}.', formatSeconds(withinMs)) };
+      return {
+        ...closestMismatch,
+        sentence: l10n.t('No message matched within {0}.', formatSeconds(withinMs)),
+      };
     if (this.#matchCount < count) {
       return {
-        ...nearest,
+        ...closestMismatch,
         sentence: l10n.t(
           '{0} of {1} expected messages arrived within {2}.',
           this.#matchCount,

@@ -28,7 +28,7 @@ export interface TopicWatchOptions {
   readonly partitions: readonly number[] | undefined;
   /** The start offsets. A partition that is not listed is new and is read from offset 0. */
   readonly starts: readonly PartitionOffset[];
-  readonly tally: Pick<MatchCounter, 'add' | 'isDecided'>;
+  readonly matchCounter: Pick<MatchCounter, 'add' | 'isDecided'>;
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
   readonly signal: AbortSignal;
   readonly l10n: Localizer;
@@ -60,13 +60,13 @@ export class TopicWatch {
    * @throws {KafkaError | RunError}
    */
   async watch(durationMs: number): Promise<void> {
-    const { tally, signal, timeoutMs, l10n, topic } = this.#options;
+    const { matchCounter, signal, timeoutMs, l10n, topic } = this.#options;
     const deadline = performance.now() + durationMs;
     while (performance.now() < deadline) {
       await this.#catchUp('read_committed').catch((error: unknown) => {
         if (!isRetriable(error)) throw error;
       });
-      if (tally.isDecided) return;
+      if (matchCounter.isDecided) return;
       await sleep(pollIntervalMs, undefined, { signal });
     }
     // Committed messages may follow an open transaction, so the final read waits for the transaction to end.
@@ -85,19 +85,23 @@ export class TopicWatch {
     this.#topic ??= await this.#describe();
     if (this.#topic === undefined) return false;
     const { service, l10n } = this.#options;
-    const ends = await fetchTopicOffsets(service, [this.#topic], 'latest', isolation);
-    const truncated = ends.find(({ partition, offset }) => offset < (this.#nextOffsets.get(partition) ?? 0));
-    if (truncated !== undefined && isolation === 'read_uncommitted') {
+    const endOffsets = await fetchTopicOffsets(service, [this.#topic], 'latest', isolation);
+    const truncatedPartition = endOffsets.find(
+      ({ partition, offset }) => offset < (this.#nextOffsets.get(partition) ?? 0),
+    );
+    if (truncatedPartition !== undefined && isolation === 'read_uncommitted') {
       throw new RunError(
         l10n.t(
           'Partition {0} of "{1}" ends before the offset to read from. Check "from:", and whether the topic was recreated.',
-          truncated.partition,
-          truncated.topic,
+          truncatedPartition.partition,
+          truncatedPartition.topic,
         ),
       );
     }
-    const unread = ends.filter(({ partition, offset }) => offset > (this.#nextOffsets.get(partition) ?? 0));
-    if (unread.length > 0) await this.#readTo(unread);
+    const unreadEndOffsets = endOffsets.filter(
+      ({ partition, offset }) => offset > (this.#nextOffsets.get(partition) ?? 0),
+    );
+    if (unreadEndOffsets.length > 0) await this.#readTo(unreadEndOffsets);
     return true;
   }
 
@@ -106,31 +110,31 @@ export class TopicWatch {
     const topic = (await service.metadata()).topics.find((candidate) => candidate.name === name);
     if (topic === undefined || topic.partitions.length === 0) return undefined;
     if (partitions === undefined) return topic;
-    const missing = checkPartitionsExist(partitions, topic, l10n);
-    if (missing !== undefined) throw new RunError(missing);
+    const missingPartitionError = checkPartitionsExist(partitions, topic, l10n);
+    if (missingPartitionError !== undefined) throw new RunError(missingPartitionError);
     return {
       ...topic,
       partitions: topic.partitions.filter(({ partition }) => partitions.includes(partition)),
     };
   }
 
-  async #readTo(ends: readonly PartitionOffset[]): Promise<void> {
-    const { service, tally, signal, l10n, topic, timeoutMs = defaultTimeoutMs } = this.#options;
-    const ranges = ends.map((end) => ({
+  async #readTo(endOffsets: readonly PartitionOffset[]): Promise<void> {
+    const { service, matchCounter, signal, l10n, topic, timeoutMs = defaultTimeoutMs } = this.#options;
+    const ranges = endOffsets.map((end) => ({
       ...end,
       offset: this.#nextOffsets.get(end.partition) ?? 0,
       until: end.offset,
     }));
-    const pendingPartitions = new Set(ends.map(({ partition }) => partition));
+    const pendingPartitions = new Set(endOffsets.map(({ partition }) => partition));
     let failure: KafkaError | undefined;
-    const stop = (): void => void reading.close();
-    const reading = await service.read(
+    const stop = (): void => void rangeReader.close();
+    const rangeReader = await service.read(
       { ranges, isolation: 'read_committed' },
       {
         onRecords: async (records) => {
           await this.#count(records);
           timer.refresh();
-          if (tally.isDecided) stop();
+          if (matchCounter.isDecided) stop();
         },
         onEnd: ({ partition }) => pendingPartitions.delete(partition),
         onError: (error) => {
@@ -147,11 +151,11 @@ export class TopicWatch {
     );
     const timer = setTimeout(stop, timeoutMs);
     signal.addEventListener('abort', stop);
-    await reading.done;
+    await rangeReader.done;
     clearTimeout(timer);
     signal.removeEventListener('abort', stop);
     signal.throwIfAborted();
-    if (tally.isDecided) return;
+    if (matchCounter.isDecided) return;
     if (failure !== undefined) throw failure;
     if (pendingPartitions.size > 0) {
       throw new RunError(
@@ -162,14 +166,14 @@ export class TopicWatch {
         ),
       );
     }
-    for (const { partition, offset } of ends) this.#nextOffsets.set(partition, offset);
+    for (const { partition, offset } of endOffsets) this.#nextOffsets.set(partition, offset);
   }
 
   async #count(records: readonly StoredRecord[]): Promise<void> {
-    const { tally, decode } = this.#options;
+    const { matchCounter, decode } = this.#options;
     for (const record of await decode(records)) {
-      if (tally.isDecided) return;
-      tally.add(record);
+      if (matchCounter.isDecided) return;
+      matchCounter.add(record);
       this.#nextOffsets.set(record.partition, record.offset + 1);
     }
   }

@@ -113,7 +113,9 @@ export class TestRuns {
       before: async (action) => {
         await stepper?.before(
           action,
-          action.kind === 'step' ? undefined : getDebugVariables(file, action.placed, context.variables),
+          action.kind === 'step'
+            ? undefined
+            : getDebugVariables(file, action.positionedBlock, context.variables),
         );
         const child = item.children.get(action.title);
         if (child !== undefined && tests.includes(child)) run.started(child);

@@ -138,7 +138,7 @@ describe('TopicWatch', () => {
       topic: 'orders',
       partitions: undefined,
       starts,
-      tally: counter,
+      matchCounter: counter,
       decode: async (records) => records,
       signal,
       l10n: englishLocalizer,
