@@ -25,11 +25,14 @@ export interface UsedTopic extends Omit<NameOccurrence, 'mention'> {
   readonly isAdministrative?: true;
 }
 
-/** A location that refers to a topic. Configuration, scripts and tests only count as naming it. */
+/**
+ * A location that refers to a topic. In configuration, scripts and tests, a reference always has the act
+ * `named`.
+ */
 export interface TopicLocation extends Omit<UsedTopic, 'role'> {
   /**
-   * `unknown` is a use whose direction could not be determined. The same file also has a `named` location or
-   * a direction.
+   * What the file does with the topic. `named` means that it only contains the name. `unknown` is a use whose
+   * direction could not be determined, and the same file then also has a location with another act.
    */
   readonly act: 'writes' | 'reads' | 'named' | 'unknown';
 }

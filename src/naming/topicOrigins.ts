@@ -37,7 +37,10 @@ interface TopicReference {
  * Matches a folder that is a service even without a manifest: `cmd/orders`, `apps/orders`, `orders-service`.
  */
 const serviceFolder = /(?:^|\/)(?:apps|cmd|(?:micro)?services)\/[^/]+$|[^/][._-](?:service|svc)$/i;
-/** Below these folders, `services` is a layer of one application. */
+/**
+ * Inside these source folders, a `services` folder is a layer of one application and does not contain
+ * separate services.
+ */
 const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
 
 export class TopicOrigins {

@@ -1,4 +1,7 @@
-/** Selects the uses that the map shows as uncertain: the direction is unknown, or the topic is. */
+/**
+ * Selects the uses that the topic map shows as uncertain, because either their direction or their topic is
+ * unknown.
+ */
 import { isConfigPath, isTestPath, type TopicLocation, type UsedTopic } from './topicMap.ts';
 
 /** Scripts and infrastructure create or inspect topics. They are not services that use them. */

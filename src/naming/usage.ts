@@ -21,9 +21,9 @@ const failureTopicPattern =
   /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
 
 /**
- * Finds the topics that the application only publishes to or only reads. Returns none unless most topics have
- * both sides, because the other side is then probably in another repository. Topics with a use of unknown
- * direction are skipped.
+ * Finds the topics that the application only publishes to or only reads. If at least half of the topics are
+ * like that, the result is empty, because their other side is probably in another repository. Topics with a
+ * use of unknown direction are skipped.
  */
 export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSidedUsage> {
   const roles = new Map<string, Set<UsedTopic['role']>>();

@@ -66,8 +66,8 @@ function hardDeleteRecords(
 }
 
 /**
- * Rejects the deletion of a referenced version. A soft-deleted schema still decodes messages, so its
- * references cannot be deleted permanently.
+ * Rejects the deletion of a version that another schema references. A soft-deleted schema is still used to
+ * decode messages, so the versions that it references cannot be deleted permanently.
  */
 function checkNotReferenced(context: HandlerContext, versions: readonly SchemaVersion[]): void {
   const survivesDeletion = (other: SchemaVersion): boolean =>

@@ -88,7 +88,10 @@ function readRequestDefinition({ schemas, body }: HandlerContext): SchemaDefinit
   return schemas.normalize(readDefinition(readFields(body)));
 }
 
-/** Rules can encrypt fields. Ignoring them would publish those fields in plain text. */
+/**
+ * Rejects a schema that has rules. Rules can encrypt fields, so ignoring them would publish those fields in
+ * plain text.
+ */
 function rejectRuleSet({ ruleSet }: JsonFields): void {
   if (Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0))
     throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');

@@ -107,7 +107,7 @@ export class SchemaInspector {
     }
   }
 
-  /** Resolves the references transitively. If two have the same name, the nearer one wins. */
+  /** Resolves the references transitively. If two references have the same name, the more direct one wins. */
   #toSource({ schemaType, schema, references }: SchemaDefinition): SchemaSource {
     const texts = new Map<string, string>();
     const pendingReferences = [...references];

@@ -12,7 +12,8 @@ export function getDebugVariables(
   block: PositionedBlock,
   variables: RunVariables,
 ): ReadonlyMap<string, string> {
-  // Use a copy, so that inspecting a variable does not fix its value for the run.
+  // Use a copy of `generated`. Otherwise, inspecting a variable would cache its value for the rest of the
+  // run.
   const scope = createBlockScope(file, block, { ...variables, generated: new Map(variables.generated) });
   const text = file.text.slice(block.start, block.end);
   const names = [

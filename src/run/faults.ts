@@ -55,7 +55,8 @@ export class RunFaults {
 
   /**
    * Waits until leaders have moved and replicas are in sync, so that a file behaves the same on fast and slow
-   * machines. Without a majority, nothing can change and it returns immediately.
+   * machines. If the controller quorum has no majority, the metadata cannot change, so this method returns
+   * immediately.
    */
   async #waitUntilSettled(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();

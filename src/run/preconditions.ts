@@ -4,8 +4,8 @@ import type { Localizer } from '../base/localizer.ts';
 import type { ClusterProfile, TopicInfo } from '../client/model.ts';
 
 /**
- * Returns an error message if `-- @cluster:` names a different cluster. This keeps test messages out of
- * production, and the reverse.
+ * Returns an error message if `-- @cluster:` names a cluster other than the selected one. This keeps test
+ * messages out of production, and production messages out of test clusters.
  */
 export function checkClusterGuard(
   cluster: string | undefined,

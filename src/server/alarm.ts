@@ -20,8 +20,8 @@ export class Alarm {
    * @param deadline in milliseconds since the epoch, or undefined for none
    */
   set(deadline: number = Number.POSITIVE_INFINITY): void {
-    // An early alarm finds nothing due and is set again. That is cheaper than resetting the timer for every
-    // request.
+    // If the alarm fires before anything is due, it is simply set again. That is cheaper than resetting the
+    // timer for every request.
     if (deadline >= this.#deadlineMs) return;
     clearTimeout(this.#timer);
     this.#deadlineMs = deadline;

@@ -1,7 +1,7 @@
 /**
- * The messages between a host (the extension or the command line) and the cluster's worker thread. Records
- * never pass through this channel, only through the Kafka ports. These types are the only part of `server/`
- * that `ui/` may import.
+ * The messages between the cluster's worker thread and its host, which is the extension or the command line.
+ * Kafka records never pass through this channel, only through the Kafka ports. These types are the only part
+ * of `server/` that `ui/` may import.
  */
 import type { JsonWebKey } from 'node:crypto';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
@@ -31,7 +31,10 @@ export interface StorageOptions {
   /** The parent of the brokers' directories. It is created if needed. */
   readonly directory: string;
   readonly flush: FlushPolicy;
-  /** Restores the stray directories that earlier starts moved aside. */
+  /**
+   * If true, restores the stray directories that earlier starts moved aside. A stray is a partition directory
+   * that the cluster metadata does not list.
+   */
   readonly restoresStrays?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Creates the topics that a host requests at startup. A restored cluster may already have them. */
+/** Creates the initial topics from the server options. A restored cluster may already have them. */
 import type { Broker } from '../broker/broker.ts';
 import { errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';

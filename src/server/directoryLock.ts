@@ -17,7 +17,10 @@ import {
 } from './processIdentity.ts';
 import { StorageError } from './storageError.ts';
 
-/** When a window reloads, the new extension host starts before the old one has exited. */
+/**
+ * How long to wait for the lock. When a window reloads, the new extension host starts before the old one has
+ * exited and released it.
+ */
 const defaultTimeoutMs = 5_000;
 const pollIntervalMs = 100;
 
@@ -92,8 +95,8 @@ async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
 }
 
 /**
- * Removes a dead process's lock. If two processes race, the second may move the first one's new lock, and
- * then puts it back.
+ * Removes the lock of a dead process by moving it aside. If two processes do this at once, the slower one may
+ * move the new lock of the faster one. It detects that by the file's text, and moves the lock back.
  */
 async function removeStaleLock(path: string, staleText: string | undefined): Promise<void> {
   const movedPath = `${path}.${process.pid}`;

@@ -1,7 +1,10 @@
 /** Parses the duration by which `advance` moves the cluster's clock. */
 import { parseDuration } from '../base/duration.ts';
 
-/** Ten years. A longer retention time is meant to be unlimited. */
+/**
+ * The maximum is ten years. A longer retention time is meant to be unlimited, so there is no need to advance
+ * past it.
+ */
 const maxAdvanceMs = 3_653 * 86_400_000;
 
 /**

@@ -7,7 +7,10 @@ import { PortInUseError } from './portInUse.ts';
 
 export const loopbackHost = '127.0.0.1';
 
-/** A broker's `max.connections`. It is more than local applications open, but low enough to bound memory. */
+/**
+ * A broker's `max.connections`. The limit is above what local applications need, but low enough to bound
+ * memory use.
+ */
 const maxConnectionsPerNode = 10_000;
 
 export interface NodeListener {

@@ -1,9 +1,10 @@
 /**
- * Reads and writes the single file that stores an in-memory cluster's disks. The file has the segments first
- * and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
+ * Reads and writes the memory file, which stores the disks of an in-memory cluster. The file has the segments
+ * first and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
  *
- * It is written while the editor waits to exit. The newest messages come first, and messages that exceed the
- * deadline or the disk space are only counted.
+ * The file is written while the editor waits to exit, so time is limited. The newest messages are written
+ * first. If time or disk space runs out, the remaining messages are not saved, and the file only stores their
+ * number.
  */
 import {
   closeSync,
@@ -118,7 +119,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   const entries: FileTableEntry[] = [];
   let position = 0;
   /**
-   * Writes one entry. Returns false if the deadline passes, and the next entry then overwrites the partial
+   * Writes one entry. Returns false if the deadline passes first. The next entry then overwrites the partial
    * data.
    */
   const writeEntry = (

@@ -19,9 +19,12 @@ import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
 
-/** VS Code gives extensions 5 seconds to deactivate, and the file's table is written after this timeout. */
+/**
+ * The time allowed for writing messages. VS Code gives extensions 5 seconds to deactivate, and the file's
+ * table of contents must still be written after this timeout.
+ */
 const saveTimeoutMs = 3_000;
-/** The disk space that saving leaves free. */
+/** The amount of disk space that must remain free after the file is saved. */
 const reservedDiskBytes = 1024 * 1024 * 1024;
 
 /** The recovered disks from which a cluster starts. */
@@ -49,8 +52,8 @@ export class MemoryFileStore {
   readonly #log: LogFunction;
 
   /**
-   * Waits for the previous host, which may still be writing, and reads the file. Returns undefined if its
-   * directory cannot be used.
+   * Locks the directory and reads the file. The previous extension host may still be writing the file, so
+   * this waits for its lock. Returns undefined if the directory cannot be used.
    */
   static async open(
     file: string,
@@ -73,21 +76,25 @@ export class MemoryFileStore {
     this.#log = log;
   }
 
-  /** Deletes the file once the cluster is running, because its contents are now stale. */
+  /**
+   * Deletes the file. Call this once the cluster is running, because the file no longer matches the cluster's
+   * data.
+   */
   deleteFile(): void {
     for (const file of [this.#file, temporaryPath(this.#file)]) rmSync(file, { force: true });
   }
 
   /**
    * Saves the cluster and releases the lock.
-   * @param cluster undefined discards the data
+   * @param cluster If undefined, nothing is saved and the data is lost.
    */
   async close(cluster?: ClosedCluster, timeoutMs = saveTimeoutMs): Promise<void> {
     try {
       if (cluster !== undefined) this.#save(cluster, performance.now() + timeoutMs);
       await this.#lock.release();
     } catch (error) {
-      // Keep the lock. A stale lock shows the next start that a cluster was lost.
+      // Leave the lock file in place. At the next start, the leftover lock shows that the previous cluster
+      // was not saved.
       this.#log(`the cluster was not saved: ${errorMessage(error)}`);
     }
   }
@@ -140,7 +147,10 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
   }
 }
 
-/** Discards repairs, because the file is never read again. */
+/**
+ * A storage that ignores all writes. Recovery writes to it when it repairs a log, but those changes need not
+ * be saved, because the memory file is never read again.
+ */
 const discardingStorage: Storage = {
   append: () => {},
   truncate: () => {},

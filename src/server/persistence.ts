@@ -20,7 +20,7 @@ import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
 import { StorageError } from './storageError.ts';
 
-/** Clients are paused while more than this is waiting to be written. */
+/** Clients are paused while more than this many bytes are waiting to be written. */
 const maxPendingBytes = 64 * 1024 * 1024;
 
 /** Receives the progress and errors of the background writes. */

@@ -19,7 +19,10 @@ import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 
 const schemasTopic = '_schemas';
-/** Long enough for several elections, and shorter than the timeouts of clients. */
+/**
+ * The timeout of a registry request. It is long enough for several leader elections, and shorter than the
+ * timeouts of clients.
+ */
 const timeoutMs = 4_000;
 const pollIntervalMs = 5;
 const maxReadBytes = 1024 * 1024;
@@ -54,8 +57,8 @@ export class RegistryLog {
   }
 
   /**
-   * Returns the response of `decide` once its records are on all in-sync replicas. A read-only request also
-   * works while the brokers are down.
+   * Returns the response of `handleRequest` once its records are on all in-sync replicas. A read-only request
+   * also works while the brokers are down.
    * @param handleRequest must have no side effects, because it may be called twice
    * @throws a registry error if the request is invalid or cannot be stored
    */
@@ -215,8 +218,8 @@ export class RegistryLog {
   }
 
   /**
-   * Returns the leader with the highest epoch. An isolated broker may still act as the leader of an older
-   * one.
+   * Returns the leader with the highest leader epoch. An isolated broker may still act as the leader of an
+   * older epoch.
    */
   #findLeader(): PartitionLeader | undefined {
     const { cluster } = this.#host;

@@ -86,7 +86,10 @@ export class RegistryServer {
     }
   }
 
-  /** Any web page can reach 127.0.0.1, either directly or through DNS rebinding. */
+  /**
+   * Rejects requests from browsers, because any web page can reach 127.0.0.1, either directly or through DNS
+   * rebinding.
+   */
   #rejectBrowserRequests({ headers }: IncomingMessage): void {
     if (headers.origin !== undefined)
       throw new RegistryApiError(
@@ -105,7 +108,8 @@ export class RegistryServer {
 async function readRequest(message: IncomingMessage): Promise<RegistryRequest> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  // Read the whole body. A client that is disconnected while sending would not see the error.
+  // Read the whole body even if it is too large. A client that is disconnected while sending would not see
+  // the error.
   for await (const chunk of message as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     if (bytes <= maxBodyBytes) chunks.push(chunk);

@@ -1,4 +1,7 @@
-/** The configuration and callbacks that a `KafkaServer` receives from its host. */
+/**
+ * The configuration and callbacks that a `KafkaServer` receives from its host, which is the worker thread or
+ * the command line.
+ */
 import type {
   ClusterEvent,
   ListenerSecurity,

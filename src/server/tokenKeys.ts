@@ -1,4 +1,4 @@
-/** Verifies the signatures of JSON Web Tokens (RFC 7515, 7518) against the host's trusted keys. */
+/** Verifies the signatures of JSON Web Tokens (RFC 7515, 7518) against the configured trusted keys. */
 import {
   constants,
   createHmac,

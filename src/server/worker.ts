@@ -1,6 +1,6 @@
 /**
- * The entry point of the cluster's worker thread. It handles control messages from the host and responds to
- * each once. Records never pass through here.
+ * The entry point of the cluster's worker thread. It handles control messages from the main thread and sends
+ * one response to each. Kafka records never pass through here.
  */
 
 import { parentPort } from 'node:worker_threads';

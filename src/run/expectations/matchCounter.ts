@@ -51,7 +51,10 @@ export class MatchCounter {
       : this.#matchCount === count && this.#firstUndetermined === undefined;
   }
 
-  /** The first matching messages, or the nearest one if the expectation failed without a match. */
+  /**
+   * The first matching messages. If the expectation failed without a match, this is the message that came
+   * closest to matching.
+   */
   get messages(): readonly StoredRecord[] {
     return this.#matchCount > 0 || this.isMet || this.#closestMismatch === undefined
       ? this.#matches

@@ -1,6 +1,6 @@
 /**
- * Reads the messages that arrive in a topic within a time limit. Receiving nothing proves nothing, so at the
- * end it fetches the end offsets and reads up to them. It either sees all messages or throws.
+ * Reads the messages that arrive in a topic within a time limit. A slow reader could miss some, so when the
+ * time is up it fetches the end offsets and reads up to them. It either sees all messages or throws.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
