@@ -1,6 +1,6 @@
 /** A quick pick in which the user applies, saves, renames and deletes the filters of a topic. */
 import * as vscode from 'vscode';
-import type { RecordsFilter } from '../../dashboard/messages/messagesProtocol.ts';
+import type { MessageFilter } from '../../dashboard/messages/messagesProtocol.ts';
 import {
   isSameFilter,
   maxFilterNameLength,
@@ -25,8 +25,8 @@ interface ActionButton extends vscode.QuickInputButton {
 export async function pickFilter(
   topic: string,
   filters: SavedFilters,
-  current: RecordsFilter,
-): Promise<RecordsFilter | undefined> {
+  current: MessageFilter,
+): Promise<MessageFilter | undefined> {
   for (;;) {
     const choice = await showPicker(topic, filterItems(filters.all, current));
     if (choice === undefined || choice.action === 'use') {
@@ -90,7 +90,7 @@ async function showPicker(topic: string, items: readonly FilterItem[]): Promise<
   });
 }
 
-function filterItems(all: readonly SavedFilter[], current: RecordsFilter): readonly FilterItem[] {
+function filterItems(all: readonly SavedFilter[], current: MessageFilter): readonly FilterItem[] {
   const named = all.filter(({ name }) => name !== null);
   const recent = all.filter(({ name }) => name === null);
   const heading = (label: string): FilterItem => ({ label, kind: vscode.QuickPickItemKind.Separator });

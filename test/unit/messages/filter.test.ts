@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FilterError, RecordsFilter } from '../../../src/dashboard/messages/messagesProtocol.ts';
+import type { FilterError, MessageFilter } from '../../../src/dashboard/messages/messagesProtocol.ts';
 import { compileFilter } from '../../../src/messages/filter.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
@@ -24,7 +24,7 @@ const binary = record(2, { value: new Uint8Array([0, 1, 0xff]) });
 function matches(
   message: StoredRecord,
   text: string,
-  mode: RecordsFilter['mode'] = 'text',
+  mode: MessageFilter['mode'] = 'text',
   matchCase = false,
 ): boolean {
   const compiled = compileFilter({ text, mode, matchCase });
@@ -32,7 +32,7 @@ function matches(
   return compiled.test === undefined || compiled.test(message) === true;
 }
 
-function compileError(text: string, mode: RecordsFilter['mode']): FilterError {
+function compileError(text: string, mode: MessageFilter['mode']): FilterError {
   const compiled = compileFilter({ text, mode, matchCase: false });
   assert.ok('error' in compiled, `${text} compiles`);
   return compiled.error;

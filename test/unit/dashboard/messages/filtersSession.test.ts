@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import type { DashboardRequest, DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { FiltersSession } from '../../../../src/dashboard/messages/filtersSession.ts';
-import type { RecordsFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
+import type { MessageFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 
-const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
+const filter = (text: string): MessageFilter => ({ text, mode: 'expression', matchCase: false });
 
 describe('FiltersSession', () => {
   it('remembers valid filters and posts the one that the user picks', async () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { RecordsFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
+import type { MessageFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import { SavedFilters, type WorkspaceState } from '../../../../src/dashboard/messages/savedFilters.ts';
 
-const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
+const filter = (text: string): MessageFilter => ({ text, mode: 'expression', matchCase: false });
 
 describe('SavedFilters', () => {
   let stored: Map<string, unknown>;
