@@ -15,7 +15,7 @@ type RowSummary =
   | { readonly failure: string };
 
 export class RowFileCache implements vscode.Disposable {
-  readonly #cache = new Map<string, { readonly stamp: string; readonly getSummary: Promise<RowSummary> }>();
+  readonly #cache = new Map<string, { readonly stamp: string; readonly summary: Promise<RowSummary> }>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 
@@ -40,12 +40,12 @@ export class RowFileCache implements vscode.Disposable {
     const stats = await stat(absolutePath).catch(() => undefined);
     const stamp = [stats?.mtimeMs, stats?.size, access.root].join();
     const cached = this.#cache.get(absolutePath);
-    if (cached?.stamp === stamp) return await cached.getSummary;
-    const getSummary = readRowFile(path, access).then((read) =>
+    if (cached?.stamp === stamp) return await cached.summary;
+    const summary = readRowFile(path, access).then((read) =>
       'failure' in read ? read : { count: read.rows.length, columns: read.columns },
     );
-    this.#cache.set(absolutePath, { stamp, getSummary });
-    return await getSummary;
+    this.#cache.set(absolutePath, { stamp, summary });
+    return await summary;
   }
 
   dispose(): void {

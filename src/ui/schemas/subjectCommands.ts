@@ -21,20 +21,22 @@ export function registerSubjectCommands(
   const documents = new SchemaDocuments(clusters);
   subscriptions.push(documents);
   return {
-    'eddy.schemas.open': ({ registry, place }) => documents.open(registry, place),
-    'eddy.schemas.compare': ({ registry, place }) => documents.compare(registry, place, 'selected'),
-    'eddy.schemas.comparePrevious': ({ registry, place }) => documents.compare(registry, place, 'previous'),
-    'eddy.schemas.compareFile': ({ registry, place }, _place, file) =>
-      file instanceof vscode.Uri ? documents.compareFile(registry, place, file) : undefined,
-    'eddy.schemas.save': ({ registry, place }) => saveSchema(registry, place),
-    'eddy.schemas.generate': ({ registry, place }) => generateBlocks(registry, place),
+    'eddy.schemas.open': ({ registry, selector }) => documents.open(registry, selector),
+    'eddy.schemas.compare': ({ registry, selector }) => documents.compare(registry, selector, 'selected'),
+    'eddy.schemas.comparePrevious': ({ registry, selector }) =>
+      documents.compare(registry, selector, 'previous'),
+    'eddy.schemas.compareFile': ({ registry, selector }, _row, file) =>
+      file instanceof vscode.Uri ? documents.compareFile(registry, selector, file) : undefined,
+    'eddy.schemas.save': ({ registry, selector }) => saveSchema(registry, selector),
+    'eddy.schemas.generate': ({ registry, selector }) => generateBlocks(registry, selector),
     'eddy.schemas.copyUrl': ({ registry }) => copyUrl(registry),
-    'eddy.schemas.check': ({ place }) => runCommand('eddy.schemas.checkFile', undefined, place.subject),
-    'eddy.schemas.add': ({ place }) => runCommand('eddy.schemas.registerFile', undefined, place.subject),
-    'eddy.schemas.setLevel': ({ registry, place }) => setLevel(registry, place),
+    'eddy.schemas.check': ({ selector }) => runCommand('eddy.schemas.checkFile', undefined, selector.subject),
+    'eddy.schemas.add': ({ selector }) =>
+      runCommand('eddy.schemas.registerFile', undefined, selector.subject),
+    'eddy.schemas.setLevel': ({ registry, selector }) => setLevel(registry, selector),
     'eddy.schemas.setDefaultLevel': ({ registry }) => setLevel(registry, {}),
-    'eddy.schemas.delete': ({ registry, place }) => softDelete(registry, place),
-    'eddy.schemas.deletePermanently': ({ registry, place }) => deletePermanently(registry, place),
+    'eddy.schemas.delete': ({ registry, selector }) => softDelete(registry, selector),
+    'eddy.schemas.deletePermanently': ({ registry, selector }) => deletePermanently(registry, selector),
     'eddy.schemas.refresh': () => watch.refresh(),
     async 'eddy.schemas.retry'() {
       await watch.refresh();

@@ -132,9 +132,9 @@ async function promptForSetup(
       },
     },
   ];
-  const state = user !== undefined && users.includes(user) ? user : firstUser;
+  const initialUser = user !== undefined && users.includes(user) ? user : firstUser;
   return await runWizard(vscode.l10n.t('Client Configuration'), steps, {
-    user: state,
+    user: initialUser,
     mechanism: strongest,
     format: 'java',
   });
