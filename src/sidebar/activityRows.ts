@@ -8,12 +8,12 @@ import type { TreeNode } from './tree.ts';
 
 /** Returns no rows if nothing is running. */
 export function activityRows(
-  running: readonly RunningActivity[],
+  activities: readonly RunningActivity[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  if (running.length === 0) return [];
+  if (activities.length === 0) return [];
   const label = l10n.t('Running');
-  const description = l10n.count(running.length);
+  const description = l10n.count(activities.length);
   return [
     {
       id: 'activities',
@@ -26,7 +26,7 @@ export function activityRows(
         collapsible: 'expanded',
         accessibilityLabel: `${label}: ${description}`,
       },
-      children: running.map((activity) => activityRow(activity, l10n)),
+      children: activities.map((activity) => activityRow(activity, l10n)),
     },
   ];
 }

@@ -3,7 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { describeFault } from '../clusters/embedded/faultChoices.ts';
-import { brokerIds } from '../clusters/live/brokerIds.ts';
+import { listBrokerIds } from '../clusters/live/brokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
 import { brokerConfigOwner, type ConfigOwner } from './configOwner.ts';
@@ -12,22 +12,22 @@ import type { ItemView, TreeNode } from './tree.ts';
 
 /**
  * @param nodes The embedded cluster's nodes, including those that are down. Empty for any other cluster.
- * @param configs Returns a broker's configs if they have been loaded.
+ * @param getConfigs Returns a broker's configs if they have been loaded.
  */
 export function brokersNode(
   cluster: ClusterInfo,
   nodes: readonly NodeStatus[],
-  configs: (owner: ConfigOwner) => ConfigsResult | undefined,
+  getConfigs: (owner: ConfigOwner) => ConfigsResult | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const ids = brokerIds(cluster, nodes);
+  const ids = listBrokerIds(cluster, nodes);
   const children = ids.map((id) => {
     const node = brokerNode(id, cluster, nodes, l10n);
     const owner = brokerConfigOwner(id);
     // Only a running broker can return its configs.
     return node.view.collapsible === 'none'
       ? node
-      : { ...node, children: [configsNode(owner, configs(owner), l10n)] };
+      : { ...node, children: [configsNode(owner, getConfigs(owner), l10n)] };
   });
   const reachableCount = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
   const description =
@@ -56,11 +56,11 @@ function brokerNode(
   nodes: readonly NodeStatus[],
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const listed = cluster.brokers.find((broker) => broker.id === id);
+  const brokerInfo = cluster.brokers.find((broker) => broker.id === id);
   const embeddedNode = nodes.find((node) => node.nodeId === id);
   const embeddedAddress = embeddedNode === undefined ? '' : `127.0.0.1:${embeddedNode.port}`;
-  const address = listed === undefined ? embeddedAddress : `${listed.host}:${listed.port}`;
-  const isReachable = listed !== undefined && listed.unreachable !== true;
+  const address = brokerInfo === undefined ? embeddedAddress : `${brokerInfo.host}:${brokerInfo.port}`;
+  const isReachable = brokerInfo !== undefined && brokerInfo.unreachable !== true;
   const state = embeddedNode?.state ?? (isReachable ? 'running' : 'unreachable');
   const networkFault = embeddedNode?.networkFault;
   const faults = embeddedNode?.faults ?? [];
@@ -74,7 +74,9 @@ function brokerNode(
     hasNetworkFault: networkFault !== undefined,
   };
   const view =
-    state === 'running' ? runningView(row, cluster, listed === undefined, l10n) : downView(row, state, l10n);
+    state === 'running'
+      ? runningView(row, cluster, brokerInfo === undefined, l10n)
+      : downView(row, state, l10n);
   const faultyTag = faults.length === 0 ? undefined : 'faulty';
   const context = [
     'broker',
@@ -104,15 +106,15 @@ interface BrokerRow {
 function runningView(
   { id, address, isController, faultView, hasNetworkFault }: BrokerRow,
   cluster: ClusterInfo,
-  isUnlisted: boolean,
+  isMissingFromMetadata: boolean,
   l10n: FormattingLocalizer,
 ): ItemView {
   const label = l10n.t('Broker {0}', id);
   const partitions = cluster.topics.flatMap((topic) => topic.partitions);
   const leaderCount = partitions.filter((partition) => partition.leader === id).length;
-  const controller = isController && !isUnlisted;
+  const isActiveController = isController && !isMissingFromMetadata;
   const unlistedStatus = hasNetworkFault ? l10n.t('fenced') : l10n.t('joining');
-  const role = isUnlisted ? unlistedStatus : controller ? l10n.t('controller') : undefined;
+  const role = isMissingFromMetadata ? unlistedStatus : isActiveController ? l10n.t('controller') : undefined;
   const leaderText = l10n.t('leader of {0}', l10n.count(leaderCount));
   const description = joinLabels([role, faultView?.status, leaderText]);
   return {
@@ -120,10 +122,12 @@ function runningView(
     description,
     tooltip: [
       `${label}: ${address}`,
-      ...(controller ? [l10n.t('Controller: elects new partition leaders when a broker fails.')] : []),
+      ...(isActiveController
+        ? [l10n.t('Controller: elects new partition leaders when a broker fails.')]
+        : []),
       l10n.t('Leader of {0} of {1} partitions.', l10n.count(leaderCount), l10n.count(partitions.length)),
       ...(faultView === undefined ? [] : faultView.explanation),
-      ...(isUnlisted && hasNetworkFault
+      ...(isMissingFromMetadata && hasNetworkFault
         ? [
             l10n.t(
               'Fenced: the controller received no heartbeats in time, and other brokers lead its partitions.',
@@ -131,10 +135,10 @@ function runningView(
           ]
         : []),
     ].join('\n'),
-    icon: faultView?.icon ?? (isUnlisted ? 'sync' : controller ? 'star-full' : 'server'),
+    icon: faultView?.icon ?? (isMissingFromMetadata ? 'sync' : isActiveController ? 'star-full' : 'server'),
     ...(faultView === undefined ? {} : { color: 'list.warningForeground' }),
     context: 'broker',
-    collapsible: isUnlisted ? 'none' : 'collapsed',
+    collapsible: isMissingFromMetadata ? 'none' : 'collapsed',
     accessibilityLabel: joinLabels([label, description]),
   };
 }
@@ -168,7 +172,7 @@ function downView(
 
 function describeDownState(
   state: Exclude<NodeState, 'running'> | 'unreachable',
-  isListed: boolean,
+  isInMetadata: boolean,
   l10n: FormattingLocalizer,
 ): { readonly status: string; readonly reason: string } {
   switch (state) {
@@ -187,7 +191,7 @@ function describeDownState(
     case 'unreachable':
       return {
         status: l10n.t('unreachable'),
-        reason: isListed
+        reason: isInMetadata
           ? l10n.t('The broker is in the cluster metadata, but Eddy cannot reach it.')
           : l10n.t('The broker has partition replicas, but it is not in the cluster metadata.'),
       };

@@ -40,7 +40,7 @@ export interface ExplorerState {
   /** The selected saved cluster. Undefined if the embedded cluster is selected. */
   readonly remote: SavedCluster | undefined;
   /** The last data that was read. It is retained while the cluster does not respond. */
-  readonly reading: ClusterSnapshot | undefined;
+  readonly snapshot: ClusterSnapshot | undefined;
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
   readonly showInternal: boolean;
@@ -52,7 +52,7 @@ export interface ExplorerState {
   /** The security settings of the embedded cluster. */
   readonly security: SecuritySettings;
   configs(owner: ConfigOwner): ConfigsResult | undefined;
-  mark(topic: string, all: readonly string[]): NamingWarning | undefined;
+  getNamingWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined;
 }
 
 export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
@@ -65,8 +65,10 @@ export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): re
   return [
     ...activityRows(state.activities, l10n),
     ...visibleRows,
-    ...remotes.flatMap((saved) =>
-      saved.id === remote?.id ? remoteTree(state, saved, l10n) : [remoteRow(saved, currentLocation, l10n)],
+    ...remotes.flatMap((savedCluster) =>
+      savedCluster.id === remote?.id
+        ? remoteTree(state, savedCluster, l10n)
+        : [remoteRow(savedCluster, currentLocation, l10n)],
     ),
   ];
 }
@@ -95,7 +97,9 @@ function connectedTree(
   status: ConnectedStatus,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const rows = snapshotTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
+  const rows = snapshotTree(state, status.kind, l10n, (snapshot) =>
+    clusterNode(state, status, snapshot, l10n),
+  );
   // After a failed read, the cluster data is outdated, but the status of the brokers is still current.
   const hasLostMajority =
     state.failure !== undefined && status.kind === 'running' && !hasRunningMajority(status.nodes);
@@ -104,16 +108,16 @@ function connectedTree(
 
 /** Returns the rows for the last data that was read, preceded by an error row if a later read failed. */
 function snapshotTree(
-  { failure, reading, remote }: ExplorerState,
+  { failure, snapshot, remote }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
-  createNode: (reading: ClusterSnapshot) => TreeNode,
+  createNode: (snapshot: ClusterSnapshot) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
-  if (reading !== undefined) {
-    const node = createNode(reading);
-    if (failure !== undefined) return [...rows, dimNode(node, asOfText(reading.at, l10n))];
-    return reading.withoutMajority ? [noMajorityRow(l10n), node] : [node];
+  if (snapshot !== undefined) {
+    const node = createNode(snapshot);
+    if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
+    return snapshot.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }
   const loadingRow = noticeNode('reading', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
   return failure === undefined ? [loadingRow] : rows;
@@ -142,26 +146,26 @@ function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode
 }
 
 /** The row of a saved cluster that is not selected. */
-function remoteRow(saved: SavedCluster, currentLocation: string, l10n: FormattingLocalizer): TreeNode {
-  const description = saved.readOnly ? l10n.t('read-only') : '';
+function remoteRow(savedCluster: SavedCluster, currentLocation: string, l10n: FormattingLocalizer): TreeNode {
+  const description = savedCluster.readOnly ? l10n.t('read-only') : '';
   return {
-    id: `cluster ${saved.id}`,
-    target: { cluster: saved.id },
+    id: `cluster ${savedCluster.id}`,
+    target: { cluster: savedCluster.id },
     view: {
-      label: saved.name,
+      label: savedCluster.name,
       description,
       tooltip: [
-        l10n.t('{0}\nSelect to switch to this cluster.', saved.bootstrapServers.join(',')),
-        formatSavedElsewhere(saved, currentLocation, l10n) ?? [],
+        l10n.t('{0}\nSelect to switch to this cluster.', savedCluster.bootstrapServers.join(',')),
+        formatSavedElsewhere(savedCluster, currentLocation, l10n) ?? [],
       ]
         .flat()
         .join('\n'),
-      icon: saved.readOnly ? 'lock' : 'remote',
+      icon: savedCluster.readOnly ? 'lock' : 'remote',
       context: 'cluster.other.remote',
       collapsible: 'none',
-      accessibilityLabel: joinLabels([saved.name, l10n.t('not connected'), description]),
+      accessibilityLabel: joinLabels([savedCluster.name, l10n.t('not connected'), description]),
       command: 'eddy.cluster.use',
-      argument: saved.id,
+      argument: savedCluster.id,
     },
     children: [],
   };
@@ -169,36 +173,38 @@ function remoteRow(saved: SavedCluster, currentLocation: string, l10n: Formattin
 
 function remoteTree(
   state: ExplorerState,
-  saved: SavedCluster,
+  savedCluster: SavedCluster,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const rows = snapshotTree(state, 'remote', l10n, (reading) => {
-    const description = saved.readOnly ? l10n.t('read-only') : '';
+  const rows = snapshotTree(state, 'remote', l10n, (snapshot) => {
+    const description = savedCluster.readOnly ? l10n.t('read-only') : '';
     return {
-      id: `cluster ${saved.id} open`,
-      target: { cluster: saved.id },
+      id: `cluster ${savedCluster.id} open`,
+      target: { cluster: savedCluster.id },
       view: {
-        label: saved.name,
+        label: savedCluster.name,
         description,
         tooltip: [
-          saved.name,
-          l10n.t('Bootstrap servers: {0}', saved.bootstrapServers.join(',')),
-          l10n.t('Cluster ID: {0}', reading.cluster.clusterId),
-          l10n.t('Security protocol: {0}', saved.protocol),
-          formatSavedElsewhere(saved, state.currentLocation, l10n) ?? [],
+          savedCluster.name,
+          l10n.t('Bootstrap servers: {0}', savedCluster.bootstrapServers.join(',')),
+          l10n.t('Cluster ID: {0}', snapshot.cluster.clusterId),
+          l10n.t('Security protocol: {0}', savedCluster.protocol),
+          formatSavedElsewhere(savedCluster, state.currentLocation, l10n) ?? [],
         ]
           .flat()
           .join('\n'),
-        icon: saved.readOnly ? 'lock' : 'remote',
-        context: saved.readOnly ? 'cluster.remote.readOnly' : 'cluster.remote',
+        icon: savedCluster.readOnly ? 'lock' : 'remote',
+        context: savedCluster.readOnly ? 'cluster.remote.readOnly' : 'cluster.remote',
         collapsible: 'expanded',
-        accessibilityLabel: joinLabels([saved.name, description]),
+        accessibilityLabel: joinLabels([savedCluster.name, description]),
       },
-      children: clusterChildren(state, reading, [], l10n),
+      children: clusterChildren(state, snapshot, [], l10n),
     };
   });
   // Until the first read succeeds, add a plain row so that the user can still edit or remove the cluster.
-  return state.reading === undefined ? [...rows, remoteRow(saved, state.currentLocation, l10n)] : rows;
+  return state.snapshot === undefined
+    ? [...rows, remoteRow(savedCluster, state.currentLocation, l10n)]
+    : rows;
 }
 
 function clusterChildren(
@@ -219,12 +225,14 @@ function clusterChildren(
         groups,
         moves: reassignments ?? [],
         blockedPartitions: transactions?.blockedPartitions ?? [],
-        unreachable: new Set(cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : []))),
+        unreachableBrokers: new Set(
+          cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : [])),
+        ),
         showInternal: state.showInternal,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
         schemas: topicSubjectNodes(state.registry, l10n),
-        namingWarning: (name) => state.mark(name, names),
+        namingWarning: (name) => state.getNamingWarning(name, names),
       },
       l10n,
     ),
@@ -244,20 +252,20 @@ function registryNodes(
 function clusterNode(
   state: ExplorerState,
   status: ConnectedStatus,
-  reading: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const { cluster } = reading;
+  const { cluster } = snapshot;
   const isEmbedded = status.kind === 'running';
   const label = isEmbedded ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
   const owner = status.kind === 'attached' ? status.owner : undefined;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
-  const faultyBrokers = isEmbedded ? status.nodes.filter(hasFault).length : 0;
+  const faultyBrokerCount = isEmbedded ? status.nodes.filter(hasFault).length : 0;
   const memory = status.kind === 'running' ? status.memory : undefined;
   const memoryWarning = memory?.refusing === true ? l10n.t('memory full') : undefined;
   const description = joinLabels([
     owner,
-    faultyBrokersText(faultyBrokers, l10n),
+    faultyBrokersText(faultyBrokerCount, l10n),
     status.bootstrapServers[0],
     memoryWarning,
   ]);
@@ -274,23 +282,25 @@ function clusterNode(
         ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
       ].join('\n'),
       icon: isEmbedded ? 'database' : 'plug',
-      context: isEmbedded ? `cluster.running${faultyBrokers === 0 ? '' : '.drill'}` : 'cluster.attached',
+      context: isEmbedded ? `cluster.running${faultyBrokerCount === 0 ? '' : '.drill'}` : 'cluster.attached',
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },
     children: [
       ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
       ...securityNodes(state.security, l10n),
-      ...clusterChildren(state, reading, status.kind === 'running' ? status.nodes : [], l10n),
+      ...clusterChildren(state, snapshot, status.kind === 'running' ? status.nodes : [], l10n),
     ],
   };
 }
 
-function faultyBrokersText(faultyBrokers: number, l10n: FormattingLocalizer): string | undefined {
-  if (faultyBrokers === 0) {
+function faultyBrokersText(faultyBrokerCount: number, l10n: FormattingLocalizer): string | undefined {
+  if (faultyBrokerCount === 0) {
     return undefined;
   }
-  return faultyBrokers === 1 ? l10n.t('1 faulty broker') : l10n.t('{0} faulty brokers', faultyBrokers);
+  return faultyBrokerCount === 1
+    ? l10n.t('1 faulty broker')
+    : l10n.t('{0} faulty brokers', faultyBrokerCount);
 }
 
 function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
@@ -320,7 +330,7 @@ function ownerStoppedRow(owner: string, l10n: FormattingLocalizer): TreeNode {
 function unreachableRow(
   failure: KafkaErrorFields,
   kind: ConnectedStatus['kind'] | 'remote',
-  remote: string | undefined,
+  remoteId: string | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const errorText = `${failure.name}: ${failure.message}`;
@@ -330,15 +340,15 @@ function unreachableRow(
     // Reads are retried automatically. For a saved cluster, a connection test that finds the cause is more
     // useful.
     tooltip:
-      remote === undefined
+      remoteId === undefined
         ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', errorText)
         : l10n.t('{0}\nSelect to test the connection.', errorText),
     icon: 'error',
     color: 'list.errorForeground',
     context: `failure.read.${kind}`,
-    ...(remote === undefined
+    ...(remoteId === undefined
       ? { command: 'eddy.refresh' }
-      : { command: 'eddy.cluster.test', argument: remote }),
+      : { command: 'eddy.cluster.test', argument: remoteId }),
   });
 }
 

@@ -37,7 +37,8 @@ export function topicConfigOwner(topic: string): ConfigOwner {
     target: { topic },
     overrideSources: ['dynamic-topic'],
     writableSource: 'dynamic-topic',
-    read: async (admin, options) => getEntries(await admin.describeTopicConfigs([topic], options), topic),
+    read: async (admin, options) =>
+      getConfigEntries(await admin.describeTopicConfigs([topic], options), topic),
     alter: (admin, ...change) => admin.alterTopicConfigs(topic, ...change),
   };
 }
@@ -48,7 +49,8 @@ export function brokerConfigOwner(broker: number): ConfigOwner {
     target: { broker },
     overrideSources: ['dynamic-broker', 'dynamic-default-broker', 'static-broker'],
     writableSource: 'dynamic-broker',
-    read: async (admin, options) => getEntries(await admin.describeBrokerConfigs([broker], options), broker),
+    read: async (admin, options) =>
+      getConfigEntries(await admin.describeBrokerConfigs([broker], options), broker),
     alter: (admin, ...change) => admin.alterBrokerConfigs(broker, ...change),
   };
 }
@@ -77,7 +79,7 @@ function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
   return { ...entry, value, source, isDefault: source === 'default', synonyms };
 }
 
-function getEntries<Key>(
+function getConfigEntries<Key>(
   { values, errors }: PartialResult<Key, readonly ConfigEntry[]>,
   key: Key,
 ): readonly ConfigEntry[] {

@@ -47,8 +47,8 @@ function isPreferredLeaderUnavailable({ error }: PartitionFailure): boolean {
 
 function formatPartitions(partitions: readonly TopicPartition[], l10n: FormattingLocalizer): string {
   const names = commaList(partitions.slice(0, maxListedPartitions).map(formatPartition));
-  const remaining = partitions.length - maxListedPartitions;
-  return remaining > 0 ? l10n.t('{0} and {1} more', names, l10n.count(remaining)) : names;
+  const omittedCount = partitions.length - maxListedPartitions;
+  return omittedCount > 0 ? l10n.t('{0} and {1} more', names, l10n.count(omittedCount)) : names;
 }
 
 function formatPartition({ topic, partition }: TopicPartition): string {

@@ -30,7 +30,7 @@ export function groupNode(
   const total = totalLag(group.partitions);
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const isLastKnown = group.lastKnown === true;
-  const wait =
+  const waitText =
     members.length === 0
       ? undefined
       : transactionWaitText(findBlockedPartition(group.partitions, blockedPartitions), l10n);
@@ -39,16 +39,16 @@ export function groupNode(
     groupTypeText(group, l10n),
     group.failure === undefined ? membersText(members.length, l10n) : unknownMembersText(group.failure, l10n),
     idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount)),
-    wait,
+    waitText,
   ];
-  const unassigned = group.partitions.filter((partition) => partition.memberId === undefined);
+  const unassignedPartitions = group.partitions.filter((partition) => partition.memberId === undefined);
   return {
     id: `group ${groupId}`,
     target: { group: groupId },
     view: {
       label: groupId,
       description: joinLabels([...descriptionParts, notableStateText(group, l10n)]),
-      tooltip: appendWaitText(groupTooltip(group, idleCount, l10n), wait),
+      tooltip: appendWaitText(groupTooltip(group, idleCount, l10n), waitText),
       icon: isLastKnown ? 'history' : stateIcon(group.state),
       ...(isLastKnown ? { color: 'disabledForeground' } : {}),
       context: groupContext(group),
@@ -61,7 +61,7 @@ export function groupNode(
     },
     children: [
       ...members.toSorted(compareMembers).map((member) => memberNode(group, member, l10n)),
-      ...unassigned.map((partition) => lagNode(group, partition, l10n)),
+      ...unassignedPartitions.map((partition) => lagNode(group, partition, l10n)),
     ],
   };
 }
@@ -95,7 +95,7 @@ function groupTypeText({ type }: GroupSnapshot, l10n: FormattingLocalizer): stri
   return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
 }
 
-function groupTooltip(group: GroupSnapshot, idle: number, l10n: FormattingLocalizer): string {
+function groupTooltip(group: GroupSnapshot, idleCount: number, l10n: FormattingLocalizer): string {
   return [
     group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
     ...(group.lastKnown === true
@@ -105,7 +105,9 @@ function groupTooltip(group: GroupSnapshot, idle: number, l10n: FormattingLocali
     ...groupTooltipLines(group, l10n),
     ...(group.protocol === '' ? [] : [l10n.t('Assignor: {0}', group.protocol)]),
     ...(group.members.length === 0 ? [group.failure?.message ?? l10n.t('No active consumers.')] : []),
-    ...(idle === 0 ? [] : [l10n.t('Idle members: {0}. The group has more consumers than partitions.', idle)]),
+    ...(idleCount === 0
+      ? []
+      : [l10n.t('Idle members: {0}. The group has more consumers than partitions.', idleCount)]),
     ...lagTooltipLines(group.partitions, l10n),
   ].join('\n');
 }
@@ -135,11 +137,11 @@ function compareMembers(a: GroupMember, b: GroupMember): number {
 }
 
 function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLocalizer): TreeNode {
-  const assigned = group.partitions.filter((partition) => isAssignedTo(member, partition));
-  const idle = isIdle(group, member);
+  const assignedPartitions = group.partitions.filter((partition) => isAssignedTo(member, partition));
+  const isMemberIdle = isIdle(group, member);
   const descriptionParts =
     member.tasks === undefined
-      ? memberDescription(assigned, idle, l10n)
+      ? memberDescription(assignedPartitions, isMemberIdle, l10n)
       : streamsTaskTexts(member.tasks, l10n);
   return {
     id: `member ${group.groupId} ${member.memberId}`,
@@ -152,46 +154,46 @@ function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLoc
         l10n.t('Client {0} at {1}', member.clientId, member.host),
         ...memberTooltipLines(member, l10n),
       ].join('\n'),
-      icon: idle ? 'debug-pause' : assigned.length === 0 ? 'sync' : 'person',
+      icon: isMemberIdle ? 'debug-pause' : assignedPartitions.length === 0 ? 'sync' : 'person',
       context: memberContext(group, member),
-      collapsible: assigned.length === 0 ? 'none' : 'collapsed',
+      collapsible: assignedPartitions.length === 0 ? 'none' : 'collapsed',
       accessibilityLabel: joinLabels([
         l10n.t('consumer {0}', shortClientId(member.clientId)),
         ...descriptionParts,
       ]),
     },
-    children: assigned.map((partition) => lagNode(group, partition, l10n)),
+    children: assignedPartitions.map((partition) => lagNode(group, partition, l10n)),
   };
 }
 
 function memberDescription(
-  assigned: readonly GroupPartition[],
-  idle: boolean,
+  assignedPartitions: readonly GroupPartition[],
+  isMemberIdle: boolean,
   l10n: FormattingLocalizer,
 ): readonly (string | undefined)[] {
-  const [first, ...others] = assigned;
+  const [first, ...others] = assignedPartitions;
   if (first === undefined) {
-    return [idle ? l10n.t('idle: no partition assigned') : l10n.t('waiting for partitions')];
+    return [isMemberIdle ? l10n.t('idle: no partition assigned') : l10n.t('waiting for partitions')];
   }
   const partitions =
     others.length === 0
       ? l10n.t('partition {0}', first.partition)
-      : l10n.t('partitions {0}', commaList(assigned.map((partition) => partition.partition)));
-  return [knownLagText(totalLag(assigned), l10n), partitions];
+      : l10n.t('partitions {0}', commaList(assignedPartitions.map((partition) => partition.partition)));
+  return [knownLagText(totalLag(assignedPartitions), l10n), partitions];
 }
 
 function lagNode(group: GroupDetail, partition: GroupPartition, l10n: FormattingLocalizer): TreeNode {
   const { topic, end } = partition;
   const position = partition.committed ?? partition.startOffset;
   const total = totalLag([partition]);
-  const offsets = [
+  const offsetTexts = [
     positionText(group, partition, l10n),
     end === undefined ? l10n.t('no leader') : l10n.t('end offset {0}', String(end)),
     partition.memberId === undefined ? l10n.t('no consumer') : undefined,
   ];
   const descriptionParts =
     position === undefined || end === undefined
-      ? offsets.slice(0, 2)
+      ? offsetTexts.slice(0, 2)
       : [lagText(total, l10n), l10n.t('{0} of {1}', String(position), String(end))];
   const hasOtherTopics = group.partitions.some((other) => other.topic !== topic);
   const label = l10n.t('Partition {0}', partition.partition);
@@ -205,13 +207,13 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
         `${topic}, ${label}`,
         // The notes below explain removed messages and offsets beyond the end, so this line omits them.
         lagText({ ...total, removed: 0, beyondEnd: 0 }, l10n),
-        ...offsets.filter((text) => text !== undefined),
+        ...offsetTexts.filter((text) => text !== undefined),
         ...lagTooltipLines([partition], l10n),
       ].join('\n'),
       icon: 'list-ordered',
       context: 'groupPartition',
       collapsible: 'none',
-      accessibilityLabel: joinLabels([label, lagText(total, l10n), ...offsets, topic]),
+      accessibilityLabel: joinLabels([label, lagText(total, l10n), ...offsetTexts, topic]),
     },
     children: [],
   };

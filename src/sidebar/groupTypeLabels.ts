@@ -11,13 +11,18 @@ import { commaList, joinLabels } from './labels.ts';
 
 export function groupTooltipLines(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, topology = [], members } = group;
-  const revoking = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
-  const internal = topology.flatMap((part) => [...part.repartitionTopics, ...part.changelogTopics]);
+  const revokingCount = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
+  const internalTopics = topology.flatMap((subtopology) => [
+    ...subtopology.repartitionTopics,
+    ...subtopology.changelogTopics,
+  ]);
   return [
     ...(epoch === undefined ? [] : [l10n.t('Epoch: {0}', epoch)]),
-    ...(revoking === 0 ? [] : [l10n.t('Members that still have to revoke partitions: {0}', revoking)]),
+    ...(revokingCount === 0
+      ? []
+      : [l10n.t('Members that still have to revoke partitions: {0}', revokingCount)]),
     ...(topology.length === 0 ? [] : [l10n.t('Subtopologies: {0}', topology.length)]),
-    ...(internal.length === 0 ? [] : [l10n.t('Internal topics: {0}', internal.join(', '))]),
+    ...(internalTopics.length === 0 ? [] : [l10n.t('Internal topics: {0}', internalTopics.join(', '))]),
   ];
 }
 

@@ -18,23 +18,23 @@ export interface GroupsTree {
 
 /** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
-  { reading, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'viewOptions'>,
+  { snapshot, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'viewOptions'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
-  if (reading === undefined) {
+  if (snapshot === undefined) {
     const loadingRow = noticeNode('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
     const errorRow = noticeNode('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
     return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
   }
-  const { groups, at, transactions } = reading;
+  const { groups, at, transactions } = snapshot;
   const matchesFilter = createNameFilter(viewOptions.filter);
-  const matching = groups.filter(({ groupId }) => matchesFilter(groupId));
-  const rows = matching.map((group) => groupNode(group, transactions?.blockedPartitions ?? [], l10n));
-  const count =
-    matching.length === groups.length
+  const matchingGroups = groups.filter(({ groupId }) => matchesFilter(groupId));
+  const rows = matchingGroups.map((group) => groupNode(group, transactions?.blockedPartitions ?? [], l10n));
+  const countText =
+    matchingGroups.length === groups.length
       ? l10n.count(groups.length)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matching.length), l10n.count(groups.length));
+      : l10n.t('{0} of {1}, filtered', l10n.count(matchingGroups.length), l10n.count(groups.length));
   return failure === undefined
-    ? { rows, description: groups.length === 0 ? '' : count }
-    : { rows: rows.map((row) => dimNode(row)), description: joinLabels([asOfText(at, l10n), count]) };
+    ? { rows, description: groups.length === 0 ? '' : countText }
+    : { rows: rows.map((row) => dimNode(row)), description: joinLabels([asOfText(at, l10n), countText]) };
 }

@@ -13,14 +13,14 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
 }
 
 /** Greys out a node and its descendants. If `age` is given, the node's description starts with it. */
-export function dimNode(node: TreeNode, age?: string): TreeNode {
+export function dimNode(node: TreeNode, ageText?: string): TreeNode {
   const { view } = node;
   const ageLabels =
-    age === undefined
+    ageText === undefined
       ? {}
       : {
-          description: joinLabels([age, view.description]),
-          accessibilityLabel: joinLabels([view.accessibilityLabel, age]),
+          description: joinLabels([ageText, view.description]),
+          accessibilityLabel: joinLabels([view.accessibilityLabel, ageText]),
         };
   return {
     ...node,

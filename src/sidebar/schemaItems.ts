@@ -23,22 +23,22 @@ export function schemasNode(
 ): TreeNode {
   const { url, list, failure } = registry;
   const { subjects = [], deleted = [], level } = list ?? {};
-  const matching = subjects.filter(createNameFilter(filter));
-  const names = [...matching, ...deleted.filter(createNameFilter(filter))];
+  const matchingSubjects = subjects.filter(createNameFilter(filter));
+  const names = [...matchingSubjects, ...deleted.filter(createNameFilter(filter))];
   const rows = names
     .slice(0, maxRows)
     .map((subject, index) =>
-      index < matching.length
+      index < matchingSubjects.length
         ? subjectNode(subject, registry, l10n)
         : deletedNode(`subject ${subject}`, { subject }, subject, l10n),
     );
-  const count =
-    matching.length === subjects.length
+  const countText =
+    matchingSubjects.length === subjects.length
       ? l10n.count(subjects.length)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matching.length), l10n.count(subjects.length));
+      : l10n.t('{0} of {1}, filtered', l10n.count(matchingSubjects.length), l10n.count(subjects.length));
   const view = {
     label: l10n.t('Schemas'),
-    description: joinLabels([list && count, url.replace(/^https?:\/\//, '')]),
+    description: joinLabels([list && countText, url.replace(/^https?:\/\//, '')]),
     tooltip: joinLines(
       l10n.t('Schema registry: {0}', url),
       level && l10n.t('Default compatibility level: {0}', level),

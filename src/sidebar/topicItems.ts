@@ -41,7 +41,7 @@ export interface TopicsInput {
   /** Partitions in which an open transaction blocks `read_committed` consumers. */
   readonly blockedPartitions: readonly BlockedPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
-  readonly unreachable: ReadonlySet<number>;
+  readonly unreachableBrokers: ReadonlySet<number>;
   readonly showInternal: boolean;
   readonly viewOptions: TreeViewOptions;
   /** Returns undefined if the configs have not been loaded. */
@@ -54,35 +54,38 @@ export interface TopicsInput {
 
 export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
-  const messages = messagesByTopic(input.offsets);
-  const visibleTopics = input.topics.filter((topic) => input.showInternal || !topic.internal);
-  const { visible, omittedCount, totalCount } = arrangeTopics(visibleTopics, input.viewOptions, (name) =>
-    messages.get(name),
+  const messageCounts = messagesByTopic(input.offsets);
+  const includedTopics = input.topics.filter((topic) => input.showInternal || !topic.internal);
+  const { visible, omittedCount, totalCount } = arrangeTopics(includedTopics, input.viewOptions, (name) =>
+    messageCounts.get(name),
   );
   const groups = groupsByTopic(input.groups);
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
   const children = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
   const label = l10n.t('Topics');
-  const matching = visible.length + omittedCount;
-  const count =
-    matching === totalCount
+  const matchingCount = visible.length + omittedCount;
+  const countText =
+    matchingCount === totalCount
       ? l10n.count(totalCount)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matching), l10n.count(totalCount));
-  const misnamed = visible.filter(
+      : l10n.t('{0} of {1}, filtered', l10n.count(matchingCount), l10n.count(totalCount));
+  const misnamedCount = visible.filter(
     ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
   ).length;
-  const description = joinLabels([count, misnamed === 0 ? undefined : namingIssuesText(misnamed, l10n)]);
+  const description = joinLabels([
+    countText,
+    misnamedCount === 0 ? undefined : namingIssuesText(misnamedCount, l10n),
+  ]);
   return {
     id: 'topics',
     target: {},
     view: {
       label,
       description,
-      ...(misnamed === 0
+      ...(misnamedCount === 0
         ? {}
         : { tooltip: l10n.t('To see which names break the convention, select Audit Topic Names.') }),
       icon: 'list-tree',
-      context: misnamed === 0 ? 'topics' : 'topics.misnamed',
+      context: misnamedCount === 0 ? 'topics' : 'topics.misnamed',
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },
@@ -99,9 +102,10 @@ function namingIssuesText(count: number, l10n: FormattingLocalizer): string {
  * Returns an upper bound (see `messagesText`) for the message count of each topic whose offsets were read.
  */
 export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyMap<string, number> {
-  const messages = new Map<string, number>();
-  for (const { topic, low, high } of offsets) messages.set(topic, (messages.get(topic) ?? 0) + high - low);
-  return messages;
+  const messageCounts = new Map<string, number>();
+  for (const { topic, low, high } of offsets)
+    messageCounts.set(topic, (messageCounts.get(topic) ?? 0) + high - low);
+  return messageCounts;
 }
 
 /** VS Code renders all children of an expanded row, so further topics are added only on request. */
@@ -143,23 +147,26 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   const owner = topicConfigOwner(name);
   const ranges = partitions.map(({ partition }) => offsets.get(`${name}/${partition}`));
   const knownRanges = ranges.filter((range) => range !== undefined);
-  const messages = knownRanges.reduce((sum, range) => sum + range.high - range.low, 0);
+  const messageCount = knownRanges.reduce((sum, range) => sum + range.high - range.low, 0);
   const moveTargets = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
-  const health = findHealthProblem(partitions, moveTargets, input.unreachable, l10n);
-  const wait = transactionWaitText(
+  const health = findHealthProblem(partitions, moveTargets, input.unreachableBrokers, l10n);
+  const waitText = transactionWaitText(
     input.blockedPartitions.find((blocked) => blocked.topic === name),
     l10n,
   );
-  const naming = topic.internal ? undefined : warning;
-  const size = (text: string) => sizeText(text, knownRanges.length, partitions.length, l10n);
-  const [short, exact] = [size(shortMessagesText(messages, l10n)), size(messagesText(messages, l10n))];
+  const visibleWarning = topic.internal ? undefined : warning;
+  const formatSize = (text: string) => sizeText(text, knownRanges.length, partitions.length, l10n);
+  const [shortSize, fullSize] = [
+    formatSize(shortMessagesText(messageCount, l10n)),
+    formatSize(messagesText(messageCount, l10n)),
+  ];
   const accessibilityParts = [
     isPinned ? l10n.t('pinned') : undefined,
     topic.internal ? l10n.t('internal') : undefined,
     health?.label,
-    exact,
-    wait,
-    naming?.label,
+    fullSize,
+    waitText,
+    visibleWarning?.label,
   ];
   return {
     id: `topic ${name}`,
@@ -167,17 +174,24 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
     view: {
       label: name,
       description: joinLabels(
-        health?.icon === 'error' ? [health.label, short, wait] : [short, health?.label, wait],
+        health?.icon === 'error' ? [health.label, shortSize, waitText] : [shortSize, health?.label, waitText],
       ),
-      tooltip: appendWaitText(topicTooltip(topic, exact, naming, health, l10n), wait),
-      ...topicIcon(topic, health, wait !== undefined, isPinned),
+      tooltip: appendWaitText(topicTooltip(topic, fullSize, visibleWarning, health, l10n), waitText),
+      ...topicIcon(topic, health, waitText !== undefined, isPinned),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
       accessibilityLabel: joinLabels([name, ...accessibilityParts]),
     },
     children: [
       ...partitions.map((partition, index) =>
-        partitionNode(name, partition, ranges[index], moveTargets[index] ?? [], input.unreachable, l10n),
+        partitionNode(
+          name,
+          partition,
+          ranges[index],
+          moveTargets[index] ?? [],
+          input.unreachableBrokers,
+          l10n,
+        ),
       ),
       ...groups.map((group) => topicGroupNode(name, group, l10n)),
       ...input.schemas(name),
@@ -201,16 +215,16 @@ function sizeText(
 }
 
 /** The row of a consumer group under a topic that it consumes. */
-function topicGroupNode(topic: string, usage: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
-  const { group } = usage;
-  const description = topicGroupText(usage, l10n);
+function topicGroupNode(topic: string, topicGroup: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
+  const { group } = topicGroup;
+  const description = topicGroupText(topicGroup, l10n);
   return {
     id: `reader ${topic} ${group.groupId}`,
     target: { topic, group: group.groupId },
     view: {
       label: group.groupId,
       description,
-      tooltip: [group.groupId, description, ...lagTooltipLines(usage.partitions, l10n)].join('\n'),
+      tooltip: [group.groupId, description, ...lagTooltipLines(topicGroup.partitions, l10n)].join('\n'),
       icon: 'organization',
       context: groupContext(group),
       collapsible: 'none',
@@ -221,11 +235,11 @@ function topicGroupNode(topic: string, usage: GroupOfTopic, l10n: FormattingLoca
 }
 
 /** Returns, for example, `lag 12 · 2 members`. */
-export function topicGroupText(usage: GroupOfTopic, l10n: FormattingLocalizer): string {
+export function topicGroupText(topicGroup: GroupOfTopic, l10n: FormattingLocalizer): string {
   return joinLabels([
-    knownLagText(usage, l10n),
-    membersText(usage.members, l10n),
-    notableStateText(usage.group, l10n),
+    knownLagText(topicGroup, l10n),
+    membersText(topicGroup.members, l10n),
+    notableStateText(topicGroup.group, l10n),
   ]);
 }
 
@@ -236,11 +250,11 @@ function topicTooltip(
   health: HealthProblem | undefined,
   l10n: FormattingLocalizer,
 ): string {
-  const replicas = topic.partitions[0]?.replicas.length ?? 0;
+  const replicationFactor = topic.partitions[0]?.replicas.length ?? 0;
   return [
     topic.name,
     size,
-    l10n.t('Replication factor: {0}', l10n.count(replicas)),
+    l10n.t('Replication factor: {0}', l10n.count(replicationFactor)),
     ...(health === undefined ? [] : [health.explanation]),
     ...(warning === undefined ? [] : [`${warning.label}: ${warning.explanation}`]),
     ...(warning?.suggestion === undefined ? [] : [l10n.t('Suggested: {0}', warning.suggestion)]),
@@ -266,17 +280,17 @@ function partitionNode(
   partition: PartitionInfo,
   range: PartitionOffsets | undefined,
   moveTargets: readonly number[],
-  unreachable: ReadonlySet<number>,
+  unreachableBrokers: ReadonlySet<number>,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const health = findHealthProblem([partition], [moveTargets], unreachable, l10n);
+  const health = findHealthProblem([partition], [moveTargets], unreachableBrokers, l10n);
   const leader = partition.leader < 0 ? l10n.t('no leader') : l10n.t('leader {0}', partition.leader);
   const isr = partition.isr.toSorted((a, b) => a - b);
-  const inSync = isr.length === 0 ? undefined : l10n.t('ISR {0}', commaList(isr));
+  const isrText = isr.length === 0 ? undefined : l10n.t('ISR {0}', commaList(isr));
   const offsets =
     range === undefined ? undefined : l10n.t('offsets {0} to {1}', String(range.low), String(range.high));
   const messages = range === undefined ? undefined : messagesText(range.high - range.low, l10n);
-  const short =
+  const shortSize =
     range && joinLabels([shortMessagesText(range.high - range.low, l10n), `${range.low}–${range.high}`]);
   const label = l10n.t('Partition {0}', partition.partition);
   const healthLabel = health?.label === leader ? undefined : health?.label;
@@ -287,7 +301,7 @@ function partitionNode(
       // The full word "Partition" would leave no room for the numbers in a narrow side bar. If the partition
       // has a problem, its leader is shown first.
       label: `P${partition.partition}`,
-      description: joinLabels(health === undefined ? [short, leader] : [leader, healthLabel, short]),
+      description: joinLabels(health === undefined ? [shortSize, leader] : [leader, healthLabel, shortSize]),
       tooltip: [
         `${topic}, ${label}`,
         ...(offsets === undefined ? [] : [joinLabels([offsets, messages])]),
@@ -300,7 +314,7 @@ function partitionNode(
       ...(health === undefined ? {} : { icon: health.icon, color: health.color }),
       context: moveTargets.length > 0 ? 'partition.moving' : 'partition',
       collapsible: 'none',
-      accessibilityLabel: joinLabels([label, healthLabel, leader, inSync, offsets, messages]),
+      accessibilityLabel: joinLabels([label, healthLabel, leader, isrText, offsets, messages]),
     },
     children: [],
   };
@@ -320,7 +334,7 @@ interface HealthProblem {
 function findHealthProblem(
   partitions: readonly PartitionInfo[],
   moveTargets: readonly (readonly number[])[],
-  unreachable: ReadonlySet<number>,
+  unreachableBrokers: ReadonlySet<number>,
   l10n: FormattingLocalizer,
 ): HealthProblem | undefined {
   if (partitions.some((partition) => partition.leader < 0)) {
@@ -331,7 +345,7 @@ function findHealthProblem(
       color: 'list.errorForeground',
     };
   }
-  if (partitions.some((partition) => unreachable.has(partition.leader))) {
+  if (partitions.some((partition) => unreachableBrokers.has(partition.leader))) {
     return {
       label: l10n.t('leader unreachable'),
       explanation: l10n.t('The partition has a leader, but Eddy cannot reach it.'),

@@ -50,16 +50,16 @@ export function consumerGroupsText(
   if (groups.length === 0) {
     return mayHaveMoreGroups ? l10n.t('no known consumer group') : l10n.t('no consumer group');
   }
-  const remaining = groups.length - maxListedGroups;
+  const omittedCount = groups.length - maxListedGroups;
   return joinLabels([
     ...groups
       .slice(0, maxListedGroups)
-      .map((usage) => l10n.t('{0}: {1}', usage.group.groupId, lagText(usage, l10n))),
-    remaining <= 0
+      .map((topicGroup) => l10n.t('{0}: {1}', topicGroup.group.groupId, lagText(topicGroup, l10n))),
+    omittedCount <= 0
       ? undefined
-      : remaining === 1
+      : omittedCount === 1
         ? l10n.t('1 more group')
-        : l10n.t('{0} more groups', l10n.count(remaining)),
+        : l10n.t('{0} more groups', l10n.count(omittedCount)),
   ]);
 }
 

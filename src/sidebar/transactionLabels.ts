@@ -4,18 +4,22 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { BlockedPartition } from '../clusters/live/transactionSnapshot.ts';
 
 export function transactionWaitText(
-  blocked: BlockedPartition | undefined,
+  blockedPartition: BlockedPartition | undefined,
   l10n: FormattingLocalizer,
 ): string | undefined {
   return (
-    blocked &&
-    l10n.t('blocked by transaction of {0}, open for {1}', blocked.transactionalId, formatAge(blocked.seconds))
+    blockedPartition &&
+    l10n.t(
+      'blocked by transaction of {0}, open for {1}',
+      blockedPartition.transactionalId,
+      formatAge(blockedPartition.ageSeconds),
+    )
   );
 }
 
 /** Repeats the text in the tooltip, because the row may be too narrow to show it. */
-export function appendWaitText(tooltip: string, wait: string | undefined): string {
-  return wait === undefined ? tooltip : `${tooltip}\n${wait}`;
+export function appendWaitText(tooltip: string, waitText: string | undefined): string {
+  return waitText === undefined ? tooltip : `${tooltip}\n${waitText}`;
 }
 
 /**

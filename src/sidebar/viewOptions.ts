@@ -35,11 +35,11 @@ export function arrangeTopics(
   getMessageCount: (topic: string) => number | undefined,
 ): ArrangedTopics {
   const { pinned, sort, maxRows } = options;
-  const matches = createNameFilter(options.filter);
-  const matching = topics.filter(({ name }) => matches(name));
+  const matchesFilter = createNameFilter(options.filter);
+  const matchingTopics = topics.filter(({ name }) => matchesFilter(name));
   const rank = ({ name }: TopicInfo): number => (pinned.has(name) ? 0 : 1);
   const byName = (a: TopicInfo, b: TopicInfo): number => (a.name < b.name ? -1 : 1);
-  const sorted = matching.toSorted((a, b) => {
+  const sorted = matchingTopics.toSorted((a, b) => {
     if (rank(a) !== rank(b)) return rank(a) - rank(b);
     const difference =
       sort === 'records' ? (getMessageCount(b.name) ?? -1) - (getMessageCount(a.name) ?? -1) : 0;

@@ -33,10 +33,10 @@ export function workspaceTopicsTree(
   isOnCluster: (topic: string) => boolean,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const unknown = unknownTopics(references);
+  const unresolvedTopic = unknownTopics(references);
   return [
     ...buildTopicMap(references).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
-    ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, l10n)]),
+    ...(unresolvedTopic === undefined ? [] : [unknownTopicsNode(unresolvedTopic, l10n)]),
   ];
 }
 
@@ -115,9 +115,9 @@ function otherReferenceNodes(
   { name, named, unknown }: Topic,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const listed = new Set(unknown.map(({ uri }) => uri.toString()));
+  const listedUris = new Set(unknown.map(({ uri }) => uri.toString()));
   const nodes = named
-    .filter(({ uri }) => !listed.has(uri.toString()))
+    .filter(({ uri }) => !listedUris.has(uri.toString()))
     .map((reference) => referenceNode(reference, reference.path));
   const view = { label: l10n.t('Other references'), icon: 'references' };
   return nodes.length === 0 ? [] : [folderNode(`${name} named`, nodes, view)];

@@ -117,18 +117,22 @@ function runningView(
 
 /** Describes the memory usage, and whether messages are being deleted or rejected. */
 export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string {
-  const held = toMebibytes(memory.heldBytes);
-  const limit = toMebibytes(memory.limitBytes);
+  const usedMebibytes = toMebibytes(memory.heldBytes);
+  const limitMebibytes = toMebibytes(memory.limitBytes);
   if (memory.refusing) {
     return l10n.t(
       'Memory: {0} of {1} MiB. Memory is full, and producers get errors. Delete topics or messages to free space.',
-      held,
-      limit,
+      usedMebibytes,
+      limitMebibytes,
     );
   }
   return memory.droppedBytes > 0
-    ? l10n.t('Memory: {0} of {1} MiB. The oldest messages were deleted to free space.', held, limit)
-    : l10n.t('Memory: {0} of {1} MiB', held, limit);
+    ? l10n.t(
+        'Memory: {0} of {1} MiB. The oldest messages were deleted to free space.',
+        usedMebibytes,
+        limitMebibytes,
+      )
+    : l10n.t('Memory: {0} of {1} MiB', usedMebibytes, limitMebibytes);
 }
 
 function toMebibytes(bytes: number): number {

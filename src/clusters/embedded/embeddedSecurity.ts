@@ -51,11 +51,13 @@ const internalTokenLifetimeMs = 10 * 365 * 24 * 60 * 60_000;
 export function sanitizeSecuritySettings(
   raw: { readonly [Name in keyof SecuritySettings]?: unknown },
 ): SecuritySettings {
-  const chosen = mechanismsByStrength.filter((candidate) => toStringList(raw.mechanisms).includes(candidate));
+  const enabledMechanisms = mechanismsByStrength.filter((candidate) =>
+    toStringList(raw.mechanisms).includes(candidate),
+  );
   return {
     protocol: securityProtocols.find((candidate) => candidate === raw.protocol) ?? 'PLAINTEXT',
     clientCertificates: raw.clientCertificates === true,
-    mechanisms: chosen.length === 0 ? ['SCRAM-SHA-512'] : chosen,
+    mechanisms: enabledMechanisms.length === 0 ? ['SCRAM-SHA-512'] : enabledMechanisms,
     users: toStringList(raw.users).filter((name) => name !== internalUser),
     authorizer: raw.authorizer === true,
     superUsers: toStringList(raw.superUsers),
@@ -85,23 +87,23 @@ export function createEmbeddedSecurity(
   keys: SecurityKeys,
   now: number,
 ): EmbeddedSecurity {
-  const { mechanisms: chosen, superUsers, allowsWithoutAcl } = settings;
+  const { mechanisms, superUsers, allowsWithoutAcl } = settings;
   const users = [...keys.passwords].map(([name, password]) => ({ name, password }));
   const clientCa = [...keys.certificates.values()].map(({ cert }) => cert).join('');
   const tls = keys.cluster && { ...keys.cluster, ...(clientCa !== '' && { clientCa }) };
-  const principal = (name: string): string =>
+  const toPrincipal = (name: string): string =>
     name.startsWith('User:') ? name : `User:${usesSasl(settings) ? '' : 'CN='}${name}`;
   return {
     settings,
     keys,
     listener: {
       ...(tls && { tls }),
-      ...(usesSasl(settings) && { sasl: { mechanisms: chosen, users, maxReauthMs: 0 } }),
+      ...(usesSasl(settings) && { sasl: { mechanisms, users, maxReauthMs: 0 } }),
       // The authorizer needs authentication. Without it, Eddy and all clients would be the same anonymous
       // user.
       ...(settings.authorizer &&
         hasUsers(settings) && {
-          authorizer: { superUsers: [internalUser, ...superUsers].map(principal), allowsWithoutAcl },
+          authorizer: { superUsers: [internalUser, ...superUsers].map(toPrincipal), allowsWithoutAcl },
         }),
     },
     internalClient: {

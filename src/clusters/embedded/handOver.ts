@@ -61,8 +61,8 @@ export function serveClusterRequests(
   owner: ClusterOwner,
   pingWindow: () => PromiseLike<unknown>,
 ): Disposable {
-  const disposed = new AbortController();
-  const { signal } = disposed;
+  const abortController = new AbortController();
+  const { signal } = abortController;
   let isPolling = false;
   const poll = async (): Promise<void> => {
     if (isPolling) return;
@@ -80,7 +80,7 @@ export function serveClusterRequests(
   return {
     dispose: () => {
       subscription.dispose();
-      disposed.abort();
+      abortController.abort();
     },
   };
 }
@@ -90,9 +90,9 @@ export function serveClusterRequests(
  * `directoryLock.ts`).
  */
 export async function isLockedByOtherProcess(directory: string): Promise<boolean> {
-  const holder = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
+  const lockOwnerPid = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
   try {
-    return holder !== process.pid && process.kill(holder, 0);
+    return lockOwnerPid !== process.pid && process.kill(lockOwnerPid, 0);
   } catch {
     return false;
   }
@@ -107,10 +107,10 @@ async function respond(
   if (status.kind !== 'running' || directory === undefined) return;
   const path = join(directory, requestFile);
   if ((await readFile(path, 'utf8')) !== '') return;
-  const hasWindow = await Promise.race([
+  const windowResponds = await Promise.race([
     pingWindow().then(() => true),
     sleep(windowTimeoutMs, false, { signal }),
   ]);
-  if (hasWindow) await writeFile(path, status.bootstrapServers.join(','));
+  if (windowResponds) await writeFile(path, status.bootstrapServers.join(','));
   else await owner.handOver();
 }

@@ -12,17 +12,17 @@ export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] |
 
 /** Returns true if most nodes are running and connected. Every node of the embedded cluster is a voter. */
 export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
-  const connected = nodes.filter(
+  const connectedNodes = nodes.filter(
     ({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated',
   );
-  return connected.length > nodes.length / 2;
+  return connectedNodes.length > nodes.length / 2;
 }
 
 /** Removes the brokers that are down from the broker list, the leaders and the ISRs. */
 export function withoutDeadBrokers(cluster: ClusterInfo, nodes: readonly NodeStatus[]): ClusterInfo {
-  const dead = new Set(nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId));
-  const isAlive = (id: number): boolean => !dead.has(id);
-  if (dead.size === 0) return cluster;
+  const deadBrokerIds = new Set(nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId));
+  const isAlive = (id: number): boolean => !deadBrokerIds.has(id);
+  if (deadBrokerIds.size === 0) return cluster;
   return {
     ...cluster,
     controllerId: isAlive(cluster.controllerId) ? cluster.controllerId : -1,

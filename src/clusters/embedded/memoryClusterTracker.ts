@@ -17,8 +17,8 @@ const storageKey = 'eddy.cluster.inMemory';
 
 /** The subset of `vscode.Memento` that is used. */
 interface WorkspaceState {
-  get<Value>(storageKey: string): Value | undefined;
-  update(storageKey: string, value: unknown): PromiseLike<void>;
+  get<Value>(key: string): Value | undefined;
+  update(key: string, value: unknown): PromiseLike<void>;
 }
 
 type PreviousCluster =
@@ -61,8 +61,8 @@ export class MemoryClusterTracker {
     await this.markEnded();
     // In a browser, the stored state can miss a recent stop. A stale lock file is reliable evidence of a
     // crash.
-    const lock = join(dirname(this.#file), '.lock');
-    return { kind: ageMs === undefined && (await readAgeMs(lock)) !== undefined ? 'lost' : 'none' };
+    const lockFile = join(dirname(this.#file), '.lock');
+    return { kind: ageMs === undefined && (await readAgeMs(lockFile)) !== undefined ? 'lost' : 'none' };
   }
 }
 
@@ -72,11 +72,11 @@ export class MemoryClusterTracker {
  */
 export async function removeExpiredMemoryFiles(file: string): Promise<void> {
   const [name, storage] = [basename(dirname(file)), dirname(dirname(file))];
-  const workspaces = dirname(dirname(storage));
-  const workspaceNames = await readdir(workspaces).catch(() => []);
+  const workspacesDirectory = dirname(dirname(storage));
+  const workspaceNames = await readdir(workspacesDirectory).catch(() => []);
   await Promise.all(
     workspaceNames.map(async (workspace) => {
-      const memoryFile = join(workspaces, workspace, basename(storage), name, basename(file));
+      const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
       // The `.tmp` file is left by an incomplete save.
       for (const path of [memoryFile, `${memoryFile}.tmp`])
         if (((await readAgeMs(path)) ?? 0) > maxFileAgeMs) await rm(path, { force: true });

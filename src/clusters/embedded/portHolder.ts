@@ -14,7 +14,7 @@ export interface PortHolder {
 
 /** @param proc the mount point of procfs; tests pass their own folder */
 export async function findPortHolder(port: number, proc = '/proc'): Promise<PortHolder | undefined> {
-  const inodes = await listeningInodes(port, proc);
+  const inodes = await findListeningInodes(port, proc);
   if (inodes.size === 0) {
     return undefined;
   }
@@ -31,15 +31,15 @@ export async function findPortHolder(port: number, proc = '/proc'): Promise<Port
  * Returns the inodes of the sockets that listen on the port. The columns used are local address, state (0A is
  * LISTEN) and inode.
  */
-async function listeningInodes(port: number, proc: string): Promise<ReadonlySet<string>> {
+async function findListeningInodes(port: number, proc: string): Promise<ReadonlySet<string>> {
   const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
   const inodes = new Set<string>();
   for (const table of ['net/tcp', 'net/tcp6']) {
     const text = await readFile(`${proc}/${table}`, 'utf8').catch(() => '');
-    for (const commandLine of text.split('\n').slice(1)) {
-      const columns = commandLine.trim().split(/\s+/);
-      const [, local, , state, , , , , , inode] = columns;
-      if (local?.endsWith(suffix) === true && state === '0A' && inode !== undefined) {
+    for (const line of text.split('\n').slice(1)) {
+      const columns = line.trim().split(/\s+/);
+      const [, localAddress, , state, , , , , , inode] = columns;
+      if (localAddress?.endsWith(suffix) === true && state === '0A' && inode !== undefined) {
         inodes.add(`socket:[${inode}]`);
       }
     }

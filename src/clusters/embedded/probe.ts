@@ -66,8 +66,8 @@ async function readEddyConfigs(
 ): Promise<ReadonlyMap<string, string | undefined> | undefined> {
   const broker = brokers.find(({ host, port }) => `${host}:${port}` === server);
   if (broker === undefined) return undefined;
-  const described = await admin
+  const result = await admin
     .describeBrokerConfigs([broker.id], { names: [machineConfig, registryConfig] })
     .catch(() => undefined);
-  return new Map(described?.values.get(broker.id)?.map(({ name, value }) => [name, value ?? undefined]));
+  return new Map(result?.values.get(broker.id)?.map(({ name, value }) => [name, value ?? undefined]));
 }

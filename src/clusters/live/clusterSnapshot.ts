@@ -45,7 +45,7 @@ export type ReadableCluster = Pick<
  * Reads the offsets, groups, reassignments and transactions.
  * @param visibleTopics the topics whose offsets are read
  * @param previousGroups the groups of this cluster's previous snapshot
- * @param transactions the transactions of the previous snapshot
+ * @param previousTransactions the transactions of the previous snapshot
  * @throws {KafkaError} if no broker responds
  */
 export async function readClusterDetails(
@@ -53,17 +53,17 @@ export async function readClusterDetails(
   cluster: ClusterInfo,
   visibleTopics: readonly string[],
   previousGroups: readonly GroupSnapshot[],
-  transactions?: TransactionSnapshot,
+  previousTransactions?: TransactionSnapshot,
 ): Promise<ClusterDetails> {
-  const [offsets, groups, reassignments, open] = await Promise.all([
+  const [offsets, groups, reassignments, transactions] = await Promise.all([
     visibleTopics.length === 0 ? [] : service.offsets(visibleTopics),
     readGroups(service, previousGroups),
     mayHaveReassignments(cluster) && hasController(cluster)
       ? service.admin.listReassignments().catch(() => [])
       : [],
-    readTransactions(service, transactions),
+    readTransactions(service, previousTransactions),
   ]);
-  return { offsets, groups, reassignments, transactions: open };
+  return { offsets, groups, reassignments, transactions };
 }
 
 /**
@@ -91,18 +91,18 @@ async function readGroups(
   previousGroups: readonly GroupSnapshot[],
 ): Promise<readonly GroupSnapshot[]> {
   const at = Date.now();
-  const described = (await service.describeGroups()).map((group) => ({ ...group, at }));
-  const listed = described.filter(({ failure }) => failure?.retriable !== true);
-  const names = new Set(listed.map(({ groupId }) => groupId));
-  const groupsById = new Map([...described, ...previousGroups].map((group) => [group.groupId, group]));
-  const missing = [...groupsById.values()].filter(({ groupId }) => !names.has(groupId));
+  const describedGroups = (await service.describeGroups()).map((group) => ({ ...group, at }));
+  const currentGroups = describedGroups.filter(({ failure }) => failure?.retriable !== true);
+  const currentGroupIds = new Set(currentGroups.map(({ groupId }) => groupId));
+  const groupsById = new Map([...describedGroups, ...previousGroups].map((group) => [group.groupId, group]));
+  const missingGroups = [...groupsById.values()].filter(({ groupId }) => !currentGroupIds.has(groupId));
   const lookups = await Promise.all(
-    missing.map((group, index) =>
+    missingGroups.map((group, index) =>
       index < maxGroupLookups ? lookUpGroup(service, group) : asLastKnown(group),
     ),
   );
-  const remaining = lookups.filter(({ state }) => state !== 'Dead');
-  return [...listed, ...remaining].toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  const remainingGroups = lookups.filter(({ state }) => state !== 'Dead');
+  return [...currentGroups, ...remainingGroups].toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
 async function lookUpGroup(service: ReadableCluster, group: GroupSnapshot): Promise<GroupSnapshot> {

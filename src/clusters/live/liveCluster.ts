@@ -144,17 +144,17 @@ export class LiveCluster {
   async #poll(): Promise<boolean> {
     const service = this.#clusters.current?.service;
     if (service === undefined) return true;
-    const settle = (failure?: KafkaErrorFields): void => {
+    const reportResult = (failure?: KafkaErrorFields): void => {
       if (this.#clusters.current?.service !== service) return;
       this.#failure = failure;
       this.#fireChange();
     };
     try {
-      await withSlowWarning(this.#read(service), settle);
-      settle();
+      await withSlowWarning(this.#read(service), reportResult);
+      reportResult();
       return true;
     } catch (error) {
-      settle(toKafkaError(error));
+      reportResult(toKafkaError(error));
       return false;
     }
   }

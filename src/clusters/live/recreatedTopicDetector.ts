@@ -27,12 +27,12 @@ export class RecreatedTopicDetector {
 
   /**
    * Returns the topics that were recreated since the last call.
-   * @param createdHere the topics that this window created
+   * @param topicsCreatedByWindow the topics that this window created
    * @param events the embedded cluster's events, oldest first; undefined for any other cluster
    */
   detect(
     topics: readonly TopicInfo[],
-    createdHere: ReadonlySet<string>,
+    topicsCreatedByWindow: ReadonlySet<string>,
     events: readonly ClusterEvent[] | undefined,
   ): readonly RecreatedTopic[] {
     if (this.#deletedIds.size === 0) return [];
@@ -45,7 +45,8 @@ export class RecreatedTopicDetector {
       if (events !== undefined && creation === undefined) continue;
       this.#deletedIds.delete(name);
       const client = creation?.client;
-      const isCreatedElsewhere = events === undefined ? !createdHere.has(name) : client !== undefined;
+      const isCreatedElsewhere =
+        events === undefined ? !topicsCreatedByWindow.has(name) : client !== undefined;
       if (isCreatedElsewhere) recreated.push({ topic: name, client });
     }
     return recreated;
@@ -59,6 +60,6 @@ function findCreationEvent(name: string, events: readonly ClusterEvent[]): Topic
   const topicEvents = events.filter(
     (event): event is TopicEvent => event.type === 'topic' && event.topic === name,
   );
-  const last = topicEvents.at(-1);
-  return last?.change === 'created' ? last : undefined;
+  const lastEvent = topicEvents.at(-1);
+  return lastEvent?.change === 'created' ? lastEvent : undefined;
 }

@@ -79,12 +79,14 @@ export class RegistryWatcher {
    * @param endOffset the end offset of `_schemas`, if the cluster has that topic
    */
   async refreshIfNeeded(endOffset: number | undefined, now = Date.now()): Promise<void> {
-    const last = this.#lastRefresh;
-    if (last?.isDone === false) return;
+    const lastRefresh = this.#lastRefresh;
+    if (lastRefresh?.isDone === false) return;
     const failure = this.#snapshot?.failure;
     const isUnreachable = failure instanceof RegistryError && failure.failure === 'unreachable';
     const isDue =
-      last === undefined || endOffset !== this.#endOffset || (isUnreachable && now - last.at >= retryDelayMs);
+      lastRefresh === undefined ||
+      endOffset !== this.#endOffset ||
+      (isUnreachable && now - lastRefresh.at >= retryDelayMs);
     this.#endOffset = endOffset;
     if (isDue) await this.refresh();
   }
@@ -143,15 +145,15 @@ export class RegistryWatcher {
 /** Tolerates errors for levels and deleted subjects, because many accounts may read only schemas. */
 async function readList(registry: RegistryAdmin): Promise<SubjectList> {
   const subjects = await registry.subjects();
-  const [all, level] = await Promise.all([
+  const [allSubjects, level] = await Promise.all([
     registry.subjects(true).catch(() => []),
     registry.level().catch(() => undefined),
   ]);
   // List again, so that a subject registered between the two requests is not reported as deleted.
-  const present = new Set(all.length > subjects.length ? await registry.subjects() : subjects);
+  const activeSubjects = new Set(allSubjects.length > subjects.length ? await registry.subjects() : subjects);
   return {
-    subjects: [...present].sort(),
-    deleted: all.filter((subject) => !present.has(subject)).sort(),
+    subjects: [...activeSubjects].sort(),
+    deleted: allSubjects.filter((subject) => !activeSubjects.has(subject)).sort(),
     level,
   };
 }
@@ -161,17 +163,17 @@ async function readDetail(
   subject: string,
   maxSchemas: number,
 ): Promise<SubjectDetail> {
-  const [all, level] = await Promise.all([
+  const [allVersions, level] = await Promise.all([
     registry.versions(subject, true).catch(() => []),
     registry.level(subject).catch(() => undefined),
   ]);
-  const present = (await registry.versions(subject)).toSorted(newestFirst);
+  const activeVersions = (await registry.versions(subject)).toSorted(newestFirst);
   const schemas = await Promise.all(
-    present.slice(0, maxSchemas).map((version) => registry.version(subject, version)),
+    activeVersions.slice(0, maxSchemas).map((version) => registry.version(subject, version)),
   );
-  const versions = [...new Set([...present, ...all])].sort(newestFirst).map((version) => ({
+  const versions = [...new Set([...activeVersions, ...allVersions])].sort(newestFirst).map((version) => ({
     version,
-    isDeleted: !present.includes(version),
+    isDeleted: !activeVersions.includes(version),
     schema: schemas.find((schema) => schema?.version === version),
   }));
   return { versions, level };

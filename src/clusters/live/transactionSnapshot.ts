@@ -23,7 +23,7 @@ export interface BlockedPartition extends TopicPartition {
   readonly lastStableOffset: number;
   readonly transactionalId: string;
   /** The age of the transaction at the time of the request. */
-  readonly seconds: number;
+  readonly ageSeconds: number;
 }
 
 /** Younger transactions are not listed. Most end within this time, so the list would change constantly. */
@@ -60,9 +60,9 @@ export async function readTransactions(
  */
 export function findBlockedPartition(
   partitions: readonly (TopicPartition & { readonly committed?: number | null | undefined })[],
-  blocked: readonly BlockedPartition[],
+  blockedPartitions: readonly BlockedPartition[],
 ): BlockedPartition | undefined {
-  return blocked.find(({ topic, partition, lastStableOffset }) =>
+  return blockedPartitions.find(({ topic, partition, lastStableOffset }) =>
     partitions.some(
       (position) =>
         position.topic === topic &&
@@ -74,29 +74,31 @@ export function findBlockedPartition(
 
 async function readBlockedPartitions(
   service: Pick<ClusterService, 'offsets'>,
-  open: readonly OpenTransaction[],
+  openTransactions: readonly OpenTransaction[],
   at: number,
 ): Promise<readonly BlockedPartition[]> {
-  const longRunning = open.filter(({ startedAt }) => at - startedAt >= minBlockedMs);
+  const longRunning = openTransactions.filter(({ startedAt }) => at - startedAt >= minBlockedMs);
   const topics = [...new Set(longRunning.flatMap((item) => item.topics.map(({ topic }) => topic)))];
   if (topics.length === 0) return [];
   // Read the high watermarks first, so that messages that arrive in between do not appear blocked.
-  const all = await service.offsets(topics);
-  const stable = await service.offsets(topics, { isolation: 'read_committed' });
-  const ends = new Map(all.map((item) => [partitionKey(item), item.high]));
-  const blocked = stable.filter((item) => item.high < (ends.get(partitionKey(item)) ?? 0));
+  const highWatermarks = await service.offsets(topics);
+  const lastStableOffsets = await service.offsets(topics, { isolation: 'read_committed' });
+  const highWatermarkByPartition = new Map(highWatermarks.map((item) => [partitionKey(item), item.high]));
+  const blockedOffsets = lastStableOffsets.filter(
+    (item) => item.high < (highWatermarkByPartition.get(partitionKey(item)) ?? 0),
+  );
   return longRunning
-    .flatMap((transaction) => listBlockedBy(transaction, blocked, at))
+    .flatMap((transaction) => listPartitionsBlockedBy(transaction, blockedOffsets, at))
     .filter(isFirstForPartition);
 }
 
-function listBlockedBy(
+function listPartitionsBlockedBy(
   { transactionalId, startedAt, topics }: OpenTransaction,
-  blocked: readonly PartitionOffsets[],
+  blockedOffsets: readonly PartitionOffsets[],
   at: number,
 ): readonly BlockedPartition[] {
-  const seconds = Math.floor((at - startedAt) / 1_000);
-  return blocked
+  const ageSeconds = Math.floor((at - startedAt) / 1_000);
+  return blockedOffsets
     .filter((offsets) =>
       topics.some(
         ({ topic, partitions }) => topic === offsets.topic && partitions.includes(offsets.partition),
@@ -107,7 +109,7 @@ function listBlockedBy(
       partition,
       lastStableOffset: high,
       transactionalId,
-      seconds,
+      seconds: ageSeconds,
     }));
 }
 

@@ -4,7 +4,7 @@
  */
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
-import { brokerIds } from '../../clusters/live/brokerIds.ts';
+import { listBrokerIds } from '../../clusters/live/brokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
@@ -45,7 +45,9 @@ export function buildClusterView(
     replicas.some(
       (id) => !isr.includes(id) && targetReplicas.get(`${topic}/${partition}`)?.includes(id) !== true,
     );
-  const brokers = brokerIds(cluster, nodes ?? []).map((id) => buildBrokerCard(id, cluster, quorum, embedded));
+  const brokers = listBrokerIds(cluster, nodes ?? []).map((id) =>
+    buildBrokerCard(id, cluster, quorum, embedded),
+  );
   const runningBrokerIds = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
   return {
     embedded: nodes !== undefined,

@@ -23,6 +23,9 @@ export function withTransactionWait(
     ? undefined
     : findBlockedPartition(partitions, blockedPartitions);
   if (blockedPartition === undefined) return group;
-  const { partition, transactionalId, seconds } = blockedPartition;
-  return { ...group, diagnosis: { kind: 'waitingForTransaction', partition, transactionalId, seconds } };
+  const { partition, transactionalId, ageSeconds } = blockedPartition;
+  return {
+    ...group,
+    diagnosis: { kind: 'waitingForTransaction', partition, transactionalId, seconds: ageSeconds },
+  };
 }

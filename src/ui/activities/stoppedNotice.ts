@@ -14,40 +14,40 @@ import { runCommand } from '../commands/runCommand.ts';
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 
 export async function notifyStoppedActivities(
-  stopped: readonly Activity[],
+  stoppedActivities: readonly Activity[],
   clusters: ClusterAccess,
-  practice: PracticePool,
+  practicePool: PracticePool,
 ): Promise<void> {
-  if (stopped.length === 0) return;
+  if (stoppedActivities.length === 0) return;
   const { t } = vscode.l10n;
-  const texts = stopped.map((activity) => {
+  const texts = stoppedActivities.map((activity) => {
     const { label, description } = activityLabels(activity, vscode.l10n);
     return joinLabels([label, description]);
   });
-  const consumers = stopped.find((activity) => activity.kind === 'practice');
+  const practiceActivity = stoppedActivities.find((activity) => activity.kind === 'practice');
   const startAgain = t('Start Practice Consumers');
   // The Publish form still has the message and its interval, so opening the form is enough.
   const openPublish = t('Open Publish');
   const actions = [
-    ...(consumers === undefined ? [] : [startAgain]),
-    ...(stopped.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
+    ...(practiceActivity === undefined ? [] : [startAgain]),
+    ...(stoppedActivities.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
   const selected = await vscode.window.showInformationMessage(text, ...actions);
   if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
-  if (selected === startAgain && consumers !== undefined)
-    await restartPracticeConsumers(consumers, clusters, practice);
+  if (selected === startAgain && practiceActivity !== undefined)
+    await restartPracticeConsumers(practiceActivity, clusters, practicePool);
 }
 
 async function restartPracticeConsumers(
   { group, topic, protocol, consumers, messagesPerSecond }: PracticeActivity,
   clusters: ClusterAccess,
-  practice: PracticePool,
+  practicePool: PracticePool,
 ): Promise<void> {
   const connection = await clusters.ensureConnection();
   if (connection === undefined) return;
   const starter = { profile: connection.service.profile, start: connection.startPracticeConsumer };
-  practice.setRate(null, messagesPerSecond);
-  await practice.set(starter, { group, topic }, consumers, protocol);
+  practicePool.setRate(null, messagesPerSecond);
+  await practicePool.set(starter, { group, topic }, consumers, protocol);
   await runCommand('eddy.panel.open', { view: 'groups', group, topic });
 }

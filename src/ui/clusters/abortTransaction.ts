@@ -11,11 +11,11 @@ export async function abortTransaction({
   service,
   transactionalId: requestedId,
 }: TargetOf<'cluster'>): Promise<void> {
-  const open = await service.admin.describeOpenTransactions(0);
+  const openTransactions = await service.admin.describeOpenTransactions(0);
   const selected =
     requestedId === undefined
-      ? await pickTransaction(open)
-      : open.find((transaction) => transaction.transactionalId === requestedId);
+      ? await pickTransaction(openTransactions)
+      : openTransactions.find((transaction) => transaction.transactionalId === requestedId);
   if (selected === undefined) {
     if (requestedId !== undefined) notifyAlreadyEnded(requestedId);
     return;
@@ -44,12 +44,14 @@ function notifyAlreadyEnded(transactionalId: string): void {
   );
 }
 
-async function pickTransaction(open: readonly OpenTransaction[]): Promise<OpenTransaction | undefined> {
-  if (open.length === 0) {
+async function pickTransaction(
+  openTransactions: readonly OpenTransaction[],
+): Promise<OpenTransaction | undefined> {
+  if (openTransactions.length === 0) {
     void vscode.window.showInformationMessage(vscode.l10n.t('No transaction is open.'));
     return undefined;
   }
-  const items = open.map((transaction) => ({
+  const items = openTransactions.map((transaction) => ({
     label: transaction.transactionalId,
     description: transaction.topics.map(({ topic }) => topic).join(', '),
     transaction,

@@ -19,10 +19,10 @@ type ClusterChanges = { readonly [Field in keyof SavedCluster]?: SavedCluster[Fi
 export function applyToDraft<Value>(
   { saved }: ClusterDraft,
   result: StepResult<Value>,
-  change: (value: Value) => ClusterChanges,
+  toChanges: (value: Value) => ClusterChanges,
 ): ClusterStepResult {
   if (result.kind !== 'next') return result;
-  return { kind: 'next', value: { saved: { ...saved, ...change(result.value) } as SavedCluster } };
+  return { kind: 'next', value: { saved: { ...saved, ...toChanges(result.value) } as SavedCluster } };
 }
 
 interface TextStepOptions {
@@ -64,8 +64,8 @@ export function secretStep(
 ): ClusterStep {
   const isRequired = labels.none === undefined;
   const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
-    const question = chooseSecretPrompt(draft.secrets, field, draft.stored.has(field), isRequired);
-    if (question.kind === 'choice') {
+    const secretPrompt = chooseSecretPrompt(draft.secrets, field, draft.stored.has(field), isRequired);
+    if (secretPrompt.kind === 'choice') {
       const choice = await promptForStoredSecret(labels, position, l10n);
       if (choice.kind !== 'next') return choice;
       const { [field]: _, ...otherSecrets } = draft.secrets;
@@ -73,12 +73,13 @@ export function secretStep(
       if (choice.value === 'forget')
         return { kind: 'next', value: { secrets: { ...otherSecrets, [field]: null } } };
     }
-    const { value, mayBeEmpty } = question.kind === 'text' ? question : { value: '', mayBeEmpty: false };
+    const { value, mayBeEmpty } =
+      secretPrompt.kind === 'text' ? secretPrompt : { value: '', mayBeEmpty: false };
     const requiredMessage = l10n.t('Required to log in.');
     const validate = (text: string) =>
       normalizeSecret(field, text) === '' && !mayBeEmpty ? requiredMessage : undefined;
     const result = await promptText({ prompt: labels.prompt, password: true, value, validate }, position);
-    if (result.kind === 'back' && question.kind === 'choice') return await run(draft, position);
+    if (result.kind === 'back' && secretPrompt.kind === 'choice') return await run(draft, position);
     if (result.kind !== 'next') return result;
     const secrets = withSecret(draft.secrets, field, normalizeSecret(field, result.value));
     return { kind: 'next', value: { secrets } };

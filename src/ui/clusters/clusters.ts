@@ -83,8 +83,8 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
 
   get choices(): ClusterAccess['choices'] {
     const embedded = { id: embeddedId, name: vscode.l10n.t('Embedded cluster'), readOnly: false };
-    const added = this.#remotes.list.map(({ id, name, readOnly }) => ({ id, name, readOnly }));
-    return { selected: this.selected, all: [embedded, ...added] };
+    const savedClusters = this.#remotes.list.map(({ id, name, readOnly }) => ({ id, name, readOnly }));
+    return { selected: this.selected, all: [embedded, ...savedClusters] };
   }
 
   async borrow(id: string): Promise<BorrowedService | undefined> {

@@ -66,10 +66,10 @@ const effectStep: WizardStep<FaultDraft> = {
 const delayStep: WizardStep<FaultDraft> = {
   isNeeded: ({ effect }) => effect?.kind === 'delay',
   run: async ({ effect }, position) => {
-    const previous = effect?.kind === 'delay' ? effect.delayMs : delayPlaceholder.delayMs;
+    const previousDelayMs = effect?.kind === 'delay' ? effect.delayMs : delayPlaceholder.delayMs;
     const options = {
       prompt: vscode.l10n.t('Delay in milliseconds'),
-      value: String(previous === delayPlaceholder.delayMs ? defaultSlowDelayMs : previous),
+      value: String(previousDelayMs === delayPlaceholder.delayMs ? defaultSlowDelayMs : previousDelayMs),
       validate: (text: string) => validateDelayInput(text, vscode.l10n),
     };
     return mapStepResult(await promptText(options, position), (text) => ({

@@ -51,7 +51,7 @@ export class LocalCluster implements vscode.Disposable {
   readonly #readSecurity: () => Promise<EmbeddedSecurity>;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
-  readonly #inMemory: MemoryClusterTracker;
+  readonly #memoryTracker: MemoryClusterTracker;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   /** The options of the last start. */
@@ -60,8 +60,8 @@ export class LocalCluster implements vscode.Disposable {
   #security = noSecurity;
   #attachment: AttachedClusterMonitor | undefined;
   #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
-  #starting: Promise<void> | undefined;
-  #lastKind: ClusterStatus['kind'] | undefined;
+  #pendingStart: Promise<void> | undefined;
+  #lastStatusKind: ClusterStatus['kind'] | undefined;
 
   readonly onDidChangeConnection = this.#connectionChanged.event;
   readonly onDidChangeStatus = this.#statusChanged.event;
@@ -70,7 +70,7 @@ export class LocalCluster implements vscode.Disposable {
     this.storagePaths = storagePaths;
     this.#log = log;
     this.#readSecurity = readSecurity;
-    this.#inMemory = new MemoryClusterTracker(storagePaths.memoryFile, workspaceState);
+    this.#memoryTracker = new MemoryClusterTracker(storagePaths.memoryFile, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
     this.#embedded = new EmbeddedCluster(
       () => createClusterWorker(workerFile),
@@ -135,26 +135,26 @@ export class LocalCluster implements vscode.Disposable {
 
   /**
    * Starts the embedded cluster, and prompts the user if a port is in use. Never rejects.
-   * @param previous The options of the run to continue. By default, the options come from the settings.
+   * @param previousOptions The options of the run to continue. By default, the options come from the settings.
    */
-  start(previous?: ServerOptions): Promise<void> {
+  start(previousOptions?: ServerOptions): Promise<void> {
     if (this.#attachment?.isAlive === true || this.#embedded.state.kind === 'running') {
       return Promise.resolve();
     }
     this.#detach();
     const naming = this.#naming === undefined ? {} : { naming: this.#naming };
-    const configured = readServerOptions(this.storagePaths.dataDirectory);
-    const { schemaRegistryPort } = configured;
-    const options = { ...(previous ?? configured), ...naming, schemaRegistryPort };
-    this.#starting ??= this.#startOrAttach(options).finally(() => {
-      this.#starting = undefined;
+    const configuredOptions = readServerOptions(this.storagePaths.dataDirectory);
+    const { schemaRegistryPort } = configuredOptions;
+    const options = { ...(previousOptions ?? configuredOptions), ...naming, schemaRegistryPort };
+    this.#pendingStart ??= this.#startOrAttach(options).finally(() => {
+      this.#pendingStart = undefined;
     });
-    return this.#starting;
+    return this.#pendingStart;
   }
 
   /** Stops the embedded cluster, or detaches from the attached one. */
   async stop(): Promise<void> {
-    if (this.#attachment === undefined) await this.#inMemory.markEnded();
+    if (this.#attachment === undefined) await this.#memoryTracker.markEnded();
     this.#detach();
     await this.#embedded.stop();
     this.#update();
@@ -204,22 +204,23 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Continues the in-memory cluster that was saved when the window closed a moment ago. Never rejects. */
   async #resume(): Promise<void> {
-    const saved = await this.#inMemory.findPrevious();
-    if (saved.kind === 'fresh') return await this.start(saved.options);
-    if (saved.kind === 'none') return;
+    const previousCluster = await this.#memoryTracker.findPrevious();
+    if (previousCluster.kind === 'fresh') return await this.start(previousCluster.options);
+    if (previousCluster.kind === 'none') return;
     const reason = vscode.l10n.t('VS Code ended before the cluster was saved');
     await offerRestart({ reason, isPersistent: false }, this.#log, () => this.start());
   }
 
   /** A workspace has one data directory. If another window runs a cluster on it, this window attaches. */
-  async #startOrAttach(requested: ServerOptions): Promise<void> {
+  async #startOrAttach(requestedOptions: ServerOptions): Promise<void> {
     const { memoryFile } = this.storagePaths;
-    const report = ({ message }: Error): void => void notifyStartFailed(message, this.#log);
-    const security = await this.#readSecurity().catch(report);
+    const reportFailure = ({ message }: Error): void => void notifyStartFailed(message, this.#log);
+    const security = await this.#readSecurity().catch(reportFailure);
     if (security === undefined) return;
     this.#security = security;
-    const secured = { ...requested, security: security.listener };
-    const options = requested.storage === undefined ? { ...secured, memoryFile } : secured;
+    const securedOptions = { ...requestedOptions, security: security.listener };
+    const options =
+      requestedOptions.storage === undefined ? { ...securedOptions, memoryFile } : securedOptions;
     const progressOptions = { location: { viewId: 'eddy.explorer' } };
     const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
       await removeExpiredMemoryFiles(memoryFile);
@@ -260,8 +261,9 @@ export class LocalCluster implements vscode.Disposable {
   /** Stores the options of an in-memory cluster, so that it resumes after Reload Window. */
   async #rememberRun(options: ServerOptions, isRestored: boolean): Promise<void> {
     const { state } = this.#embedded;
-    if (options.storage !== undefined || state.kind !== 'running') return await this.#inMemory.markEnded();
-    await this.#inMemory.markRunning({ ...options, ports: state.nodes.map(({ port }) => port) });
+    if (options.storage !== undefined || state.kind !== 'running')
+      return await this.#memoryTracker.markEnded();
+    await this.#memoryTracker.markRunning({ ...options, ports: state.nodes.map(({ port }) => port) });
     if (isRestored) notifyRestored(this.#log);
   }
 
@@ -313,15 +315,15 @@ export class LocalCluster implements vscode.Disposable {
       this.#connection = profile && { key, value: createConnection(profile, hasMajority) };
       this.#connectionChanged.fire();
     }
-    if (status.kind !== this.#lastKind) {
+    if (status.kind !== this.#lastStatusKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
-      if (status.kind === 'failed' && this.#lastKind === 'running') {
-        void this.#inMemory.markEnded();
+      if (status.kind === 'failed' && this.#lastStatusKind === 'running') {
+        void this.#memoryTracker.markEnded();
         void offerRestart({ reason: status.reason, isPersistent: this.isPersistent }, this.#log, () =>
           this.start(),
         );
       }
-      this.#lastKind = status.kind;
+      this.#lastStatusKind = status.kind;
     }
     this.#statusChanged.fire();
   }

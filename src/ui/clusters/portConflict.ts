@@ -25,7 +25,7 @@ export async function resolvePortConflict(
     probeCluster(`127.0.0.1:${port}`, security),
   ]);
   const owner = ownerText(holder, cluster);
-  const attach =
+  const attachResolution =
     cluster === undefined
       ? undefined
       : ({
@@ -33,22 +33,24 @@ export async function resolvePortConflict(
           bootstrapServers: brokerAddresses(cluster.info),
           owner,
         } satisfies PortConflictResolution);
-  if (attach !== undefined && isThisMachine(cluster?.machine))
-    return { ...attach, schemaRegistry: cluster?.schemaRegistry };
+  if (attachResolution !== undefined && isThisMachine(cluster?.machine))
+    return { ...attachResolution, schemaRegistry: cluster?.schemaRegistry };
   const attachLabel = vscode.l10n.t('Attach to Cluster');
   const otherPortsLabel = vscode.l10n.t('Use Other Ports');
   const settingsLabel = vscode.l10n.t('Open Settings');
   const inUseMessage = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
   const kafkaNote =
-    attach === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
+    attachResolution === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
   const choices =
-    attach === undefined ? [otherPortsLabel, settingsLabel] : [attachLabel, otherPortsLabel, settingsLabel];
+    attachResolution === undefined
+      ? [otherPortsLabel, settingsLabel]
+      : [attachLabel, otherPortsLabel, settingsLabel];
   const choice = await vscode.window.showWarningMessage(inUseMessage + kafkaNote, ...choices);
   if (choice === settingsLabel) {
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`);
   }
-  if (choice === attachLabel && attach !== undefined) {
-    return attach;
+  if (choice === attachLabel && attachResolution !== undefined) {
+    return attachResolution;
   }
   return { kind: choice === otherPortsLabel ? 'otherPorts' : 'nothing' };
 }

@@ -59,10 +59,10 @@ export class RemoteClusters {
     await this.#secrets.store(secretKey(saved.id), JSON.stringify(secrets));
     const { list } = this;
     const exists = list.some(({ id }) => id === saved.id);
-    const next = exists
+    const updatedList = exists
       ? list.map((existing) => (existing.id === saved.id ? saved : existing))
       : [...list, saved];
-    await this.#globalState.update(clustersKey, next);
+    await this.#globalState.update(clustersKey, updatedList);
     this.#fireChange();
   }
 

@@ -137,8 +137,8 @@ async function promptAndTest(
     if (draft === undefined) return undefined;
     const { failed, text } = await runTest(draft.saved, draft);
     if (failed === undefined) return draft;
-    const change = vscode.l10n.t('Edit Settings');
-    const keep = vscode.l10n.t('Save Anyway');
+    const editLabel = vscode.l10n.t('Edit Settings');
+    const saveAnywayLabel = vscode.l10n.t('Save Anyway');
     const message =
       failed === 'registry'
         ? vscode.l10n.t('Cannot connect to the schema registry of {0}.', draft.saved.name)
@@ -146,11 +146,11 @@ async function promptAndTest(
     const choice = await vscode.window.showWarningMessage(
       message,
       { modal: true, detail: text },
-      change,
-      keep,
+      editLabel,
+      saveAnywayLabel,
     );
-    if (choice === keep) return draft;
-    if (choice !== change) return undefined;
+    if (choice === saveAnywayLabel) return draft;
+    if (choice !== editLabel) return undefined;
     current = draft;
     wizard = failed === 'registry' ? promptForRegistry : promptForCluster;
   }

@@ -24,8 +24,9 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   // All windows without an open folder share one data directory.
   if (await exists(vscode.Uri.joinPath(dataUri, '.lock'))) {
     const lockedMessage = vscode.l10n.t('A cluster is using the stored data, possibly in another window.');
-    const anyway = vscode.l10n.t('Delete Anyway…');
-    if ((await vscode.window.showWarningMessage(lockedMessage, anyway)) !== anyway) return;
+    const deleteAnywayLabel = vscode.l10n.t('Delete Anyway…');
+    if ((await vscode.window.showWarningMessage(lockedMessage, deleteAnywayLabel)) !== deleteAnywayLabel)
+      return;
   }
   const question = vscode.l10n.t('Delete all stored cluster data?');
   const detail = vscode.l10n.t(

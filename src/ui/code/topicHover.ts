@@ -56,9 +56,11 @@ export class TopicHover implements vscode.HoverProvider {
     text.appendText(topicSizeText(summary, this.#l10n));
     text.appendMarkdown('\n\n');
     if (summary.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
-    for (const usage of summary.groups) {
+    for (const topicGroup of summary.groups) {
       text.appendMarkdown('\n- ');
-      text.appendText(this.#l10n.t('{0}: {1}', usage.group.groupId, topicGroupText(usage, this.#l10n)));
+      text.appendText(
+        this.#l10n.t('{0}: {1}', topicGroup.group.groupId, topicGroupText(topicGroup, this.#l10n)),
+      );
     }
     return text;
   }

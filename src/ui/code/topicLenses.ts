@@ -83,11 +83,11 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const countByLine = new Map<number, number>();
     for (const { line } of references) countByLine.set(line, (countByLine.get(line) ?? 0) + 1);
     return references.map(({ name, line, start }) => {
-      return { line, start, command: this.#command(name, cluster, countByLine.get(line) === 1) };
+      return { line, start, command: this.#createCommand(name, cluster, countByLine.get(line) === 1) };
     });
   }
 
-  #command(topic: string, cluster: string, isOnlyOneOnLine: boolean): vscode.Command {
+  #createCommand(topic: string, cluster: string, isOnlyOneOnLine: boolean): vscode.Command {
     const summary = this.#watch.getSummary(topic);
     const text =
       summary === undefined

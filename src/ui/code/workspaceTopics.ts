@@ -83,8 +83,8 @@ export class WorkspaceTopics implements vscode.Disposable {
     void vscode.commands.executeCommand('setContext', `${viewId}.exist`, names.hasTopics);
     // The names change after every typing pause, so skip rendering while the view is hidden.
     if (!this.#pane.view.visible) return;
-    const onCluster = new Set(topics.current);
-    const rows = workspaceTopicsTree(names.topicReferences, (topic) => onCluster.has(topic), this.#l10n);
+    const clusterTopics = new Set(topics.current);
+    const rows = workspaceTopicsTree(names.topicReferences, (topic) => clusterTopics.has(topic), this.#l10n);
     this.#pane.show(rows);
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
     this.#pane.view.description = count === 0 ? '' : this.#l10n.count(count);

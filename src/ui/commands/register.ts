@@ -53,12 +53,12 @@ export function registerCommands(host: CommandHost, handlers: Required<Handlers>
 
 async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
   const { target: type, writes, refreshes = writes } = entry;
-  const connection = isConnected(type) ? await host.clusters.ensureConnection() : host.clusters.current;
+  const connection = needsConnection(type) ? await host.clusters.ensureConnection() : host.clusters.current;
   if (writes && connection !== undefined && !checkWritable(connection.service)) return undefined;
   let target: unknown;
   if (type !== undefined) {
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
-    target = await (isConnected(type)
+    target = await (needsConnection(type)
       ? connection && connectedResolvers[type](readRow(args[0]), connection, l10n)
       : argumentResolvers[type](args, host.remotes.list));
     if (target === undefined) return undefined;
@@ -74,7 +74,7 @@ async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, 
   }
 }
 
-function isConnected(type: TargetType | undefined): type is ConnectedTarget {
+function needsConnection(type: TargetType | undefined): type is ConnectedTarget {
   return type !== undefined && type in connectedResolvers;
 }
 

@@ -81,8 +81,8 @@ const rowFields: Record<keyof Row, (value: unknown) => boolean> = {
 
 export function readRow(argument: unknown): Row {
   const fields = Object(argument);
-  const valid = Object.entries(rowFields).filter(([name, isValid]) => isValid(fields[name]));
-  return Object.fromEntries(valid.map(([name]) => [name, fields[name]]));
+  const validFields = Object.entries(rowFields).filter(([name, isValid]) => isValid(fields[name]));
+  return Object.fromEntries(validFields.map(([name]) => [name, fields[name]]));
 }
 
 /** Prompts if there is no ID. */
@@ -96,17 +96,17 @@ function readClusterId(row: unknown): string | undefined {
   return typeof row === 'string' ? row : readRow(row).cluster;
 }
 
-/** The `place` field of the result is the row, which identifies a subject, version or schema ID. */
-function registryTarget(place: Row, { registry }: Connection) {
+/** The `selector` field of the result is the row, which identifies a subject, version or schema ID. */
+function registryTarget(selector: Row, { registry }: Connection) {
   if (registry === undefined)
     throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
-  return { registry, place };
+  return { registry, place: selector };
 }
 
 async function subjectTarget(row: Row, connection: Connection) {
   const { registry } = registryTarget(row, connection);
   const subject = row.subject ?? (await pickSubject(registry));
-  return subject === undefined ? undefined : { registry, place: { ...row, subject } };
+  return subject === undefined ? undefined : { registry, selector: { ...row, subject } };
 }
 
 function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {

@@ -50,9 +50,9 @@ export function keyedBlocks(file: KafkaFile): readonly KeyedBlock[] {
   const countByName = new Map<string, number>();
   const keyed = file.blocks.map(({ start, end, block }) => {
     const name = `${block.kind} ${block.label.text}`;
-    const number = (countByName.get(name) ?? 0) + 1;
-    countByName.set(name, number);
-    return { key: `${name} ${number}`, start, end, block };
+    const occurrence = (countByName.get(name) ?? 0) + 1;
+    countByName.set(name, occurrence);
+    return { key: `${name} ${occurrence}`, start, end, block };
   });
   keyedBlocksCache.set(file, keyed);
   return keyed;

@@ -76,27 +76,27 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   const { clusters } = dependencies;
   const workspaceState = context.workspaceState;
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
-  let open: DashboardPanel | undefined;
+  let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
-  const post = (message: DashboardUpdate) => void open?.panel.webview.postMessage(message);
+  const post = (message: DashboardUpdate) => void openPanel?.panel.webview.postMessage(message);
   const attachPanel = (panel: vscode.WebviewPanel): void => {
     session ??= createSession(dependencies, workspaceState, createLargeValueStore(valuePath), post);
     const dashboard = new DashboardPanel(panel, session, clusters);
     panel.onDidDispose(() => {
-      open = open === dashboard ? undefined : open;
+      openPanel = openPanel === dashboard ? undefined : openPanel;
     });
-    open = dashboard;
+    openPanel = dashboard;
     loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
   };
   const show = (options: unknown): void => {
-    if (open === undefined) {
+    if (openPanel === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
       attachPanel(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
     } else {
-      open.panel.reveal();
+      openPanel.panel.reveal();
     }
-    open?.show(readOptions(options));
+    openPanel?.show(readOptions(options));
   };
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
@@ -104,7 +104,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
     },
   });
   const dispose = (): void => {
-    open?.panel.dispose();
+    openPanel?.panel.dispose();
     void session?.close();
   };
   context.subscriptions.push(
@@ -120,8 +120,8 @@ class DashboardPanel {
   readonly panel: vscode.WebviewPanel;
   readonly #session: DashboardSession;
   #timer: NodeJS.Timeout | undefined;
-  #ready = false;
-  #pending: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
+  #isReady = false;
+  #pendingShowRequest: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
 
   constructor(panel: vscode.WebviewPanel, session: DashboardSession, clusters: ClusterAccess) {
     this.panel = panel;
@@ -153,14 +153,14 @@ class DashboardPanel {
       return;
     }
     const view = options.view ?? (options.group === undefined ? 'publish' : 'groups');
-    this.#pending = { ...options, type: 'show', view };
+    this.#pendingShowRequest = { ...options, type: 'show', view };
     this.#flush();
   }
 
   #flush(): void {
-    if (this.#ready && this.#pending !== undefined) {
-      this.#session.show(this.#pending);
-      this.#pending = undefined;
+    if (this.#isReady && this.#pendingShowRequest !== undefined) {
+      this.#session.show(this.#pendingShowRequest);
+      this.#pendingShowRequest = undefined;
     }
   }
 
@@ -170,7 +170,7 @@ class DashboardPanel {
     // A late message from the previous page can arrive while the panel is hidden, and must not mark the panel
     // as ready.
     if (this.panel.visible) {
-      this.#ready = true;
+      this.#isReady = true;
       this.#flush();
     }
   }
@@ -182,7 +182,7 @@ class DashboardPanel {
   #schedulePoll(delayMs: number): void {
     clearTimeout(this.#timer);
     if (!this.panel.visible) {
-      this.#ready = false;
+      this.#isReady = false;
       return;
     }
     this.#timer = setTimeout(() => {

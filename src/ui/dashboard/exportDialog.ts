@@ -11,9 +11,9 @@ interface ExportItem extends vscode.QuickPickItem {
 }
 
 /** Returns undefined if the user cancels. */
-export async function chooseExport(offer: ExportChoices): Promise<OpenExport | undefined> {
-  const choice = await vscode.window.showQuickPick(exportItems(offer), {
-    title: vscode.l10n.t('Export Messages from {0}', offer.topic),
+export async function chooseExport(choices: ExportChoices): Promise<OpenExport | undefined> {
+  const choice = await vscode.window.showQuickPick(exportItems(choices), {
+    title: vscode.l10n.t('Export Messages from {0}', choices.topic),
     placeHolder: vscode.l10n.t('Select what to export and the file format'),
   });
   if (choice === undefined) {
@@ -21,9 +21,9 @@ export async function chooseExport(offer: ExportChoices): Promise<OpenExport | u
   }
   const { scope, format } = choice;
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const file = `${offer.topic}.${format}`;
+  const file = `${choices.topic}.${format}`;
   const uri = await vscode.window.showSaveDialog({
-    title: vscode.l10n.t('Export Messages from {0}', offer.topic),
+    title: vscode.l10n.t('Export Messages from {0}', choices.topic),
     filters: { [formatNames[format]]: [format] },
     ...(folder === undefined ? {} : { defaultUri: vscode.Uri.joinPath(folder, file) }),
   });

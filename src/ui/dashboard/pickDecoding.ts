@@ -138,16 +138,16 @@ async function validateChoice(
     void vscode.window.showErrorMessage(lookup.reason);
     return undefined;
   }
-  const messages = lookup && isProtobuf(lookup.schema) ? lookup.schema.messages : [];
-  return messages.length > 1 ? await withMessageType(choice, messages) : choice;
+  const messageTypes = lookup && isProtobuf(lookup.schema) ? lookup.schema.messages : [];
+  return messageTypes.length > 1 ? await withMessageType(choice, messageTypes) : choice;
 }
 
 async function withMessageType(
   choice: SchemaChoice,
-  messages: readonly string[],
+  messageTypes: readonly string[],
 ): Promise<DecodingSelection | undefined> {
-  const message = await pickMessageType(messages);
-  return message === undefined ? undefined : { ...choice, message };
+  const messageType = await pickMessageType(messageTypes);
+  return messageType === undefined ? undefined : { ...choice, message: messageType };
 }
 
 function checkIcon(isCurrent: boolean): string {

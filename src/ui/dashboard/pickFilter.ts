@@ -90,11 +90,11 @@ async function showPicker(topic: string, items: readonly FilterItem[]): Promise<
   });
 }
 
-function filterItems(all: readonly SavedFilter[], current: MessageFilter): readonly FilterItem[] {
-  const named = all.filter(({ name }) => name !== null);
-  const recent = all.filter(({ name }) => name === null);
+function filterItems(filters: readonly SavedFilter[], current: MessageFilter): readonly FilterItem[] {
+  const namedFilters = filters.filter(({ name }) => name !== null);
+  const recentFilters = filters.filter(({ name }) => name === null);
   const heading = (label: string): FilterItem => ({ label, kind: vscode.QuickPickItemKind.Separator });
-  const isSaved = named.some(({ filter }) => isSameFilter(filter, current));
+  const isSaved = namedFilters.some(({ filter }) => isSameFilter(filter, current));
   return [
     ...(current.text.trim() === '' || isSaved
       ? []
@@ -106,8 +106,8 @@ function filterItems(all: readonly SavedFilter[], current: MessageFilter): reado
             action: 'save' as const,
           },
         ]),
-    ...(named.length === 0 ? [] : [heading(vscode.l10n.t('Saved'))]),
-    ...named.map((saved) => ({
+    ...(namedFilters.length === 0 ? [] : [heading(vscode.l10n.t('Saved'))]),
+    ...namedFilters.map((saved) => ({
       label: saved.name ?? '',
       description: saved.filter.text,
       saved,
@@ -116,8 +116,8 @@ function filterItems(all: readonly SavedFilter[], current: MessageFilter): reado
         button('delete', 'trash', vscode.l10n.t('Delete')),
       ],
     })),
-    ...(recent.length === 0 ? [] : [heading(vscode.l10n.t('Recent'))]),
-    ...recent.map((saved) => ({
+    ...(recentFilters.length === 0 ? [] : [heading(vscode.l10n.t('Recent'))]),
+    ...recentFilters.map((saved) => ({
       label: saved.filter.text,
       saved,
       buttons: [

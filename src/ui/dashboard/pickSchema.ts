@@ -21,7 +21,9 @@ export async function pickSchema(
   side: RecordSide,
   registry: RegistryService | undefined,
 ): Promise<Omit<SchemaFormat, 'name'> | undefined> {
-  const origin = await (registry === undefined ? pickLocal(false) : pickOrigin(`${topic}-${side}`, registry));
+  const origin = await (registry === undefined
+    ? pickFileOrigin(false)
+    : pickOrigin(`${topic}-${side}`, registry));
   if (origin === undefined) return undefined;
   const loaded = await loadWorkspaceEncoder(
     { topic, side, origin, kind: undefined, message: undefined },
@@ -51,32 +53,32 @@ async function schemaItems(topicSubject: string, registry: RegistryService): Pro
     void vscode.window.showWarningMessage(error.message);
     return [];
   });
-  const ordered = subjects.toSorted(
+  const sortedSubjects = subjects.toSorted(
     (a, b) => Number(b === topicSubject) - Number(a === topicSubject) || a.localeCompare(b),
   );
   return [
-    { label: `$(file) ${vscode.l10n.t('Schema file…')}`, next: () => pickLocal(true) },
+    { label: `$(file) ${vscode.l10n.t('Schema file…')}`, next: () => pickFileOrigin(true) },
     { label: vscode.l10n.t('Subjects'), kind: vscode.QuickPickItemKind.Separator },
-    ...ordered.map((subject) => ({ label: subject, next: () => pickVersion(subject, registry) })),
+    ...sortedSubjects.map((subject) => ({ label: subject, next: () => pickVersion(subject, registry) })),
   ];
 }
 
 async function pickVersion(subject: string, registry: RegistryService): Promise<SchemaOrigin | undefined> {
   const versions = await registry.versions(subject);
   const latest = { label: vscode.l10n.t('Latest version'), version: 'latest' } as const;
-  const numbered = versions
+  const versionItems = versions
     .toReversed()
     .map((version) => ({ label: vscode.l10n.t('Version {0}', version), version }));
   const picked =
     versions.length < 2
       ? latest
-      : await vscode.window.showQuickPick([latest, ...numbered], {
+      : await vscode.window.showQuickPick([latest, ...versionItems], {
           placeHolder: vscode.l10n.t('Select a version of {0}', subject),
         });
   return picked && { type: 'subject', subject, version: picked.version };
 }
 
-async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
+async function pickFileOrigin(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
   const file = await pickSchemaFile();
   if (file === undefined) return undefined;
   const path = toRelativePath(file);

@@ -65,11 +65,11 @@ async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsErro
     ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
     ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
   ].join('\n\n');
-  const send = l10n.t('Send Back');
-  const keep = l10n.t('Send Back, Keep Error Headers');
-  const actions = hasErrorHeaders ? [send, keep] : [send];
+  const sendLabel = l10n.t('Send Back');
+  const keepHeadersLabel = l10n.t('Send Back, Keep Error Headers');
+  const actions = hasErrorHeaders ? [sendLabel, keepHeadersLabel] : [sendLabel];
   const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
-  return choice === undefined ? undefined : { keepsError: choice === keep };
+  return choice === undefined ? undefined : { keepsError: choice === keepHeadersLabel };
 }
 
 /** Returns one sentence for each reason why messages are skipped. */
@@ -101,14 +101,14 @@ function showResults(results: readonly SendBackResult[]): void {
   const routes = sent.map((result) => routeText({ topic: result.topic, count: result.sent })).join(', ');
   const summary =
     sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
-  const failures = results.flatMap(({ topic, count, sent: done, failure }) =>
+  const failures = results.flatMap(({ topic, count, sent: sentCount, failure }) =>
     failure === undefined
       ? []
       : [
           l10n.t(
             'Messages not sent to {0}: {1}. Error: {2}',
             topic,
-            l10n.count(count - done),
+            l10n.count(count - sentCount),
             failure.message,
           ),
           ...(failure.unsure > 0

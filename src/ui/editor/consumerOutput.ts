@@ -17,7 +17,7 @@ export class ConsumerOutput {
   readonly #uri: vscode.Uri;
   readonly #history: RecordHistory;
   readonly #refresh: (uri: vscode.Uri) => void;
-  #received = 0;
+  #receivedCount = 0;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(uri: vscode.Uri, formats: RecordFormats, refresh: (uri: vscode.Uri) => void) {
@@ -27,8 +27,8 @@ export class ConsumerOutput {
   }
 
   /** The number of records received since the last `startRun`. */
-  get received(): number {
-    return this.#received;
+  get receivedCount(): number {
+    return this.#receivedCount;
   }
 
   async text(): Promise<string> {
@@ -38,12 +38,12 @@ export class ConsumerOutput {
   /** Starts a new run in the same document. */
   startRun(formats: RecordFormats, header: string): void {
     this.#history.formats = formats;
-    this.#received = 0;
+    this.#receivedCount = 0;
     this.appendLine(header);
   }
 
   appendRecord(record: ReceivedRecord): void {
-    this.#received += 1;
+    this.#receivedCount += 1;
     this.#history.add(record);
     this.#scheduleRefresh();
   }
@@ -130,10 +130,10 @@ function autoScroll({ document, contentChanges }: vscode.TextDocumentChangeEvent
   if (document.uri.scheme !== scheme || contentChanges.length === 0) {
     return;
   }
-  const firstChange = Math.min(...contentChanges.map(({ range }) => range.start.line));
+  const firstChangedLine = Math.min(...contentChanges.map(({ range }) => range.start.line));
   for (const editor of vscode.window.visibleTextEditors) {
-    const lastVisible = editor.visibleRanges.at(-1)?.end.line ?? 0;
-    if (isSameUri(editor.document.uri, document.uri) && lastVisible >= firstChange - 1) {
+    const lastVisibleLine = editor.visibleRanges.at(-1)?.end.line ?? 0;
+    if (isSameUri(editor.document.uri, document.uri) && lastVisibleLine >= firstChangedLine - 1) {
       const end = document.lineAt(document.lineCount - 1).range;
       editor.revealRange(end);
     }

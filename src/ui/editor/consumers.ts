@@ -75,11 +75,12 @@ export class Consumers implements vscode.Disposable {
 
   /** Starts the block's consumer and shows its output. Shows errors to the user instead of rejecting. */
   async start(reference: BlockReference): Promise<void> {
-    const located = await openBlock(reference, 'consumer');
-    if (located === undefined || (await this.#createPlan(located)) === undefined) return;
+    const openedBlock = await openBlock(reference, 'consumer');
+    if (openedBlock === undefined || (await this.#createPlan(openedBlock)) === undefined) return;
     const connection = await this.#clusters.ensureConnection();
-    const scope = connection && (await this.#environments.createScope(located, connection.service.profile));
-    const plan = scope && (await this.#createPlan(located, scope));
+    const scope =
+      connection && (await this.#environments.createScope(openedBlock, connection.service.profile));
+    const plan = scope && (await this.#createPlan(openedBlock, scope));
     if (plan === undefined || connection === undefined || this.#running.has(blockId(reference))) {
       return;
     }
@@ -101,7 +102,7 @@ export class Consumers implements vscode.Disposable {
     }
     this.#track({ ...running, state: 'stopping' });
     await running.consumption?.close().catch(() => undefined);
-    this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.received));
+    this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.receivedCount));
   }
 
   /** Reveals the output of the block's consumer. */
@@ -120,12 +121,12 @@ export class Consumers implements vscode.Disposable {
   }
 
   async #createPlan(
-    located: OpenBlock<ConsumerBlock>,
+    openedBlock: OpenBlock<ConsumerBlock>,
     scope?: VariableScope,
   ): Promise<ConsumerPlan | undefined> {
-    const planned = planConsumer(located.block, scope);
-    if ('plan' in planned) return planned.plan;
-    await this.#failures.showProblem(planned.error, located);
+    const result = planConsumer(openedBlock.block, scope);
+    if ('plan' in result) return result.plan;
+    await this.#failures.showProblem(result.error, openedBlock);
     return undefined;
   }
 
@@ -150,7 +151,7 @@ export class Consumers implements vscode.Disposable {
     this.#track(starting);
     this.#lastOutputs.set(blockId(reference), output);
     const workspaceChoices = await readWorkspaceSchemaChoices();
-    const decoder = consumerDecoder(
+    const decoder = createConsumerDecoder(
       plan,
       vscode.Uri.parse(reference.uri),
       workspaceChoices,
@@ -239,9 +240,9 @@ export class Consumers implements vscode.Disposable {
       plan.group === undefined
         ? vscode.l10n.t('consumer for {0}', plan.topic.text)
         : vscode.l10n.t('consumer {0}', plan.group);
-    const busy = new Set([...this.#running.values()].map(({ output }) => output));
+    const outputsInUse = new Set([...this.#running.values()].map(({ output }) => output));
     let output = this.#outputs.getOrCreate(name, plan);
-    for (let number = 2; busy.has(output); number += 1) {
+    for (let number = 2; outputsInUse.has(output); number += 1) {
       output = this.#outputs.getOrCreate(`${name} (${number})`, plan);
     }
     return output;
@@ -252,7 +253,7 @@ export class Consumers implements vscode.Disposable {
       if (running.connection !== current) {
         this.#finish(
           running,
-          vscode.l10n.t('The cluster stopped. Messages received: {0}.', running.output.received),
+          vscode.l10n.t('The cluster stopped. Messages received: {0}.', running.output.receivedCount),
         );
         void running.consumption?.close().catch(() => undefined);
       }
@@ -281,7 +282,7 @@ function activityId(reference: BlockReference): string {
 }
 
 /** @param file The `.kafka` file. Schema paths are relative to it. */
-function consumerDecoder(
+function createConsumerDecoder(
   plan: ConsumerPlan,
   file: vscode.Uri,
   workspaceChoices: TopicChoices,

@@ -38,22 +38,22 @@ const maxSyncBlocks = 1000;
 export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
   readonly #dependencies: KafkaFileDependencies;
   readonly #templates: TemplateFunctionLoader;
-  readonly #owner: LensOwner;
+  readonly #lensOwner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile');
   readonly #watch: DocumentWatch;
   readonly #disposables = new DisposableStore();
 
-  constructor(dependencies: KafkaFileDependencies, templates: TemplateFunctionLoader, owner: LensOwner) {
+  constructor(dependencies: KafkaFileDependencies, templates: TemplateFunctionLoader, lensOwner: LensOwner) {
     this.#dependencies = dependencies;
     this.#templates = templates;
-    this.#owner = owner;
+    this.#lensOwner = lensOwner;
     this.#watch = new DocumentWatch({
       appliesTo: isKafkaFile,
       check: (document) => void this.#check(document),
       onClose: (document) => this.#collection.delete(document.uri),
     });
     const checkAll = () => this.#watch.checkAll();
-    this.#disposables.addAll(dependencies.topics.onDidChange(checkAll), owner.onDidChange(checkAll));
+    this.#disposables.addAll(dependencies.topics.onDidChange(checkAll), lensOwner.onDidChange(checkAll));
   }
 
   provideCodeActions(
@@ -78,11 +78,11 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {
-    if (!this.#owner.isEddy) {
+    if (!this.#lensOwner.isEddy) {
       this.#collection.delete(document.uri);
       return;
     }
-    void this.#owner.promptOnce();
+    void this.#lensOwner.promptOnce();
     void this.#dependencies.topics.refresh();
     const file = parseDocument(document);
     if (this.#templates.loaded === undefined && callsFunctions(file)) {
@@ -106,13 +106,13 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     }
     const profile = this.#dependencies.clusters.current?.service.profile;
     const existingTopics = new Set(topics.current);
-    const unknown = file.blocks.flatMap((entry) => {
+    const unknownTopics = file.blocks.flatMap((entry) => {
       const topic = findProperty(entry.block, 'topic')?.value;
       if (!topic?.text || topic.text.includes('{{') || existingTopics.has(topic.text)) return [];
       const usesOtherCluster = profile && checkClusterGuard(clusterAt(file, entry), profile, vscode.l10n);
       return usesOtherCluster ? [] : [shiftSpan(topic, entry.start)];
     });
-    return unknown.slice(0, maxDiagnostics).map((topic) => {
+    return unknownTopics.slice(0, maxDiagnostics).map((topic) => {
       const { message, severity } = this.#describeUnknownTopic(topic.text);
       const diagnostic = new vscode.Diagnostic(spanToRange(document, topic), message, severity);
       diagnostic.source = source;

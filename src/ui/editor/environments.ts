@@ -91,9 +91,12 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       void showEnvironmentsError(environment);
       return undefined;
     }
-    const declared = createRunVariables({ environment });
+    const variablesWithoutSecrets = createRunVariables({ environment });
     const requiredSecrets = (block === undefined ? file.blocks : [block]).flatMap((entry) =>
-      referencedSecrets(file.text.slice(entry.start, entry.end), createBlockScope(file, entry, declared)),
+      referencedSecrets(
+        file.text.slice(entry.start, entry.end),
+        createBlockScope(file, entry, variablesWithoutSecrets),
+      ),
     );
     const storedSecrets = new Map<string, string>();
     for (const name of environment.secrets) {
@@ -117,16 +120,16 @@ export class WorkspaceEnvironments implements vscode.Disposable {
    * cannot run on this cluster.
    */
   async createScope(
-    located: OpenBlock<KafkaFileBlock>,
+    openedBlock: OpenBlock<KafkaFileBlock>,
     profile: ClusterProfile,
   ): Promise<VariableScope | undefined> {
-    const clusterError = checkClusterGuard(clusterAt(located.file, located), profile, vscode.l10n);
+    const clusterError = checkClusterGuard(clusterAt(openedBlock.file, openedBlock), profile, vscode.l10n);
     if (clusterError !== undefined) {
       void vscode.window.showErrorMessage(clusterError);
       return undefined;
     }
-    const variables = await this.createVariables(located.document, profile, located);
-    return variables && createBlockScope(located.file, located, variables);
+    const variables = await this.createVariables(openedBlock.document, profile, openedBlock);
+    return variables && createBlockScope(openedBlock.file, openedBlock, variables);
   }
 
   /** Prompts for a secret and stores it. Empty input deletes the stored value. */
@@ -148,10 +151,10 @@ export class WorkspaceEnvironments implements vscode.Disposable {
 
   #selectedCluster(): ClusterName {
     const { current, choices } = this.#dependencies.clusters;
-    const { selected, all: environments } = choices;
+    const { selected, all: allClusters } = choices;
     return (
       current?.service.profile ??
-      environments.find(({ id }) => id === selected) ?? { id: selected, name: selected }
+      allClusters.find(({ id }) => id === selected) ?? { id: selected, name: selected }
     );
   }
 

@@ -25,12 +25,12 @@ export function fileVariables(
   file: KafkaFile,
   { values, secrets }: Environment,
 ): readonly VariableListItem[] {
-  const all: readonly VariableListItem[] = [
+  const variables: readonly VariableListItem[] = [
     ...[...values].map(([name, value]) => ({ name, value, origin: 'environment' as const })),
     ...secrets.map((name) => ({ name, value: secretMask, origin: 'secret' as const })),
     ...definitionsAt(file).map(({ name, value }) => ({ name: name.text, value: value.text, origin: value })),
   ];
-  return [...new Map(all.map((variable) => [variable.name, variable])).values()];
+  return [...new Map(variables.map((variable) => [variable.name, variable])).values()];
 }
 
 /** Returns no lens for a file without variables. */
@@ -46,11 +46,15 @@ export function variablesLens(
     const title = `$(warning) ${l10n.t('{0} has an error', environmentsPath)}`;
     return [{ title, tooltip: error, command: 'eddy.kafkaFile.editEnvironments', arguments: [uri] }];
   }
-  const all = fileVariables(file, environment).map(
+  const assignments = fileVariables(file, environment).map(
     ({ name, value }) => `${name} = ${truncateText(value.replace(/\s+/g, ' '))}`,
   );
-  const more = all.length > maxVariablesInLens ? [`+${all.length - maxVariablesInLens}`] : [];
-  const listed = [...all.slice(0, maxVariablesInLens), ...more].join(', ') || l10n.t('no variables');
-  const title = `$(symbol-variable) ${environment.cluster.name}: ${listed}`;
-  return [{ title, tooltip: all.join('\n'), command: 'eddy.kafkaFile.showVariables', arguments: [uri] }];
+  const overflowText =
+    assignments.length > maxVariablesInLens ? [`+${assignments.length - maxVariablesInLens}`] : [];
+  const summary =
+    [...assignments.slice(0, maxVariablesInLens), ...overflowText].join(', ') || l10n.t('no variables');
+  const title = `$(symbol-variable) ${environment.cluster.name}: ${summary}`;
+  return [
+    { title, tooltip: assignments.join('\n'), command: 'eddy.kafkaFile.showVariables', arguments: [uri] },
+  ];
 }

@@ -32,25 +32,25 @@ export function registerKafkaFiles(
 ) {
   const { clusters, topics, conventions, templates } = dependencies;
   const failures = new FailureNotifier(clusters, topics, conventions);
-  const owner = new LensOwner(context.globalState);
+  const lensOwner = new LensOwner(context.globalState);
   const files = { environments, rowFiles: new RowFileCache() };
   const outputs = new ConsumerOutputs();
   const producers = new Producers(dependencies, environments, failures, outputs);
   const consumers = new Consumers(dependencies, environments, failures, outputs);
-  const lenses = new LensProvider(clusters, producers, consumers, owner, files);
-  const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
-  const schemaChecks = new SchemaChecks(dependencies, owner);
+  const lenses = new LensProvider(clusters, producers, consumers, lensOwner, files);
+  const diagnostics = new KafkaFileDiagnostics(dependencies, templates, lensOwner);
+  const schemaChecks = new SchemaChecks(dependencies, lensOwner);
   context.subscriptions.push(
-    owner,
+    lensOwner,
     files.rowFiles,
-    registerVariableChecks(files, owner),
+    registerVariableChecks(files, lensOwner),
     producers,
     consumers,
     outputs,
     lenses,
     diagnostics,
     schemaChecks,
-    registerLanguage(dependencies, environments, owner),
+    registerLanguage(dependencies, environments, lensOwner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
@@ -71,7 +71,7 @@ export function registerKafkaFiles(
     'eddy.kafkaFile.stopAll': async () =>
       void (await Promise.all([producers.stopAll(), consumers.stopAll()])),
     'eddy.kafkaFile.showProducerLog': () => producers.showLog(),
-    'eddy.kafkaFile.chooseLenses': () => owner.prompt(),
+    'eddy.kafkaFile.chooseLenses': () => lensOwner.prompt(),
     async 'eddy.kafkaFile.createTopic'(name) {
       if (typeof name === 'string') await failures.createTopic(name);
     },

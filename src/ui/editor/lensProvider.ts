@@ -28,10 +28,10 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   readonly #clusters: ClusterAccess;
   readonly #producers: Producers;
   readonly #consumers: Consumers;
-  readonly #owner: LensOwner;
+  readonly #lensOwner: LensOwner;
   readonly #files: ExternalFiles;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #timer: NodeJS.Timeout;
+  readonly #initialRefreshTimer: NodeJS.Timeout;
   readonly #disposables = new DisposableStore();
   #scrollTimer: NodeJS.Timeout | undefined;
 
@@ -41,21 +41,21 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     clusters: ClusterAccess,
     producers: Producers,
     consumers: Consumers,
-    owner: LensOwner,
+    lensOwner: LensOwner,
     files: ExternalFiles,
   ) {
     this.#files = files;
     this.#clusters = clusters;
     this.#producers = producers;
     this.#consumers = consumers;
-    this.#owner = owner;
+    this.#lensOwner = lensOwner;
     const fire = () => this.#changed.fire();
-    this.#timer = setTimeout(fire, initialRefreshDelayMs);
+    this.#initialRefreshTimer = setTimeout(fire, initialRefreshDelayMs);
     this.#disposables.addAll(
       clusters.onDidChange(fire),
       producers.onDidChange(fire),
       consumers.onDidChange(fire),
-      owner.onDidChange(fire),
+      lensOwner.onDidChange(fire),
       files.environments.onDidChange(fire),
       files.rowFiles.onDidChange(fire),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) =>
@@ -69,7 +69,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
-    if (!this.#owner.isEddy) {
+    if (!this.#lensOwner.isEddy) {
       return [];
     }
     const file = parseDocument(document);
@@ -110,11 +110,11 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   #visibleBlocks(document: vscode.TextDocument): readonly KeyedBlock[] {
     const blocks = keyedBlocks(parseDocument(document));
     if (blocks.length <= maxBlocksWithLenses) return blocks;
-    const visible = vscode.window.visibleTextEditors
+    const visibleOffsets = vscode.window.visibleTextEditors
       .filter((editor) => editor.document === document)
       .flatMap(({ visibleRanges }) => visibleRanges.map(({ start }) => document.offsetAt(start)));
     // VS Code requests the lenses of a document that is being opened before its editor is visible.
-    return blocksAround(blocks, visible.length === 0 ? [0] : visible);
+    return blocksAround(blocks, visibleOffsets.length === 0 ? [0] : visibleOffsets);
   }
 
   /** Refreshes the lenses of a large file, where scrolling changes which blocks have them. */
@@ -126,7 +126,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
 
   dispose(): void {
     clearTimeout(this.#scrollTimer);
-    clearTimeout(this.#timer);
+    clearTimeout(this.#initialRefreshTimer);
     this.#disposables.dispose();
   }
 }

@@ -73,11 +73,11 @@ function producerLenses(
   }
   const topic = topicLabel(block, l10n);
   const target = cluster === undefined ? topic : l10n.t('{0} on {1}', topic, cluster);
-  const produce = (icon: string, title: string, count: number) =>
+  const publishLens = (icon: string, title: string, count: number) =>
     lens(`$(${icon}) ${title}`, l10n.t('Publish to {0}', target), 'eddy.kafkaFile.produce', reference, count);
   const publishLenses = [
-    produce('run', l10n.t('Publish message'), 1),
-    produce('run-all', l10n.t('Publish 10 messages'), 10),
+    publishLens('run', l10n.t('Publish message'), 1),
+    publishLens('run-all', l10n.t('Publish 10 messages'), 10),
     lens(
       l10n.t('Publish messages…'),
       l10n.t('Select how many messages to publish to {0}', target),
@@ -89,7 +89,7 @@ function producerLenses(
     ...strayTextLens(block, reference, l10n),
     ...(findPragma(block, 'messages') === undefined
       ? publishLenses
-      : [produce('run-all', rowsTitle(rowsInFile ?? inlineRows(block)?.length, l10n), 1)]),
+      : [publishLens('run-all', rowsTitle(rowsInFile ?? inlineRows(block)?.length, l10n), 1)]),
     ...scheduleLens(block, reference, producer, l10n),
     ...resultLens(producer, l10n),
   ];
@@ -133,18 +133,22 @@ function scheduleLens(
   { scheduledCount }: ProducerState,
   l10n: Localizer,
 ): readonly Lens[] {
-  const every = findProperty(block, 'every')?.value.text;
+  const intervalText = findProperty(block, 'every')?.value.text;
   if (scheduledCount !== undefined) {
-    const title = l10n.t('Stop scheduled producer (every {0}, {1} sent)', every ?? '?', scheduledCount);
+    const title = l10n.t(
+      'Stop scheduled producer (every {0}, {1} sent)',
+      intervalText ?? '?',
+      scheduledCount,
+    );
     return [lens(`$(debug-stop) ${title}`, '', 'eddy.kafkaFile.stopSchedule', reference)];
   }
-  if (every === undefined) {
+  if (intervalText === undefined) {
     return [];
   }
   const title =
-    'problem' in readInterval(every)
-      ? `$(warning) ${l10n.t('Start scheduled producer (every {0}?)', every)}`
-      : `$(watch) ${l10n.t('Start scheduled producer (every {0})', every)}`;
+    'problem' in readInterval(intervalText)
+      ? `$(warning) ${l10n.t('Start scheduled producer (every {0}?)', intervalText)}`
+      : `$(watch) ${l10n.t('Start scheduled producer (every {0})', intervalText)}`;
   return [
     lens(
       title,

@@ -53,33 +53,33 @@ export async function produceSelection(
 }
 
 /**
- * @param pending Acknowledged records are removed from this set, so that a retry does not publish them again.
+ * @param pendingRecords Acknowledged records are removed from this set, so that a retry does not publish them again.
  */
 async function send(
   connection: ClusterConnection,
   topic: string,
-  pending: Set<RecordToSend>,
+  pendingRecords: Set<RecordToSend>,
   failures: FailureNotifier,
 ): Promise<void> {
   const sent: SentRecord[] = [];
   const onAcknowledged = (record: RecordToSend, result: SentRecord): void => {
-    pending.delete(record);
+    pendingRecords.delete(record);
     sent.push(result);
   };
   const failure = await withDelayedProgress(vscode.l10n.t('Publishing to {0}…', topic), async (signal) => {
     const publisher = new Publisher(connection.service, { signal, onAcknowledged });
-    await publisher.send([...pending]);
+    await publisher.send([...pendingRecords]);
     return publisher.failure;
   });
   if (failure !== undefined) {
     return await failures.showError(
       failure.error,
       topic,
-      () => void send(connection, topic, pending, failures),
+      () => void send(connection, topic, pendingRecords, failures),
     );
   }
-  const published = vscode.l10n.t('Published to {0}: {1}', topic, summarizeSent(sent, vscode.l10n));
-  vscode.window.setStatusBarMessage(`$(check) ${published}`, 8000);
+  const statusText = vscode.l10n.t('Published to {0}: {1}', topic, summarizeSent(sent, vscode.l10n));
+  vscode.window.setStatusBarMessage(`$(check) ${statusText}`, 8000);
 }
 
 /** Returns the selected texts, or the whole document if nothing is selected. */

@@ -48,7 +48,7 @@ interface RunningSchedule {
 
 /** A block that has passed its checks and has a connection. */
 interface PreparedBlock extends PreparedProducer {
-  readonly located: OpenBlock<ProducerBlock>;
+  readonly openedBlock: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
 }
 
@@ -124,10 +124,15 @@ export class Producers implements vscode.Disposable {
         },
       );
       if (failure !== undefined) {
-        void this.#showFailure(failure, prepared.located, topic, () => void this.produce(reference, count));
+        void this.#showFailure(
+          failure,
+          prepared.openedBlock,
+          topic,
+          () => void this.produce(reference, count),
+        );
         return;
       }
-      for (const problem of findAccidentalContent(prepared.located.block))
+      for (const problem of findAccidentalContent(prepared.openedBlock.block))
         this.#appendLog(`${topic}: ${localizeProblem(problem, vscode.l10n)}`);
     } finally {
       this.#updateState(reference, { sending: false });
@@ -181,9 +186,9 @@ export class Producers implements vscode.Disposable {
 
   /** Reveals the first line that the block's message probably includes by accident. */
   async revealStrayText(reference: BlockReference): Promise<void> {
-    const located = await openBlock(reference, 'producer');
-    const problem = located === undefined ? undefined : findAccidentalContent(located.block)[0];
-    if (located !== undefined && problem !== undefined) await revealProblem(problem, located);
+    const openedBlock = await openBlock(reference, 'producer');
+    const problem = openedBlock === undefined ? undefined : findAccidentalContent(openedBlock.block)[0];
+    if (openedBlock !== undefined && problem !== undefined) await revealProblem(problem, openedBlock);
   }
 
   /** Shows the log of the messages published in this session. */
@@ -209,7 +214,7 @@ export class Producers implements vscode.Disposable {
     if (failure.error?.retriable) return { error: failure.error };
     void this.#showFailure(
       failure,
-      prepared.located,
+      prepared.openedBlock,
       prepared.plan.topic.text,
       () => void this.startSchedule(reference),
     );
@@ -220,12 +225,12 @@ export class Producers implements vscode.Disposable {
    * Runs all checks that must pass before publishing. If one fails, shows the error and returns undefined.
    */
   async #prepare(reference: BlockReference, retry: () => void): Promise<PreparedBlock | undefined> {
-    const located = await openBlock(reference, 'producer');
-    if (located === undefined) return undefined;
+    const openedBlock = await openBlock(reference, 'producer');
+    if (openedBlock === undefined) return undefined;
     // Report errors in the text before offering to start a cluster.
-    const checked = planProducer(located.block);
-    if ('error' in checked) {
-      await this.#failures.showProblem(checked.error, located);
+    const planResult = planProducer(openedBlock.block);
+    if ('error' in planResult) {
+      await this.#failures.showProblem(planResult.error, openedBlock);
       return undefined;
     }
     const connection = await this.#clusters.ensureConnection();
@@ -233,22 +238,28 @@ export class Producers implements vscode.Disposable {
     const { profile } = connection.service;
     // If the block requires another cluster, `createScope` reports that. Making this cluster writable would
     // not help.
-    const isForThisCluster = !checkClusterGuard(clusterAt(located.file, located), profile, vscode.l10n);
+    const isForThisCluster = !checkClusterGuard(
+      clusterAt(openedBlock.file, openedBlock),
+      profile,
+      vscode.l10n,
+    );
     if (isForThisCluster && !checkWritable({ profile })) return undefined;
-    const scope = await this.#environments.createScope(located, profile);
+    const scope = await this.#environments.createScope(openedBlock, profile);
     if (scope === undefined) return undefined;
     const loading = prepareProducer(
-      located.block,
+      openedBlock.block,
       scope,
-      await createProducingContext(connection, located.document.uri),
+      await createProducingContext(connection, openedBlock.document.uri),
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
     const prepared = await loading;
     if ('failure' in prepared) {
-      void this.#showFailure(prepared.failure, located, checked.plan.topic.text, retry);
+      void this.#showFailure(prepared.failure, openedBlock, planResult.plan.topic.text, retry);
       return undefined;
     }
-    return (await this.#checkTopic(prepared.plan, retry)) ? { ...prepared, located, connection } : undefined;
+    return (await this.#checkTopic(prepared.plan, retry))
+      ? { ...prepared, openedBlock, connection }
+      : undefined;
   }
 
   /**
@@ -273,13 +284,13 @@ export class Producers implements vscode.Disposable {
 
   async #showFailure(
     failure: PublishFailure,
-    located: OpenBlock<ProducerBlock>,
+    openedBlock: OpenBlock<ProducerBlock>,
     topic: string,
     retry: () => void,
   ): Promise<void> {
     const { message, problem, schema, error } = failure;
     if (problem !== undefined)
-      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, located);
+      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
     else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
     else if (error !== undefined) await this.#failures.showError(error, topic, retry);
     else if (failure.isCancelled) await vscode.window.showInformationMessage(message);
@@ -296,8 +307,8 @@ export class Producers implements vscode.Disposable {
   ): Promise<BlockPublishResult> {
     const topic = prepared.plan.topic.text;
     const time = prepared.plan.timestamp ?? Date.now();
-    const published = await publishPrepared(prepared, options);
-    const { sent, failure } = published;
+    const result = await publishPrepared(prepared, options);
+    const { sent, failure } = result;
     if (sent.length > 0) {
       const lastResult = summarizeSent(sent, vscode.l10n);
       if (prepared.connection === this.#clusters.current)
@@ -311,7 +322,7 @@ export class Producers implements vscode.Disposable {
         prepared.connection.service.profile.name,
         lastResult,
       );
-      this.#appendLog(`${heading}\n${formatPublishedMessages(published, showsUtc(), vscode.l10n)}`);
+      this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
       vscode.window.setStatusBarMessage(
         `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, lastResult)}`,
         5000,
@@ -319,7 +330,7 @@ export class Producers implements vscode.Disposable {
       if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }
     if (failure !== undefined) this.#appendLog(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
-    return published;
+    return result;
   }
 
   #endSchedule(schedule: RunningSchedule): void {

@@ -41,8 +41,8 @@ export class RowFileCache implements vscode.Disposable {
     const stamp = [stats?.mtimeMs, stats?.size, access.root].join();
     const cached = this.#cache.get(absolutePath);
     if (cached?.stamp === stamp) return await cached.summary;
-    const summary = readRowFile(path, access).then((read) =>
-      'failure' in read ? read : { count: read.rows.length, columns: read.columns },
+    const summary = readRowFile(path, access).then((rowFile) =>
+      'failure' in rowFile ? rowFile : { count: rowFile.rows.length, columns: rowFile.columns },
     );
     this.#cache.set(absolutePath, { stamp, summary });
     return await summary;

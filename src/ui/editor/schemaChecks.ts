@@ -38,9 +38,9 @@ import type { LensOwner } from './lensOwner.ts';
 const maxCheckedBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
-interface LoadedSchemaUse {
-  readonly entry: PositionedBlock;
-  readonly use: SchemaUse;
+interface LoadedSchemaReference {
+  readonly positionedBlock: PositionedBlock;
+  readonly schemaUse: SchemaUse;
   readonly encoder: TopicEncoder | undefined;
   readonly failure: EncoderFailure | undefined;
 }
@@ -49,7 +49,7 @@ export class SchemaChecks
   implements vscode.CodeActionProvider, vscode.DocumentLinkProvider, vscode.Disposable
 {
   readonly #dependencies: KafkaFileDependencies;
-  readonly #owner: LensOwner;
+  readonly #lensOwner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.schemas');
   readonly #encoderCache = new RecentEncoders();
   /**
@@ -61,9 +61,9 @@ export class SchemaChecks
 
   readonly commands: Required<Pick<Handlers, typeof registerSchemaCommand | typeof openCommand>>;
 
-  constructor(dependencies: KafkaFileDependencies, owner: LensOwner) {
+  constructor(dependencies: KafkaFileDependencies, lensOwner: LensOwner) {
     this.#dependencies = dependencies;
-    this.#owner = owner;
+    this.#lensOwner = lensOwner;
     const watch = new DocumentWatch({
       appliesTo: isKafkaFile,
       check: (document) => void this.#check(document),
@@ -75,13 +75,13 @@ export class SchemaChecks
     };
     this.commands = {
       [registerSchemaCommand]: (schema) => registerSchema(schema as RegistrationHint).finally(recheckAll),
-      [openCommand]: (start, side) => this.#open(start, side),
+      [openCommand]: (start, side) => this.#openSchema(start, side),
     };
     const language = { language: languageId };
     this.#disposables.addAll(
       watch,
       this.#collection,
-      owner.onDidChange(recheckAll),
+      lensOwner.onDidChange(recheckAll),
       dependencies.clusters.onDidChange(recheckAll),
       vscode.workspace.onDidSaveTextDocument(
         ({ fileName }) => /\.(avsc|proto|json)$/i.test(fileName) && recheckAll(),
@@ -103,11 +103,13 @@ export class SchemaChecks
 
   async provideCodeActions(document: vscode.TextDocument, range: vscode.Range): Promise<vscode.CodeAction[]> {
     const offset = document.offsetAt(range.start);
-    const blocks = this.#blocks(document).filter(({ start, end }) => start <= offset && offset <= end);
-    const uses = await this.#loadAll(document, blocks);
-    return uses.flatMap((loaded) => [
-      ...registerActions(loaded),
-      ...exampleActions(document, loaded, offset),
+    const blocks = this.#getCheckedBlocks(document).filter(
+      ({ start, end }) => start <= offset && offset <= end,
+    );
+    const references = await this.#loadAll(document, blocks);
+    return references.flatMap((reference) => [
+      ...createRegisterSchemaActions(reference),
+      ...createExampleActions(document, reference, offset),
     ]);
   }
 
@@ -116,7 +118,7 @@ export class SchemaChecks
    * the text changes.
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
-    return this.#blocks(document).flatMap(({ block, start }) =>
+    return this.#getCheckedBlocks(document).flatMap(({ block, start }) =>
       findSchemaUses(block).map(({ span, side }) => {
         const query = encodeURIComponent(JSON.stringify([start, side]));
         const target = vscode.Uri.parse(`command:${openCommand}?${query}`);
@@ -130,17 +132,19 @@ export class SchemaChecks
     this.#disposables.dispose();
   }
 
-  async #open(start: unknown, side: unknown): Promise<void> {
+  async #openSchema(blockStart: unknown, side: unknown): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
-    const entry = document && this.#blocks(document).find((candidate) => candidate.start === start);
-    const use = entry && findSchemaUses(entry.block).find((candidate) => candidate.side === side);
-    if (document === undefined || entry === undefined || use === undefined) return;
-    const { origin } = use.format;
+    const positionedBlock =
+      document && this.#getCheckedBlocks(document).find((candidate) => candidate.start === blockStart);
+    const schemaUse =
+      positionedBlock && findSchemaUses(positionedBlock.block).find((candidate) => candidate.side === side);
+    if (document === undefined || positionedBlock === undefined || schemaUse === undefined) return;
+    const { origin } = schemaUse.format;
     // Open a schema file without loading it, so that the link also works if the file has errors.
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(getBaseFolder(document.uri), origin.path) });
     if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
-    const { encoder, failure } = await this.#load(document, entry, use, Date.now());
+    const { encoder, failure } = await this.#load(document, positionedBlock, schemaUse, Date.now());
     if (encoder !== undefined) await openEncoderSchema(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
   }
@@ -149,52 +153,59 @@ export class SchemaChecks
     const token = Symbol();
     this.#latestChecks.set(document, token);
     const { version } = document;
-    const uses = await this.#loadAll(document, this.#blocks(document));
-    const needsFunctions = uses.length > 0 && callsFunctions(parseDocument(document));
+    const references = await this.#loadAll(document, this.#getCheckedBlocks(document));
+    const needsFunctions = references.length > 0 && callsFunctions(parseDocument(document));
     const functions = needsFunctions ? await this.#dependencies.templates.load() : undefined;
     if (document.isClosed || document.version !== version || this.#latestChecks.get(document) !== token)
       return;
     this.#collection.set(
       document.uri,
-      uses.flatMap((loaded) => toDiagnostics(document, loaded, functions)),
+      references.flatMap((reference) => toDiagnostics(document, reference, functions)),
     );
   }
 
-  #blocks(document: vscode.TextDocument): readonly PositionedBlock[] {
+  #getCheckedBlocks(document: vscode.TextDocument): readonly PositionedBlock[] {
     const file = parseDocument(document);
-    return this.#owner.isEddy && usesSchemas(file) ? file.blocks.slice(0, maxCheckedBlocks) : [];
+    return this.#lensOwner.isEddy && usesSchemas(file) ? file.blocks.slice(0, maxCheckedBlocks) : [];
   }
 
   /** Loads the schemas one at a time, and stops if the document changes. */
   async #loadAll(
     document: vscode.TextDocument,
     blocks: readonly PositionedBlock[],
-  ): Promise<readonly LoadedSchemaUse[]> {
+  ): Promise<readonly LoadedSchemaReference[]> {
     const { version } = document;
     const now = Date.now();
-    const uses: LoadedSchemaUse[] = [];
-    for (const entry of blocks) {
-      for (const use of findSchemaUses(entry.block)) {
+    const references: LoadedSchemaReference[] = [];
+    for (const positionedBlock of blocks) {
+      for (const schemaUse of findSchemaUses(positionedBlock.block)) {
         if (document.isClosed || document.version !== version) return [];
-        const loaded = await this.#load(document, entry, use, now);
-        uses.push(this.#shouldReportFailure(document, loaded) ? loaded : { ...loaded, failure: undefined });
+        const reference = await this.#load(document, positionedBlock, schemaUse, now);
+        references.push(
+          this.#shouldReportFailure(document, reference) ? reference : { ...reference, failure: undefined },
+        );
       }
     }
-    return uses;
+    return references;
   }
 
   async #load(
     document: vscode.TextDocument,
-    entry: PositionedBlock,
-    use: SchemaUse,
+    positionedBlock: PositionedBlock,
+    schemaUse: SchemaUse,
     now: number,
-  ): Promise<LoadedSchemaUse> {
+  ): Promise<LoadedSchemaReference> {
     const { uri } = document;
-    const registry = this.#connection(document, entry)?.registry;
-    const request = { ...use.format, topic: use.topic, side: use.side };
+    const registry = this.#getConnection(document, positionedBlock)?.registry;
+    const request = { ...schemaUse.format, topic: schemaUse.topic, side: schemaUse.side };
     const key = [request, registry?.url, uri.toString()];
     const loaded = await this.#encoderCache.get(key, now, () => loadWorkspaceEncoder(request, registry, uri));
-    return { entry, use, failure: loaded.failure, encoder: loaded.failure ? loaded.local : loaded.encoder };
+    return {
+      positionedBlock,
+      schemaUse,
+      failure: loaded.failure,
+      encoder: loaded.failure ? loaded.local : loaded.encoder,
+    };
   }
 
   /**
@@ -203,19 +214,22 @@ export class SchemaChecks
    */
   #shouldReportFailure(
     document: vscode.TextDocument,
-    { entry, use, failure, encoder }: LoadedSchemaUse,
+    { positionedBlock, schemaUse, failure, encoder }: LoadedSchemaReference,
   ): boolean {
-    const { origin } = use.format;
-    const usesSchemaIds = origin.type === 'subject' && origin.subject === undefined;
+    const { origin } = schemaUse.format;
+    const usesSchemaIdOfMessage = origin.type === 'subject' && origin.subject === undefined;
     // The subject of a topic with variables is known only when the block runs.
-    const needsNoSubject = entry.block.kind === 'consumer' || use.topic.includes('{{');
-    if (needsNoSubject && (usesSchemaIds || encoder !== undefined)) return false;
-    return failure?.cause !== 'noRegistry' || this.#connection(document, entry) !== undefined;
+    const isSubjectOptional = positionedBlock.block.kind === 'consumer' || schemaUse.topic.includes('{{');
+    if (isSubjectOptional && (usesSchemaIdOfMessage || encoder !== undefined)) return false;
+    return failure?.cause !== 'noRegistry' || this.#getConnection(document, positionedBlock) !== undefined;
   }
 
-  #connection(document: vscode.TextDocument, entry: PositionedBlock): ClusterConnection | undefined {
+  #getConnection(
+    document: vscode.TextDocument,
+    positionedBlock: PositionedBlock,
+  ): ClusterConnection | undefined {
     const { current } = this.#dependencies.clusters;
-    const requiredCluster = clusterAt(parseDocument(document), entry);
+    const requiredCluster = clusterAt(parseDocument(document), positionedBlock);
     return current && checkClusterGuard(requiredCluster, current.service.profile, vscode.l10n) === undefined
       ? current
       : undefined;
@@ -224,29 +238,24 @@ export class SchemaChecks
 
 function toDiagnostics(
   document: vscode.TextDocument,
-  { entry, use, encoder, failure }: LoadedSchemaUse,
+  { positionedBlock, schemaUse, encoder, failure }: LoadedSchemaReference,
   functions: TemplateFunctions | undefined,
 ): readonly vscode.Diagnostic[] {
-  const createDiagnostic = (
-    span: Span,
-    message: string,
-    code: string,
-    isCertain = true,
-  ): vscode.Diagnostic => {
-    const severity = isCertain ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
+  const createDiagnostic = (span: Span, message: string, code: string, isError = true): vscode.Diagnostic => {
+    const severity = isError ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
     const diagnostic = new vscode.Diagnostic(
-      spanToRange(document, shiftSpan(span, entry.start)),
+      spanToRange(document, shiftSpan(span, positionedBlock.start)),
       message,
       severity,
     );
     return Object.assign(diagnostic, { source: 'Eddy', code });
   };
   const schemaDiagnostics = failure
-    ? [createDiagnostic(use.span, failure.message, 'schema', failure.cause !== 'registry')]
+    ? [createDiagnostic(schemaUse.span, failure.message, 'schema', failure.cause !== 'registry')]
     : [];
-  const { text } = use;
+  const { text } = schemaUse;
   if (text === undefined || encoder === undefined) return schemaDiagnostics;
-  const texts = (use.side === 'value' ? inlineRows(entry.block) : undefined) ?? [text];
+  const texts = (schemaUse.side === 'value' ? inlineRows(positionedBlock.block) : undefined) ?? [text];
   const valueDiagnostics = texts.flatMap((source) =>
     (tryEncoding(source.text, encoder, Date.now(), functions)?.problems ?? []).map((problem) =>
       createDiagnostic(
@@ -259,7 +268,7 @@ function toDiagnostics(
   return [...schemaDiagnostics, ...valueDiagnostics];
 }
 
-function registerActions({ failure }: LoadedSchemaUse): readonly vscode.CodeAction[] {
+function createRegisterSchemaActions({ failure }: LoadedSchemaReference): readonly vscode.CodeAction[] {
   if (failure?.toRegister === undefined) return [];
   const title = registerSchemaTitle(failure.toRegister);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
@@ -268,18 +277,20 @@ function registerActions({ failure }: LoadedSchemaUse): readonly vscode.CodeActi
 }
 
 /** Offers an example key or value: on the existing text, or anywhere in a block that has none. */
-function exampleActions(
+function createExampleActions(
   document: vscode.TextDocument,
-  { entry, use, encoder }: LoadedSchemaUse,
+  { positionedBlock, schemaUse, encoder }: LoadedSchemaReference,
   offset: number,
 ): readonly vscode.CodeAction[] {
-  const { side } = use;
-  const text = use.text && shiftSpan(use.text, entry.start);
-  if (encoder === undefined || entry.block.kind === 'consumer') return [];
+  const { side } = schemaUse;
+  const text = schemaUse.text && shiftSpan(schemaUse.text, positionedBlock.start);
+  if (encoder === undefined || positionedBlock.block.kind === 'consumer') return [];
   if (text !== undefined && (offset < text.start || offset > text.end || !isVerbatim(text))) return [];
   const insertOffset =
-    side === 'key' ? use.span.end : document.getText(spanToRange(document, entry)).trimEnd().length;
-  const span = text ?? shiftSpan({ start: insertOffset, end: insertOffset }, entry.start);
+    side === 'key'
+      ? schemaUse.span.end
+      : document.getText(spanToRange(document, positionedBlock)).trimEnd().length;
+  const span = text ?? shiftSpan({ start: insertOffset, end: insertOffset }, positionedBlock.start);
   const prefix = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
   const titles =
     side === 'key'

@@ -23,17 +23,17 @@ export interface ExternalFiles {
 /** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
 
-export function registerVariableChecks(files: ExternalFiles, owner: LensOwner): vscode.Disposable {
+export function registerVariableChecks(files: ExternalFiles, lensOwner: LensOwner): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.variables');
   const findProblems = async (document: vscode.TextDocument): Promise<readonly KafkaFileProblem[]> =>
-    owner.isEddy ? await findExternalProblems(parseDocument(document), document.uri, files) : [];
+    lensOwner.isEddy ? await findExternalProblems(parseDocument(document), document.uri, files) : [];
   const check = async (document: vscode.TextDocument): Promise<void> => {
     const { version, uri } = document;
     const problems = await findProblems(document);
     if (!document.isClosed && document.version === version)
       collection.set(
         uri,
-        problems.map((item) => toDiagnostic(document, item)),
+        problems.map((problem) => toDiagnostic(document, problem)),
       );
   };
   const watch = new DocumentWatch({
@@ -44,27 +44,27 @@ export function registerVariableChecks(files: ExternalFiles, owner: LensOwner): 
   const fixes: vscode.CodeActionProvider = {
     provideCodeActions: async (document, range, { diagnostics }) =>
       diagnostics.some(({ code }) => code === 'variable')
-        ? (await findProblems(document)).flatMap((item) => fixesAt(document, range, item))
+        ? (await findProblems(document)).flatMap((problem) => fixesAt(document, range, problem))
         : [],
   };
   return vscode.Disposable.from(
     watch,
     collection,
-    ...[owner, files.environments, files.rowFiles].map((source) =>
+    ...[lensOwner, files.environments, files.rowFiles].map((source) =>
       source.onDidChange(() => watch.checkAll()),
     ),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, fixes),
   );
 }
 
-function toDiagnostic(document: vscode.TextDocument, item: KafkaFileProblem): vscode.Diagnostic {
-  const severity = vscode.DiagnosticSeverity[item.severity === 'error' ? 'Error' : 'Warning'];
+function toDiagnostic(document: vscode.TextDocument, problem: KafkaFileProblem): vscode.Diagnostic {
+  const severity = vscode.DiagnosticSeverity[problem.severity === 'error' ? 'Error' : 'Warning'];
   const diagnostic = new vscode.Diagnostic(
-    spanToRange(document, item),
-    localizeProblem(item, vscode.l10n),
+    spanToRange(document, problem),
+    localizeProblem(problem, vscode.l10n),
     severity,
   );
-  return Object.assign(diagnostic, { source: 'Eddy', code: item.code });
+  return Object.assign(diagnostic, { source: 'Eddy', code: problem.code });
 }
 
 function fixesAt(

@@ -51,7 +51,7 @@ export async function promptForAcl(user: string): Promise<NewAcl | undefined> {
   };
   return await runWizard(
     vscode.l10n.t('Create ACL'),
-    [userStep, ...resourceSteps, effectStep, operationStep],
+    [userStep, ...resourceSteps, permissionStep, operationStep],
     initialAcl,
   );
 }
@@ -105,7 +105,7 @@ const resourceSteps: readonly WizardStep<NewAcl>[] = [
   },
 ];
 
-const effectStep: WizardStep<NewAcl> = {
+const permissionStep: WizardStep<NewAcl> = {
   run: async ({ isDenied }, position) => {
     const choices = [
       { label: vscode.l10n.t('Allow'), value: false },

@@ -47,9 +47,9 @@ async function pickTargetCluster(
   { choices }: ClusterAccess,
   { topic, l10n }: CloneSource,
 ): Promise<string | undefined> {
-  const writable = choices.all.filter(({ readOnly }) => !readOnly);
-  if (writable.length < 2 && writable[0]?.id === choices.selected) return choices.selected;
-  const items = writable.map(({ id, name }) => ({
+  const writableClusters = choices.all.filter(({ readOnly }) => !readOnly);
+  if (writableClusters.length < 2 && writableClusters[0]?.id === choices.selected) return choices.selected;
+  const items = writableClusters.map(({ id, name }) => ({
     label: name,
     value: id,
     ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
@@ -73,18 +73,20 @@ async function promptForName(
   { service, topic, l10n }: CloneSource,
   isSameCluster: boolean,
 ): Promise<string | undefined> {
-  const existing = new Set((await target.metadata()).topics.map(({ name }) => name));
+  const existingTopics = new Set((await target.metadata()).topics.map(({ name }) => name));
   const ranges = await service.offsets([topic], { isolation: 'read_committed' });
-  const messages = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
+  const messageCount = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
   const result = await promptText(
     {
       prompt: l10n.t(
         'Name of the copy. It gets the same partitions and changed configs, and {0}.',
-        messagesText(messages, l10n),
+        messagesText(messageCount, l10n),
       ),
       value: isSameCluster ? `${topic}.copy` : topic,
       validate: (text) =>
-        text === '' || existing.has(text) ? l10n.t('Enter a topic name that does not exist yet.') : undefined,
+        text === '' || existingTopics.has(text)
+          ? l10n.t('Enter a topic name that does not exist yet.')
+          : undefined,
     },
     { title: l10n.t('Clone {0}', topic), step: isSameCluster ? 1 : 2, total: isSameCluster ? 1 : 2 },
   );

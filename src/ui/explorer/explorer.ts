@@ -54,7 +54,7 @@ export class Explorer implements vscode.Disposable {
   );
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
-  readonly #disposed = new AbortController();
+  readonly #abortController = new AbortController();
   readonly #disposables = new DisposableStore();
   /** Set while either view is visible. */
   #polling: Disposable | undefined;
@@ -165,12 +165,12 @@ export class Explorer implements vscode.Disposable {
   }
 
   /** Pinned topics are listed first. */
-  async setPinned(topics: readonly string[], pinned: boolean): Promise<void> {
+  async setPinned(topics: readonly string[], isPinned: boolean): Promise<void> {
     const previous = this.#viewOptions.pinned;
     const others = [...previous].filter((topic) => !topics.includes(topic));
-    const next = new Set(pinned ? [...others, ...topics] : others);
-    await this.#globalState.update(pinnedKey, [...next]);
-    await this.#updateViewOptions({ pinned: next });
+    const pinnedTopics = new Set(isPinned ? [...others, ...topics] : others);
+    await this.#globalState.update(pinnedKey, [...pinnedTopics]);
+    await this.#updateViewOptions({ pinned: pinnedTopics });
   }
 
   async showMore(): Promise<void> {
@@ -178,7 +178,7 @@ export class Explorer implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#disposed.abort();
+    this.#abortController.abort();
     this.#polling?.dispose();
     this.#disposables.dispose();
   }
@@ -225,7 +225,7 @@ export class Explorer implements vscode.Disposable {
 
   /** A new topic takes a moment to appear in the view. If it does not appear, it is not revealed. */
   async #revealTopic(topic: string): Promise<void> {
-    const options = { maxAttempts: 5, delayMs: 200, signal: this.#disposed.signal };
+    const options = { maxAttempts: 5, delayMs: 200, signal: this.#abortController.signal };
     await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);
   }
 
@@ -253,7 +253,7 @@ export class Explorer implements vscode.Disposable {
       remotes: this.#remotes.list,
       currentLocation: this.#remotes.currentLocation,
       remote: this.#clusters.remote,
-      reading: this.#live.snapshot,
+      snapshot: this.#live.snapshot,
       failure: this.#live.failure,
       showInternal: this.#showInternal,
       viewOptions: this.#viewOptions,
@@ -262,7 +262,7 @@ export class Explorer implements vscode.Disposable {
       registry: this.registry.snapshot,
       security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),
-      mark: (topic, all) => this.#naming.getWarning(topic, all),
+      getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
     };
     this.#clusterPane.show(clusterTree(state, this.#l10n));
     const { rows, description } = groupsTree(state, this.#l10n);

@@ -186,16 +186,17 @@ async function confirmReset(
 /** Deletes the group's offsets for one topic. Its offsets for other topics remain. */
 async function deleteOffsets({ service, group, topic: requestedTopic, l10n }: GroupTarget): Promise<void> {
   const detail = await service.describeGroup(group);
-  const isShare = detail.type === 'share';
-  const committed = detail.partitions.filter((partition) => currentOffset(partition) !== undefined);
+  const isShareGroup = detail.type === 'share';
+  const committedPartitions = detail.partitions.filter((partition) => currentOffset(partition) !== undefined);
   const title = l10n.t('Delete Offsets of {0}', group);
-  const topic = requestedTopic ?? (await pickGroupTopic({ ...detail, partitions: committed }, title, l10n));
+  const topic =
+    requestedTopic ?? (await pickGroupTopic({ ...detail, partitions: committedPartitions }, title, l10n));
   if (topic === undefined) return;
   const action = l10n.t('Delete');
-  const question = isShare
+  const question = isShareGroup
     ? l10n.t('Delete the start offsets of {0} for topic {1}?', group, topic)
     : l10n.t('Delete the committed offsets of {0} for topic {1}?', group, topic);
-  const consequence = isShare
+  const consequence = isShareGroup
     ? l10n.t('When its consumers start again, share.auto.offset.reset determines where they start.')
     : l10n.t('When its consumers start again, auto.offset.reset determines where they start.');
   if (
@@ -203,8 +204,8 @@ async function deleteOffsets({ service, group, topic: requestedTopic, l10n }: Gr
     action
   )
     return;
-  if (isShare) return await deleteShareOffsets(service, group, topic, l10n);
-  const partitions = committed.filter((partition) => partition.topic === topic);
+  if (isShareGroup) return await deleteShareOffsets(service, group, topic, l10n);
+  const partitions = committedPartitions.filter((partition) => partition.topic === topic);
   const { failures } = await service.admin.deleteGroupOffsets(group, partitions);
   const error = failures[0]?.error;
   if (error?.name === 'GROUP_SUBSCRIBED_TO_TOPIC') {

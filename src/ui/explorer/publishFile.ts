@@ -80,13 +80,13 @@ async function confirmPublish(
   { encoding, isGuessed }: DecodedText,
   messages: readonly MessageToSend[],
 ): Promise<boolean | undefined> {
-  const partitions =
+  const partitionCount =
     (await service.metadata()).topics.find((candidate) => candidate.name === topic)?.partitions.length ?? 0;
   const canKeepPartitions = messages.every(
-    ({ partition }) => partition !== undefined && partition < partitions,
+    ({ partition }) => partition !== undefined && partition < partitionCount,
   );
   const publish = l10n.t('Publish');
-  const keep = l10n.t('Publish, Keep Partitions');
+  const keepPartitionsLabel = l10n.t('Publish, Keep Partitions');
   const encodingNote = l10n.t(
     '{0} was read as {1}. If characters look wrong, save it as UTF-8 first.',
     name,
@@ -102,9 +102,9 @@ async function confirmPublish(
           service.profile.name,
         );
   const detail = [formatPreviewRows(messages, l10n), ...(isGuessed ? [encodingNote] : [])].join('\n\n');
-  const actions = canKeepPartitions && partitions > 1 ? [publish, keep] : [publish];
+  const actions = canKeepPartitions && partitionCount > 1 ? [publish, keepPartitionsLabel] : [publish];
   const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
-  return choice === undefined ? undefined : choice === keep;
+  return choice === undefined ? undefined : choice === keepPartitionsLabel;
 }
 
 async function send(
@@ -123,26 +123,26 @@ function notifyResult(
   messageCount: number,
   { topic, l10n }: PublishTarget,
 ): void {
-  const [done, total] = [l10n.count(sent), l10n.count(messageCount)];
+  const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
   if (failure !== undefined) {
     const text = l10n.t(
       'Sent {0} of {1} messages to {2}, then failed: {3}',
-      done,
-      total,
+      sentText,
+      totalText,
       topic,
       ensurePeriod(failure.message),
     );
     // The acknowledged messages of a failed batch are not contiguous, so report the range of the batch.
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
-    const unsure =
+    const unconfirmedText =
       failure.acknowledged === 0
         ? l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))
         : l10n.t('Only some of messages {0} to {1} were acknowledged.', l10n.count(first), l10n.count(last));
-    void vscode.window.showErrorMessage(`${text} ${unsure}`);
+    void vscode.window.showErrorMessage(`${text} ${unconfirmedText}`);
   } else if (sent < messageCount) {
-    showInfo(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));
+    showInfo(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', sentText, totalText, topic));
   } else {
-    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, done), topic, l10n);
+    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, sentText), topic, l10n);
   }
 }
 

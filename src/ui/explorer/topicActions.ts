@@ -55,8 +55,8 @@ export function topicActions(clusters: ClusterAccess) {
 
 /** Without a topic, the election covers all partitions. */
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
-  const elected = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
-  const { text, isWarning } = electionSummary(elected, l10n);
+  const results = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
+  const { text, isWarning } = electionSummary(results, l10n);
   if (isWarning) void vscode.window.showWarningMessage(text);
   else void vscode.window.showInformationMessage(text);
 }
@@ -80,7 +80,12 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
   if (result.kind === 'next') await service.admin.createPartitions(topic, Number(result.value));
 }
 
-async function deleteRecords({ service, topic, partition: clicked, l10n }: TopicTarget): Promise<void> {
+async function deleteRecords({
+  service,
+  topic,
+  partition: clickedPartition,
+  l10n,
+}: TopicTarget): Promise<void> {
   const ranges = (await service.offsets([topic])).toSorted((a, b) => a.partition - b.partition);
   const title = l10n.t('Delete Messages from {0}', topic);
   const messageCount = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
@@ -94,7 +99,7 @@ async function deleteRecords({ service, topic, partition: clicked, l10n }: Topic
         value: partition,
       })),
     ],
-    clicked ?? 'all',
+    clickedPartition ?? 'all',
     { title, step: 1, total: 2 },
   );
   if (selection.kind !== 'next') return;
@@ -166,14 +171,19 @@ function notifyCommandLimitations(
   settings: readonly string[],
   l10n: FormattingLocalizer,
 ): void {
-  const empty = Object.keys(topic.configs).filter((name) => topic.configs[name] === '');
+  const emptyConfigs = Object.keys(topic.configs).filter((name) => topic.configs[name] === '');
   const messages = [
     ...(settings.length === 0
       ? []
       : [l10n.t('The command reads client.properties. Put these settings there: {0}', settings.join(', '))]),
-    ...(empty.length === 0
+    ...(emptyConfigs.length === 0
       ? []
-      : [l10n.t('kafka-topics.sh does not accept empty values. Omitted configs: {0}', empty.join(', '))]),
+      : [
+          l10n.t(
+            'kafka-topics.sh does not accept empty values. Omitted configs: {0}',
+            emptyConfigs.join(', '),
+          ),
+        ]),
   ];
   for (const message of messages) void vscode.window.showInformationMessage(message);
 }

@@ -8,18 +8,18 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicRecreationNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
-  readonly #tracker = new RecreatedTopicDetector();
+  readonly #detector = new RecreatedTopicDetector();
   readonly #disposables = new DisposableStore();
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
     this.#live = live;
     this.#disposables.addAll(
-      clusters.onDidChange(() => this.#tracker.clear()),
+      clusters.onDidChange(() => this.#detector.clear()),
       live.onDidChange(() => {
         const ownTopics = clusters.current?.service.ownTopics;
         if (live.cluster === undefined || ownTopics === undefined) return;
         const events = clusters.embedded?.events.events;
-        for (const { topic, client } of this.#tracker.detect(live.cluster.topics, ownTopics, events)) {
+        for (const { topic, client } of this.#detector.detect(live.cluster.topics, ownTopics, events)) {
           void vscode.window.showWarningMessage(
             client === undefined
               ? vscode.l10n.t('The topic {0} exists again, with another topic ID.', topic)
@@ -36,7 +36,7 @@ export class TopicRecreationNotice implements vscode.Disposable {
 
   /** Must be called before the topics are deleted. */
   trackDeletion(names: readonly string[]): void {
-    this.#tracker.recordDeleted(names, this.#live.cluster?.topics ?? []);
+    this.#detector.recordDeleted(names, this.#live.cluster?.topics ?? []);
   }
 
   dispose(): void {

@@ -12,41 +12,41 @@ const viewId = 'eddy.learn';
 
 export function registerLearnView(
   { extensionUri, subscriptions }: vscode.ExtensionContext,
-  learning: LessonController,
+  controller: LessonController,
 ) {
-  const view = new LearnView(extensionUri, learning);
+  const view = new LearnView(extensionUri, controller);
   subscriptions.push(
     vscode.window.registerWebviewViewProvider(viewId, view),
-    learning.onDidChange(() => view.update()),
+    controller.onDidChange(() => view.update()),
   );
   return {
     'eddy.learn.open': async (lesson) => {
       await vscode.commands.executeCommand(`${viewId}.focus`);
-      await openLesson(learning, lesson);
+      await openLesson(controller, lesson);
     },
-    'eddy.learn.restart': () => openLesson(learning, learning.run?.lesson.id),
-    'eddy.learn.showAll': () => learning.close(),
-    'eddy.learn.remove': () => learning.removeLessonData(),
+    'eddy.learn.restart': () => openLesson(controller, controller.run?.lesson.id),
+    'eddy.learn.showAll': () => controller.close(),
+    'eddy.learn.remove': () => controller.removeLessonData(),
   } satisfies Handlers;
 }
 
-async function openLesson(learning: LessonController, id: unknown): Promise<void> {
-  const lesson = learning.lessons.find((candidate) => candidate.id === id);
-  if (lesson !== undefined) await learning.open(lesson);
+async function openLesson(controller: LessonController, id: unknown): Promise<void> {
+  const lesson = controller.lessons.find((candidate) => candidate.id === id);
+  if (lesson !== undefined) await controller.open(lesson);
 }
 
 class LearnView implements vscode.WebviewViewProvider {
   readonly #extensionUri: vscode.Uri;
-  readonly #learning: LessonController;
+  readonly #controller: LessonController;
   #webview: vscode.Webview | undefined;
   /** Used to skip posting a page that has not changed. */
   #lastPostedJson = '';
   /** The last value that was set for each context key. */
   readonly #contextValues = new Map<string, boolean>();
 
-  constructor(extensionUri: vscode.Uri, learning: LessonController) {
+  constructor(extensionUri: vscode.Uri, controller: LessonController) {
     this.#extensionUri = extensionUri;
-    this.#learning = learning;
+    this.#controller = controller;
     this.#updateContextKeys();
   }
 
@@ -57,12 +57,12 @@ class LearnView implements vscode.WebviewViewProvider {
       webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
     const listeners = [
       webview.onDidReceiveMessage((message: unknown) => void this.#receive(message)),
-      view.onDidChangeVisibility(() => this.#learning.setVisible(view.visible)),
+      view.onDidChangeVisibility(() => this.#controller.setVisible(view.visible)),
     ];
     view.onDidDispose(() => {
       vscode.Disposable.from(...listeners).dispose();
       this.#webview = undefined;
-      this.#learning.setVisible(false);
+      this.#controller.setVisible(false);
     });
     webview.options = { enableScripts: true, localResourceRoots: [assets] };
     webview.html = renderWebviewHtml({
@@ -74,12 +74,12 @@ class LearnView implements vscode.WebviewViewProvider {
       title: vscode.l10n.t('Learn'),
     });
     this.#webview = webview;
-    this.#learning.setVisible(view.visible);
+    this.#controller.setVisible(view.visible);
   }
 
   update(): void {
     this.#updateContextKeys();
-    const page = buildLearnPage(this.#learning, vscode.l10n);
+    const page = buildLearnPage(this.#controller, vscode.l10n);
     const text = JSON.stringify(page);
     if (text === this.#lastPostedJson) return;
     this.#lastPostedJson = text;
@@ -93,23 +93,24 @@ class LearnView implements vscode.WebviewViewProvider {
         this.#lastPostedJson = '';
         return this.update();
       case 'open':
-        return await openLesson(this.#learning, request.lesson);
+        return await openLesson(this.#controller, request.lesson);
       case 'press':
-        return await this.#learning.press(request.button);
+        return await this.#controller.press(request.button);
       case 'remove':
-        return await this.#learning.removeLessonData();
+        return await this.#controller.removeLessonData();
     }
   }
 
   /** Menus use the key for an open lesson, and the walkthrough uses the keys for completed lessons. */
   #updateContextKeys(): void {
-    const { run, lessons } = this.#learning;
-    const set = (key: string, value: boolean): void => {
+    const { run, lessons } = this.#controller;
+    const setContextKey = (key: string, value: boolean): void => {
       if (this.#contextValues.get(key) === value) return;
       this.#contextValues.set(key, value);
       void vscode.commands.executeCommand('setContext', key, value);
     };
-    set('eddy.learn.isOpen', run !== undefined);
-    for (const lesson of lessons) set(`eddy.learn.done.${lesson.id}`, this.#learning.isDone(lesson));
+    setContextKey('eddy.learn.isOpen', run !== undefined);
+    for (const lesson of lessons)
+      setContextKey(`eddy.learn.done.${lesson.id}`, this.#controller.isDone(lesson));
   }
 }

@@ -25,7 +25,7 @@ export interface LearnDependencies {
 
 export function registerLearning(context: vscode.ExtensionContext, dependencies: LearnDependencies) {
   const { clusters, live, practice, activities, dashboardState, rules, topicsChanged } = dependencies;
-  const learning = new LessonController({
+  const controller = new LessonController({
     live,
     practice,
     activities,
@@ -43,6 +43,6 @@ export function registerLearning(context: vscode.ExtensionContext, dependencies:
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),
     now: () => Date.now(),
   });
-  context.subscriptions.push(learning);
-  return registerLearnView(context, learning);
+  context.subscriptions.push(controller);
+  return registerLearnView(context, controller);
 }

@@ -53,14 +53,14 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       return `${vscode.l10n.t('This report is no longer available. Run Audit Topic Names again.')}\n`;
     const { audit, source } = report;
     const { language } = vscode.env;
-    const time = new Intl.DateTimeFormat(language, {
+    const timeFormat = new Intl.DateTimeFormat(language, {
       dateStyle: 'long',
       timeStyle: showsUtc() ? 'long' : 'short', // The long style includes the time zone.
       ...timeZoneOptions(),
     });
     const header = {
       cluster: source.cluster,
-      time: time.format(new Date(source.at)),
+      time: timeFormat.format(new Date(source.at)),
       template: source.convention.template,
     };
     return formatAuditReport(audit, header, createFormattingLocalizer(vscode.l10n, language));

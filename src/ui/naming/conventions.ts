@@ -59,7 +59,7 @@ export class Conventions implements vscode.Disposable {
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (!event.affectsConfiguration(namingSection)) return;
         this.#settingsCache.clear();
-        for (const entry of this.#folders.values()) void this.#read(entry);
+        for (const folderConfig of this.#folders.values()) void this.#read(folderConfig);
         this.#changed.fire();
       }),
       // Not every file system reports changes, so also follow the text in the editor.
@@ -74,10 +74,10 @@ export class Conventions implements vscode.Disposable {
    * user settings.
    */
   get(resource?: vscode.Uri): NamingConvention {
-    const entry = this.#findFolder(resource);
-    if (entry?.config === undefined) return this.#fromSettings(entry?.folder.uri ?? resource);
-    const path = resource === undefined ? '' : resource.path.slice(entry.folder.uri.path.length + 1);
-    return conventionFor(entry.config, path);
+    const folderConfig = this.#findFolder(resource);
+    if (folderConfig?.config === undefined) return this.#fromSettings(folderConfig?.folder.uri ?? resource);
+    const path = resource === undefined ? '' : resource.path.slice(folderConfig.folder.uri.path.length + 1);
+    return conventionFor(folderConfig.config, path);
   }
 
   #fromSettings(resource: vscode.Uri | undefined): NamingConvention {
@@ -145,11 +145,11 @@ export class Conventions implements vscode.Disposable {
    * collisions are always rejected. Convention violations are rejected only if the convention is enforced.
    */
   validateNewName(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
-    const enforced = this.isEnforced(resource);
-    const reason = this.check(name, existing, resource).find(
-      (finding) => finding.level !== 'convention' || (enforced && isViolation(finding)),
+    const isStrict = this.isEnforced(resource);
+    const blockingFinding = this.check(name, existing, resource).find(
+      (finding) => finding.level !== 'convention' || (isStrict && isViolation(finding)),
     );
-    return reason === undefined ? undefined : findingText(reason);
+    return blockingFinding === undefined ? undefined : findingText(blockingFinding);
   }
 
   /** The policy that the embedded cluster enforces. Undefined if enforcement is off. */
@@ -164,8 +164,8 @@ export class Conventions implements vscode.Disposable {
 
   /** Reloads `.eddy/naming.json` after it has been written. */
   async refresh(resource: vscode.Uri): Promise<void> {
-    const entry = this.#findFolder(resource);
-    if (entry !== undefined) await this.#read(entry);
+    const folderConfig = this.#findFolder(resource);
+    if (folderConfig !== undefined) await this.#read(folderConfig);
   }
 
   dispose(): void {
@@ -200,34 +200,35 @@ export class Conventions implements vscode.Disposable {
     const pattern = new vscode.RelativePattern(folder, teamConfigPath);
     const watcher = vscode.workspace.createFileSystemWatcher(pattern);
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-    const entry: FolderConfig = { folder, file, watcher, config: undefined };
-    const read = () => void this.#read(entry);
+    const folderConfig: FolderConfig = { folder, file, watcher, config: undefined };
+    const read = () => void this.#read(folderConfig);
     watcher.onDidChange(read);
     watcher.onDidCreate(read);
     watcher.onDidDelete(read);
-    this.#folders.set(folder.uri.toString(), entry);
+    this.#folders.set(folder.uri.toString(), folderConfig);
     read();
   }
 
   #onDocumentText(document: vscode.TextDocument): void {
-    const entry = this.#findFolder(document.uri);
-    if (entry?.file.toString() === document.uri.toString()) this.#applyConfigText(entry, document.getText());
+    const folderConfig = this.#findFolder(document.uri);
+    if (folderConfig?.file.toString() === document.uri.toString())
+      this.#applyConfigText(folderConfig, document.getText());
   }
 
-  async #read(entry: FolderConfig): Promise<void> {
-    this.#applyConfigText(entry, await readWorkspaceText(entry.file));
+  async #read(folderConfig: FolderConfig): Promise<void> {
+    this.#applyConfigText(folderConfig, await readWorkspaceText(folderConfig.file));
   }
 
   /** Applies the text of `.eddy/naming.json`, or reports its problems as diagnostics. */
-  #applyConfigText(entry: FolderConfig, text: string | undefined): void {
+  #applyConfigText(folderConfig: FolderConfig, text: string | undefined): void {
     if (text === undefined) {
-      this.#diagnostics.delete(entry.file);
-      if (entry.config === undefined) return;
-      entry.config = undefined;
+      this.#diagnostics.delete(folderConfig.file);
+      if (folderConfig.config === undefined) return;
+      folderConfig.config = undefined;
       this.#changed.fire();
       return;
     }
-    const parsed = readTeamConfig(text, readConvention(entry.folder.uri));
+    const parsed = readTeamConfig(text, readConvention(folderConfig.folder.uri));
     if ('problems' in parsed) {
       const toPosition = createPositionLookup(text);
       const diagnostics = parsed.problems.map(({ start, end, sentence }) => {
@@ -239,11 +240,11 @@ export class Conventions implements vscode.Disposable {
         diagnostic.source = 'Eddy naming';
         return diagnostic;
       });
-      this.#diagnostics.set(entry.file, diagnostics);
+      this.#diagnostics.set(folderConfig.file, diagnostics);
       return;
     }
-    this.#diagnostics.delete(entry.file);
-    entry.config = parsed.config;
+    this.#diagnostics.delete(folderConfig.file);
+    folderConfig.config = parsed.config;
     this.#changed.fire();
   }
 }

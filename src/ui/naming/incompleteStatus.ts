@@ -37,7 +37,7 @@ export class IncompleteStatus implements vscode.Disposable {
   #getScanProblems(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {
     const { reports } = this.#names;
     return {
-      files: reports.flatMap(({ incomplete }) => incomplete),
+      files: reports.flatMap(({ incompleteFiles }) => incompleteFiles),
       failure: reports.find(({ failure }) => failure)?.failure,
     };
   }

@@ -44,12 +44,12 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
       actions.push(commandAction(title, 'eddy.naming.renameEverywhere', [occurrence.name, suggestions[0]]));
     }
     if (!occurrence.findings.some(({ level }) => level === 'convention')) return actions;
-    const ignore = vscode.l10n.t('Ignore {0} in this workspace', occurrence.name);
-    actions.push(commandAction(ignore, 'eddy.naming.ignore', [occurrence.name, document.uri]));
+    const ignoreTitle = vscode.l10n.t('Ignore {0} in this workspace', occurrence.name);
+    actions.push(commandAction(ignoreTitle, 'eddy.naming.ignore', [occurrence.name, document.uri]));
     const hasTeamConfig = this.#sources.conventions.teamConfig(document.uri) !== undefined;
     if (!hasTeamConfig && isOnDisk) {
-      const adopt = vscode.l10n.t('Adopt the naming convention for new names only…');
-      actions.push(commandAction(adopt, 'eddy.naming.adopt', [document.uri]));
+      const adoptTitle = vscode.l10n.t('Adopt the naming convention for new names only…');
+      actions.push(commandAction(adoptTitle, 'eddy.naming.adopt', [document.uri]));
     }
     return actions;
   }

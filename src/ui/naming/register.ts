@@ -15,19 +15,19 @@ import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 export function registerNaming(context: vscode.ExtensionContext, sources: NameSources) {
-  const incomplete = new IncompleteStatus(sources.names);
+  const incompleteStatus = new IncompleteStatus(sources.names);
   const audits = new TopicAudits(sources.conventions);
   context.subscriptions.push(
     new NamingDiagnostics(sources),
     new UncheckedStatus(sources.names),
-    incomplete,
+    incompleteStatus,
     audits,
     vscode.languages.registerCodeActionsProvider({ pattern: '**' }, new NamingQuickFixes(sources), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),
   );
   return {
-    ...incomplete.commands,
+    ...incompleteStatus.commands,
     ...audits.commands,
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
     'eddy.naming.renameEverywhere': (name, suggestion) => renameEverywhere(sources, name, suggestion),

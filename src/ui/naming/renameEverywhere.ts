@@ -28,8 +28,8 @@ export async function renameEverywhere(
   const oldName = typeof name === 'string' ? name : await pickTopicName(occurrences);
   if (oldName === undefined) return;
   const matches = occurrences.filter((occurrence) => occurrence.name === oldName);
-  const replaceable = matches.filter(({ isVerbatim }) => isVerbatim);
-  if (replaceable.length === 0) {
+  const replaceableOccurrences = matches.filter(({ isVerbatim }) => isVerbatim);
+  if (replaceableOccurrences.length === 0) {
     void vscode.window.showInformationMessage(
       vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName),
     );
@@ -41,7 +41,7 @@ export async function renameEverywhere(
     typeof suggestion === 'string' ? suggestion : oldName,
   );
   if (newName === undefined) return;
-  const affectedUris = new Set(replaceable.map(({ uri }) => uri.toString()));
+  const affectedUris = new Set(replaceableOccurrences.map(({ uri }) => uri.toString()));
   for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesIn(folder))) {
     if (encoding !== undefined && affectedUris.has(uri.toString())) await openWithDetectedEncoding(uri);
   }
@@ -49,8 +49,10 @@ export async function renameEverywhere(
   void vscode.window.showInformationMessage(
     vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'),
   );
-  await vscode.workspace.applyEdit(createRenameEdit(replaceable, oldName, newName), { isRefactoring: true });
-  const skippedCount = matches.length - replaceable.length;
+  await vscode.workspace.applyEdit(createRenameEdit(replaceableOccurrences, oldName, newName), {
+    isRefactoring: true,
+  });
+  const skippedCount = matches.length - replaceableOccurrences.length;
   if (skippedCount > 0) {
     void vscode.window.showWarningMessage(
       vscode.l10n.t(

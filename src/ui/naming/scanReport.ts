@@ -6,13 +6,13 @@ import type { FolderNames } from '../../lint/control.ts';
 
 export class ScanReport {
   /** The files whose analysis reached a limit in the last scan. */
-  incomplete: readonly vscode.Uri[] = [];
+  incompleteFiles: readonly vscode.Uri[] = [];
   /** The reason why the last scan failed. */
   failure: string | undefined;
   readonly #folder: vscode.Uri;
   readonly #log: vscode.LogOutputChannel;
   /** A folder is scanned after every change, but each file is logged only once. */
-  readonly #logged = new Set<string>();
+  readonly #loggedFiles = new Set<string>();
 
   constructor(folder: vscode.Uri, log: vscode.LogOutputChannel) {
     this.#folder = folder;
@@ -21,12 +21,12 @@ export class ScanReport {
 
   recordSuccess(skipped: FolderNames['skipped']): void {
     this.failure = undefined;
-    this.incomplete = skipped
+    this.incompleteFiles = skipped
       .filter(({ reason }) => reason === 'incomplete')
       .map(({ path }) => vscode.Uri.joinPath(this.#folder, path));
     for (const { path, reason, detail = '' } of skipped) {
-      if (this.#logged.has(`${reason} ${path}`)) continue;
-      this.#logged.add(`${reason} ${path}`);
+      if (this.#loggedFiles.has(`${reason} ${path}`)) continue;
+      this.#loggedFiles.add(`${reason} ${path}`);
       if (reason === 'failed') this.#log.warn(`The linter could not read ${path}: ${detail}`);
       else if (reason === 'incomplete')
         this.#log.warn(`The analysis of ${path} reached a limit. Topic names may be missing.`);

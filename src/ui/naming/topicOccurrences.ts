@@ -57,13 +57,13 @@ export function occurrencesInKafkaFile(
 
 /** Returns the topic names that have been found so far in a file other than a `.kafka` file. */
 export function occurrencesInSourceFile(uri: vscode.Uri, { names }: NameSources): readonly TopicOccurrence[] {
-  return names.namesIn(uri).map((scanned) => ({
+  return names.namesIn(uri).map((scannedName) => ({
     uri,
-    range: new vscode.Range(scanned.line, scanned.start, scanned.line, scanned.end),
-    name: scanned.name,
-    isVerbatim: scanned.isVerbatim,
-    through: scanned.through,
-    findings: names.check(uri, scanned).findings,
+    range: new vscode.Range(scannedName.line, scannedName.start, scannedName.line, scannedName.end),
+    name: scannedName.name,
+    isVerbatim: scannedName.isVerbatim,
+    through: scannedName.through,
+    findings: names.check(uri, scannedName).findings,
   }));
 }
 

@@ -57,13 +57,13 @@ interface FolderState {
   /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
   lastScan?: ScannedFolder;
   /** The reason why each open document was skipped, by URI. */
-  readonly unchecked: Map<string, TextNames['skipReason']>;
+  readonly skipReasons: Map<string, TextNames['skipReason']>;
   readonly report: ScanReport;
   /** Knows the names from the last scan. A name that is being typed is compared with them, but not added. */
-  checker: NameLinter | undefined;
+  linter: NameLinter | undefined;
   /** Whether a scan has completed. */
   isScanned: boolean;
-  scanning: Promise<void> | undefined;
+  pendingScan: Promise<void> | undefined;
   /** Whether a file has changed since the last scan started. */
   isStale: boolean;
 }
@@ -80,9 +80,9 @@ export class WorkspaceNames implements vscode.Disposable {
    * Topics that are only published or only consumed. This spans all folders, because one may publish what
    * another consumes.
    */
-  #oneSided: ReturnType<typeof oneSidedTopics> = new Map();
+  #oneSidedTopics: ReturnType<typeof oneSidedTopics> = new Map();
   #timer: NodeJS.Timeout | undefined;
-  #waitingSince: number | undefined;
+  #rescanPendingSinceMs: number | undefined;
 
   /** Fires with the files whose names or findings may have changed. */
   readonly onDidChange = this.#changed.event;
@@ -116,15 +116,15 @@ export class WorkspaceNames implements vscode.Disposable {
 
   /** Returns undefined if the document was fully analyzed. */
   getSkipReason(uri: vscode.Uri): TextNames['skipReason'] {
-    return this.#findState(uri)?.unchecked.get(uri.toString());
+    return this.#findState(uri)?.skipReasons.get(uri.toString());
   }
 
   check(uri: vscode.Uri, { name, mention, configured }: PlacedName): NameEvaluation {
     const state = this.#findState(uri);
     if (state === undefined) return { verdict: 'ignored', findings: [] };
-    state.checker ??= this.#createChecker(state.folder);
-    const oneSided = this.#oneSided.get(name);
-    return state.checker.evaluate({
+    state.linter ??= this.#createLinter(state.folder);
+    const oneSided = this.#oneSidedTopics.get(name);
+    return state.linter.evaluate({
       name,
       mention,
       configured,
@@ -189,8 +189,8 @@ export class WorkspaceNames implements vscode.Disposable {
     state.isScanned = true;
     const files = new Map(toFileEntries(folder, result.files));
     const editorUris = documentsDifferingFromDisk(files);
-    const onDisk = [...files].filter(([uri]) => !editorUris.has(uri));
-    state.files = new Map([...onDisk, ...[...state.files].filter(([uri]) => editorUris.has(uri))]);
+    const filesFromDisk = [...files].filter(([uri]) => !editorUris.has(uri));
+    state.files = new Map([...filesFromDisk, ...[...state.files].filter(([uri]) => editorUris.has(uri))]);
     const isFromEditor = ({ path }: PlacedUse) =>
       editorUris.has(vscode.Uri.joinPath(folder.uri, path).toString());
     state.uses = [...result.uses.filter((use) => !isFromEditor(use)), ...state.uses.filter(isFromEditor)];
@@ -217,15 +217,17 @@ export class WorkspaceNames implements vscode.Disposable {
   #updateOneSidedTopics(): readonly vscode.Uri[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
     const areAllScanned = folders.every(({ isScanned }) => isScanned);
-    const previous = this.#oneSided;
-    this.#oneSided = oneSidedTopics(areAllScanned ? folders.flatMap(({ uses }) => uses) : []);
-    const current = this.#oneSided;
-    const changed = new Set(
+    const previous = this.#oneSidedTopics;
+    this.#oneSidedTopics = oneSidedTopics(areAllScanned ? folders.flatMap(({ uses }) => uses) : []);
+    const current = this.#oneSidedTopics;
+    const changedTopics = new Set(
       [...previous.keys(), ...current.keys()].filter((name) => previous.get(name) !== current.get(name)),
     );
-    if (changed.size === 0) return [];
+    if (changedTopics.size === 0) return [];
     const files = folders.flatMap((folder) => [...folder.files.values()]);
-    return files.filter(({ names }) => names.some(({ name }) => changed.has(name))).map(({ uri }) => uri);
+    return files
+      .filter(({ names }) => names.some(({ name }) => changedTopics.has(name)))
+      .map(({ uri }) => uri);
   }
 
   async #scanInThread(
@@ -253,11 +255,13 @@ export class WorkspaceNames implements vscode.Disposable {
     // Before the first scan, analyze only text that looks related to Kafka, so that unrelated files do not
     // start the thread.
     const shouldAnalyze =
-      state.isScanned || state.scanning !== undefined || kafkaHintPattern.test(document.getText());
-    const { names, uses, skipReason } = shouldAnalyze ? await this.#namesIn(document, folder) : noNames;
+      state.isScanned || state.pendingScan !== undefined || kafkaHintPattern.test(document.getText());
+    const { names, uses, skipReason } = shouldAnalyze
+      ? await this.#analyzeDocument(document, folder)
+      : noNames;
     if (document.isClosed || document.version !== version) return;
-    if (skipReason === undefined) state.unchecked.delete(document.uri.toString());
-    else state.unchecked.set(document.uri.toString(), skipReason);
+    if (skipReason === undefined) state.skipReasons.delete(document.uri.toString());
+    else state.skipReasons.set(document.uri.toString(), skipReason);
     if (names.length === 0) state.files.delete(document.uri.toString());
     else state.files.set(document.uri.toString(), { uri: document.uri, names });
     const path = relativePath(folder, document.uri);
@@ -267,7 +271,7 @@ export class WorkspaceNames implements vscode.Disposable {
     if (names.length > 0) this.#scanOnce(state);
   }
 
-  async #namesIn(document: vscode.TextDocument, folder: vscode.WorkspaceFolder): Promise<TextNames> {
+  async #analyzeDocument(document: vscode.TextDocument, folder: vscode.WorkspaceFolder): Promise<TextNames> {
     try {
       return await this.#thread.findNames(
         folder.uri.fsPath,
@@ -282,7 +286,7 @@ export class WorkspaceNames implements vscode.Disposable {
 
   /** After a document closes, the text on disk applies again. */
   #onClose(document: vscode.TextDocument): void {
-    this.#findState(document.uri)?.unchecked.delete(document.uri.toString());
+    this.#findState(document.uri)?.skipReasons.delete(document.uri.toString());
     if (this.#findState(document.uri) !== undefined) this.#scheduleRescan(document.uri);
   }
 
@@ -292,14 +296,14 @@ export class WorkspaceNames implements vscode.Disposable {
 
   /** Shows its progress in the status bar. Each folder has at most one background scan at a time. */
   #scanInBackground(state: FolderState): Promise<void> {
-    if (state.scanning !== undefined) return state.scanning;
+    if (state.pendingScan !== undefined) return state.pendingScan;
     state.isStale = false;
-    state.scanning = this.#scanWithStatusBar(state).finally(() => {
-      state.scanning = undefined;
+    state.pendingScan = this.#scanWithStatusBar(state).finally(() => {
+      state.pendingScan = undefined;
       // Files changed while the scan was running.
       if (state.isStale) this.#scheduleRescan(state.folder.uri);
     });
-    return state.scanning;
+    return state.pendingScan;
   }
 
   async #scanWithStatusBar({ folder }: FolderState): Promise<void> {
@@ -320,17 +324,17 @@ export class WorkspaceNames implements vscode.Disposable {
     const state = this.#findState(uri);
     if (state === undefined || ignoredPathPattern.test(`/${relativePath(state.folder, uri)}`)) return;
     state.isStale = true;
-    if (!state.isScanned && state.scanning === undefined) return;
+    if (!state.isScanned && state.pendingScan === undefined) return;
     // A file that is written continuously, such as a log, must not postpone the rescan forever.
-    this.#waitingSince ??= Date.now();
-    if (Date.now() - this.#waitingSince < maxRescanDelayMs) clearTimeout(this.#timer);
+    this.#rescanPendingSinceMs ??= Date.now();
+    if (Date.now() - this.#rescanPendingSinceMs < maxRescanDelayMs) clearTimeout(this.#timer);
     else if (this.#timer !== undefined) return;
     this.#timer = setTimeout(() => this.#rescan(), rescanDebounceMs);
   }
 
   #rescan(): void {
     this.#timer = undefined;
-    this.#waitingSince = undefined;
+    this.#rescanPendingSinceMs = undefined;
     for (const folder of this.#folders.values()) {
       if (folder.isStale && folder.isScanned) void this.#scanInBackground(folder);
     }
@@ -357,16 +361,16 @@ export class WorkspaceNames implements vscode.Disposable {
     const occurrences = files.flatMap(({ uri, names }) =>
       names.map(({ name, mention }) => ({ name, mention, path: relativePath(folder, uri) })),
     );
-    const checker = this.#createChecker(folder);
-    state.checker = checker;
-    const isCurrent = () => state.checker === checker;
-    await forEachInSlices(occurrences, (occurrence) => checker.add(occurrence), isCurrent);
+    const linter = this.#createLinter(folder);
+    state.linter = linter;
+    const isCurrent = () => state.linter === linter;
+    await forEachInSlices(occurrences, (occurrence) => linter.add(occurrence), isCurrent);
     // Fill the checker's cache, so that listeners of the event below get their results immediately.
-    await forEachInSlices(occurrences, (occurrence) => checker.evaluate(occurrence), isCurrent);
+    await forEachInSlices(occurrences, (occurrence) => linter.evaluate(occurrence), isCurrent);
     if (isCurrent()) this.#changed.fire(files.map(({ uri }) => uri));
   }
 
-  #createChecker(folder: vscode.WorkspaceFolder): NameLinter {
+  #createLinter(folder: vscode.WorkspaceFolder): NameLinter {
     const config = this.#conventions.teamConfig(folder.uri);
     return new NameLinter({
       conventionFor: (path) => this.#conventions.get(vscode.Uri.joinPath(folder.uri, path)),
@@ -386,19 +390,19 @@ export class WorkspaceNames implements vscode.Disposable {
     const key = folder.uri.toString();
     const state = this.#folders.get(key);
     if (state !== undefined) return state;
-    const created: FolderState = {
+    const newState: FolderState = {
       folder,
       files: new Map(),
       uses: [],
       projects: [],
-      unchecked: new Map(),
+      skipReasons: new Map(),
       report: new ScanReport(folder.uri, this.#log),
-      checker: undefined,
+      linter: undefined,
       isScanned: false,
-      scanning: undefined,
+      pendingScan: undefined,
       isStale: false,
     };
-    this.#folders.set(key, created);
-    return created;
+    this.#folders.set(key, newState);
+    return newState;
   }
 }

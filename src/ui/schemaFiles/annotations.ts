@@ -15,18 +15,18 @@ export function schemaFileLenses(
   isReadOnly: boolean,
 ): readonly vscode.Command[] {
   const { subjects, statuses, failure, problems } = fileState;
-  const link = (title: string, command: CommandId, subject?: string) => ({
+  const createLens = (title: string, command: CommandId, subject?: string) => ({
     title,
     command,
     arguments: [uri, subject],
   });
-  const register = (title: string, subject?: string) =>
-    isReadOnly ? [] : [link(title, 'eddy.schemas.registerFile', subject)];
+  const createRegisterLenses = (title: string, subject?: string) =>
+    isReadOnly ? [] : [createLens(title, 'eddy.schemas.registerFile', subject)];
   if (subjects.length === 0 && !uri.path.endsWith('.avsc')) return [];
   if (failure !== undefined) {
     return [
       {
-        ...link(
+        ...createLens(
           vscode.l10n.t('Cannot compare with the schema registry. Retry'),
           'eddy.schemas.checkFile',
           subjects[0],
@@ -35,10 +35,10 @@ export function schemaFileLenses(
       },
     ];
   }
-  if (subjects.length === 0) return register(vscode.l10n.t('Register schema…'));
+  if (subjects.length === 0) return createRegisterLenses(vscode.l10n.t('Register schema…'));
   if (statuses === undefined) {
     return subjects.map((subject) =>
-      link(
+      createLens(
         problems.length > 0
           ? vscode.l10n.t('{0}, fix the errors to compare', subject)
           : vscode.l10n.t('{0}, save to compare', subject),
@@ -51,7 +51,7 @@ export function schemaFileLenses(
     const canRegister = status.state !== 'registered' && status.state !== 'incompatible';
     return [
       statusLens(status, uri),
-      ...(canRegister ? register(vscode.l10n.t('Register'), status.subject) : []),
+      ...(canRegister ? createRegisterLenses(vscode.l10n.t('Register'), status.subject) : []),
     ];
   });
 }

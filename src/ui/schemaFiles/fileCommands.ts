@@ -39,8 +39,8 @@ export async function checkFile(
   registry: RegistryAdmin,
   args: CommandArguments,
 ): Promise<void> {
-  const checked = await check(dependencies, registry, args);
-  if (checked !== undefined) showResult(checked);
+  const checkedFile = await check(dependencies, registry, args);
+  if (checkedFile !== undefined) showResult(checkedFile);
 }
 
 export async function registerFile(
@@ -49,16 +49,16 @@ export async function registerFile(
   args: CommandArguments,
 ): Promise<void> {
   const { remote } = dependencies.clusters;
-  const checked = await check(dependencies, registry, args);
-  if (checked === undefined) return;
-  const { document, source, status } = checked;
+  const checkedFile = await check(dependencies, registry, args);
+  if (checkedFile === undefined) return;
+  const { document, source, status } = checkedFile;
   const { subject, state } = status;
-  if (state === 'registered' || state === 'incompatible') return showResult(checked);
+  if (state === 'registered' || state === 'incompatible') return showResult(checkedFile);
   const name = basename(document.fileName);
-  const { missing } = await linkSource(registry, subject, source);
+  const { missing: missingReferences } = await linkSource(registry, subject, source);
   if (
-    (remote !== undefined || missing.length > 0) &&
-    !(await confirmRegister(name, subject, registry.url, missing))
+    (remote !== undefined || missingReferences.length > 0) &&
+    !(await confirmRegister(name, subject, registry.url, missingReferences))
   )
     return;
   try {
@@ -88,7 +88,7 @@ async function check(
   } = await readDocumentSchema(document, await readWorkspaceSchemaChoices());
   if (problem !== undefined) {
     await dependencies.files.checkAsSchema(document);
-    void offerProblems(
+    void offerToShowProblems(
       document,
       vscode.l10n.t('{0} has errors. {1}', basename(document.fileName), problem.message),
     );
@@ -157,11 +157,11 @@ async function confirmRegister(
 }
 
 function showResult({ document, status }: CheckedFile): void {
-  if (status.state === 'incompatible') void offerProblems(document, describeStatus(status));
+  if (status.state === 'incompatible') void offerToShowProblems(document, describeStatus(status));
   else void vscode.window.showInformationMessage(describeStatus(status));
 }
 
-async function offerProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {
+async function offerToShowProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {
   const show = vscode.l10n.t('Show Problems');
   if ((await vscode.window.showErrorMessage(message, show)) !== show) return;
   await vscode.window.showTextDocument(uri);

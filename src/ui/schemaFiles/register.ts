@@ -76,12 +76,12 @@ function watchForChanges(
   files: SchemaFiles,
   { clusters, live, watch, conventions }: SchemaFileSources,
 ): vscode.Disposable {
-  let list = watch.snapshot?.list;
+  let subjectList = watch.snapshot?.list;
   return vscode.Disposable.from(
     clusters.onDidChange(() => files.registryChanged()),
     live.onDidChange(() => {
-      if (list === watch.snapshot?.list) return;
-      list = watch.snapshot?.list;
+      if (subjectList === watch.snapshot?.list) return;
+      subjectList = watch.snapshot?.list;
       files.registryChanged();
     }),
     conventions.onDidChange(() => files.checkVisible()),

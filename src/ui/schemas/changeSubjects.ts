@@ -8,7 +8,7 @@ import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
 export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelector): Promise<void> {
   const currentLevel = await registry.level(subject);
-  const inherited =
+  const defaultLevelItems =
     subject === undefined
       ? []
       : [
@@ -19,7 +19,7 @@ export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelec
           },
         ];
   const items = [
-    ...inherited,
+    ...defaultLevelItems,
     ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),
   ].map((item) => ({ ...item, description: item.level === currentLevel ? vscode.l10n.t('current') : '' }));
   const title =

@@ -38,13 +38,13 @@ export async function findVersion(
   selector: SubjectSelector,
 ): Promise<SubjectVersion> {
   const { subject } = selector;
-  const active = await registry.version(subject, selector.version ?? 'latest');
-  if (active !== undefined) return active;
+  const activeVersion = await registry.version(subject, selector.version ?? 'latest');
+  if (activeVersion !== undefined) return activeVersion;
   const version = selector.version ?? (await registry.versions(subject, true)).at(-1);
-  const deleted = version === undefined ? undefined : await registry.version(subject, version, true);
-  if (deleted === undefined)
+  const deletedVersion = version === undefined ? undefined : await registry.version(subject, version, true);
+  if (deletedVersion === undefined)
     throw new Error(vscode.l10n.t('{0} is no longer in the registry.', formatSubjectVersion(selector)));
-  return deleted;
+  return deletedVersion;
 }
 
 export function formatSubjectVersion({ subject, version }: SubjectSelector): string {

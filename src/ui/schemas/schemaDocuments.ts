@@ -46,22 +46,24 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
   async compare(
     registry: RegistryAdmin,
     selector: SubjectSelector,
-    other: 'previous' | 'selected',
+    compareWith: 'previous' | 'selected',
   ): Promise<void> {
     const { subject } = selector;
     const versions = (await registry.versions(subject)).toSorted((a, b) => b - a);
     const version = selector.version ?? versions[0] ?? 0;
-    const others = versions.filter((candidate) =>
-      other === 'previous' ? candidate < version : candidate !== version,
+    const otherVersions = versions.filter((candidate) =>
+      compareWith === 'previous' ? candidate < version : candidate !== version,
     );
-    if (others.length === 0)
+    if (otherVersions.length === 0)
       return void vscode.window.showInformationMessage(
         vscode.l10n.t('{0} has no other version to compare with.', subject),
       );
-    const second =
-      other === 'previous' || others.length === 1 ? others[0] : await pickVersion(version, others);
-    if (second === undefined) return;
-    const pair = [Math.min(version, second), Math.max(version, second)];
+    const otherVersion =
+      compareWith === 'previous' || otherVersions.length === 1
+        ? otherVersions[0]
+        : await pickVersion(version, otherVersions);
+    if (otherVersion === undefined) return;
+    const pair = [Math.min(version, otherVersion), Math.max(version, otherVersion)];
     const uris = await Promise.all(
       pair.map((candidate) => this.#load(registry, { subject, version: candidate })),
     );
@@ -103,8 +105,8 @@ export async function formatRegisteredSchema(
   return readableText(await registry.loadSource(schema));
 }
 
-async function pickVersion(version: number, others: readonly number[]): Promise<number | undefined> {
-  const items = others.map((other) => ({ label: vscode.l10n.t('Version {0}', other), other }));
+async function pickVersion(version: number, otherVersions: readonly number[]): Promise<number | undefined> {
+  const items = otherVersions.map((other) => ({ label: vscode.l10n.t('Version {0}', other), other }));
   return (
     await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Compare version {0} with', version) })
   )?.other;

@@ -101,7 +101,7 @@ async function promptForSetup(
 ): Promise<SetupSelection | undefined> {
   const { users, mechanisms } = settings;
   const [firstUser = ''] = users;
-  const [strongest = 'PLAIN'] = mechanisms;
+  const [strongestMechanism = 'PLAIN'] = mechanisms;
   const steps: readonly WizardStep<SetupSelection>[] = [
     {
       isNeeded: () => hasUsers(settings) && user === undefined && users.length > 1,
@@ -135,7 +135,7 @@ async function promptForSetup(
   const initialUser = user !== undefined && users.includes(user) ? user : firstUser;
   return await runWizard(vscode.l10n.t('Client Configuration'), steps, {
     user: initialUser,
-    mechanism: strongest,
+    mechanism: strongestMechanism,
     format: 'java',
   });
 }

@@ -67,10 +67,10 @@ export class KeyStore {
   }
 
   async #clusterCertificate(): Promise<CertificatePair> {
-    const created = await loadOrCreateCertificate(join(this.#directory, 'cluster.pem'), 'Eddy', hosts);
-    if ((await readFile(this.caFile, 'utf8').catch(() => '')) !== created.cert)
-      await writePrivateFile(this.caFile, created.cert);
-    return created;
+    const certificate = await loadOrCreateCertificate(join(this.#directory, 'cluster.pem'), 'Eddy', hosts);
+    if ((await readFile(this.caFile, 'utf8').catch(() => '')) !== certificate.cert)
+      await writePrivateFile(this.caFile, certificate.cert);
+    return certificate;
   }
 
   async #loadPasswords(users: readonly string[]): Promise<ReadonlyMap<string, string>> {
@@ -96,14 +96,14 @@ async function loadOrCreateCertificate(
   if (existing !== undefined) return existing;
   const { createCertificate } = await import('../../connection/certificate.ts');
   const now = Date.now();
-  const created = createCertificate({
+  const certificate = createCertificate({
     name,
     hosts: hostNames,
     from: now - dayMs,
     to: now + certificateLifetimeMs,
   });
-  await writePrivateFile(file, created.cert + created.key);
-  return created;
+  await writePrivateFile(file, certificate.cert + certificate.key);
+  return certificate;
 }
 
 function parseValidCertificate(text: string): CertificatePair | undefined {

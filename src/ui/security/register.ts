@@ -65,8 +65,8 @@ function createRestartPrompt(
   return async () => {
     if (isPrompting || clusters.local.status.kind !== 'running') return;
     // If this fails, the next start reports the error.
-    const next = await readSecurity(keys).catch(() => undefined);
-    if (isPrompting || isDeepStrictEqual(next?.listener, clusters.local.security.listener)) return;
+    const newSecurity = await readSecurity(keys).catch(() => undefined);
+    if (isPrompting || isDeepStrictEqual(newSecurity?.listener, clusters.local.security.listener)) return;
     isPrompting = true;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(

@@ -40,7 +40,7 @@ export class Debugging implements vscode.Disposable {
       name: posix.basename(uri.path),
       path: uri.scheme === 'file' ? uri.fsPath : uri.toString(),
     };
-    const stepper = new RunDebugAdapter({
+    const debugAdapter = new RunDebugAdapter({
       source,
       actions,
       l10n: vscode.l10n,
@@ -49,7 +49,7 @@ export class Debugging implements vscode.Disposable {
     });
     this.#adapter = {
       onDidSendMessage: messageEmitter.event,
-      handleMessage: (message) => stepper.handle(message as DebugRequest),
+      handleMessage: (message) => debugAdapter.handle(message as DebugRequest),
       dispose: () => messageEmitter.dispose(),
     };
     try {
@@ -58,10 +58,10 @@ export class Debugging implements vscode.Disposable {
     } finally {
       this.#adapter = undefined;
     }
-    await stepper.configured;
+    await debugAdapter.configured;
     // VS Code opens the Variables view automatically only at a breakpoint.
     void vscode.commands.executeCommand('workbench.debug.action.focusVariablesView');
-    return stepper;
+    return debugAdapter;
   }
 
   dispose(): void {

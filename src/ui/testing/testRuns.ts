@@ -100,18 +100,18 @@ export class TestRuns {
     const file = parseDocument(document);
     tree.show(item.uri, file);
     const isDebugged = request.profile?.kind === vscode.TestRunProfileKind.Debug;
-    const stepper = isDebugged
+    const debugAdapter = isDebugged
       ? await debugging.start(item.uri, listActions(file), run, () => abortController.abort())
       : undefined;
-    if (isDebugged && stepper === undefined) return run.skipped(item);
-    abortController.signal.addEventListener('abort', () => stepper?.end());
+    if (isDebugged && debugAdapter === undefined) return run.skipped(item);
+    abortController.signal.addEventListener('abort', () => debugAdapter?.end());
     const { lastLine, tests } = planFile(item, request);
     for (const test of tests) run.enqueued(test);
     run.appendOutput(`${item.label} (${context.service.profile.name})\r\n`);
     const results = await runFile(file, context, {
       lastLine,
       before: async (action) => {
-        await stepper?.before(
+        await debugAdapter?.before(
           action,
           action.kind === 'step'
             ? undefined
@@ -122,9 +122,9 @@ export class TestRuns {
       },
       after: async (result) => {
         reportResult(run, item, tests, result);
-        await stepper?.after(result);
+        await debugAdapter?.after(result);
       },
-    }).finally(() => stepper?.end());
+    }).finally(() => debugAdapter?.end());
     if (tests.includes(item) && countTests(results, 'errored') === 0 && !abortController.signal.aborted)
       run.passed(item);
   }

@@ -15,7 +15,7 @@ const debounceMs = 300;
 export class TestTree implements vscode.Disposable {
   readonly #controller: vscode.TestController;
   readonly #disposables = new DisposableStore();
-  readonly #edited = new Set<vscode.Uri>();
+  readonly #editedUris = new Set<vscode.Uri>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(controller: vscode.TestController) {
@@ -23,13 +23,13 @@ export class TestTree implements vscode.Disposable {
     this.#controller = controller;
     const watcher = workspace.createFileSystemWatcher(pattern);
     // Deleting or renaming a folder fires one event for the folder, and none for its files.
-    const deletions = workspace.createFileSystemWatcher('**', true, true, false);
+    const deletionWatcher = workspace.createFileSystemWatcher('**', true, true, false);
     this.#disposables.addAll(
       watcher,
-      deletions,
+      deletionWatcher,
       watcher.onDidCreate((uri) => this.#read(uri)),
       watcher.onDidChange((uri) => this.#read(uri)),
-      deletions.onDidDelete((uri) => this.#removeItems(uri)),
+      deletionWatcher.onDidDelete((uri) => this.#removeItems(uri)),
       workspace.onDidOpenTextDocument((document) => this.#scheduleRead(document)),
       workspace.onDidCloseTextDocument((document) => this.#scheduleRead(document)),
       workspace.onDidChangeTextDocument(({ document }) => this.#scheduleRead(document)),
@@ -42,8 +42,8 @@ export class TestTree implements vscode.Disposable {
 
   async discover(): Promise<void> {
     const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**');
-    const listed = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
-    for (const uri of [...listed, ...files]) await this.#read(uri);
+    const listedUris = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
+    for (const uri of [...listedUris, ...files]) await this.#read(uri);
   }
 
   /** Creates or updates the item of a file. The IDs of its children are the titles of their actions. */
@@ -75,11 +75,11 @@ export class TestTree implements vscode.Disposable {
   #scheduleRead(document: vscode.TextDocument): void {
     // Skip virtual documents, such as the original side of a diff.
     if (!isKafkaFile(document) || !['file', 'untitled'].includes(document.uri.scheme)) return;
-    this.#edited.add(document.uri);
+    this.#editedUris.add(document.uri);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      for (const uri of this.#edited) void this.#read(uri);
-      this.#edited.clear();
+      for (const uri of this.#editedUris) void this.#read(uri);
+      this.#editedUris.clear();
     }, debounceMs);
   }
 

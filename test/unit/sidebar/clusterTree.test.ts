@@ -29,7 +29,7 @@ function withFaults(faults: Readonly<Record<number, NodeStatus['networkFault']>>
 function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
   const state: ExplorerState = {
     status: running,
-    reading: createSnapshot(),
+    snapshot: createSnapshot(),
     failure: undefined,
     remotes: [],
     currentLocation: 'local',
@@ -40,7 +40,7 @@ function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
     acls: undefined,
     security: noSecurity.settings,
     configs: () => undefined,
-    mark: () => undefined,
+    getNamingWarning: () => undefined,
     ...change,
   };
   return clusterTree(state, l10n);
@@ -60,7 +60,7 @@ describe('cluster tree', () => {
   it('shows the transaction that blocks a topic, with its rounded age', () => {
     const view = (seconds: number) => {
       const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, seconds }] };
-      return node(`topic ${orders}`, buildTree({ reading: createSnapshot({ transactions }) })).view;
+      return node(`topic ${orders}`, buildTree({ snapshot: createSnapshot({ transactions }) })).view;
     };
     assert.match(view(47).description ?? '', / · blocked by transaction of billing-1, open for 40 s$/);
     assert.match(view(200).description ?? '', /open for 3 min$/);
@@ -80,7 +80,7 @@ describe('cluster tree', () => {
 
   it('shows a placeholder while the cluster starts and loads', () => {
     assert.equal(buildTree({ status: { kind: 'starting' } })[0]?.view.label, 'Starting the cluster…');
-    assert.equal(buildTree({ reading: undefined })[0]?.view.label, 'Loading the cluster…');
+    assert.equal(buildTree({ snapshot: undefined })[0]?.view.label, 'Loading the cluster…');
   });
 
   it('suggests next steps until a topic exists', () => {
@@ -91,7 +91,7 @@ describe('cluster tree', () => {
     const { cluster } = createSnapshot();
     const internal = cluster.topics.filter((candidate) => candidate.internal);
     const empty = { ...createSnapshot(), cluster: { ...cluster, topics: internal } };
-    assert.deepEqual(steps({ reading: empty }), [
+    assert.deepEqual(steps({ snapshot: empty }), [
       'eddy.topic.create',
       'eddy.cluster.copyBootstrapServers',
       'eddy.example.start',
@@ -124,7 +124,7 @@ describe('cluster tree', () => {
   });
 
   it('shows a notice first while there is no majority', () => {
-    const roots = buildTree({ reading: createSnapshot({ withoutMajority: true }) });
+    const roots = buildTree({ snapshot: createSnapshot({ withoutMajority: true }) });
     assert.deepEqual(
       roots.map((root) => root.view.label),
       ['No majority: no leader can be elected', 'Embedded cluster'],
@@ -160,7 +160,7 @@ describe('cluster tree', () => {
     );
     const base = createSnapshot();
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
-    const roots = buildTree({ status: { ...running, nodes }, reading: createSnapshot({ cluster }) });
+    const roots = buildTree({ status: { ...running, nodes }, snapshot: createSnapshot({ cluster }) });
     const killed = node('broker 3', roots);
     assert.equal(killed.view.description, 'killed');
     assert.match(killed.view.tooltip ?? '', /^Broker 3: 127\.0\.0\.1:9094, killed\n/);
@@ -180,7 +180,7 @@ describe('cluster tree', () => {
     const brokers = [first, second].filter((broker) => broker !== undefined);
     const roots = buildTree({
       status: attached,
-      reading: createSnapshot({ cluster: { ...cluster, brokers } }),
+      snapshot: createSnapshot({ cluster: { ...cluster, brokers } }),
     });
     assert.equal(node('brokers', roots).view.description, '1 of 3');
     assert.equal(node('broker 2', roots).view.description, 'unreachable');
@@ -222,7 +222,7 @@ describe('cluster tree', () => {
     const base = createSnapshot();
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
     const status = withFaults({ 3: { kind: 'isolated' } });
-    const view = node('broker 3', buildTree({ status, reading: createSnapshot({ cluster }) })).view;
+    const view = node('broker 3', buildTree({ status, snapshot: createSnapshot({ cluster }) })).view;
     assert.equal(view.description, 'fenced · isolated · leader of 1');
     assert.match(view.tooltip ?? '', /Fenced: /);
   });
@@ -286,7 +286,7 @@ describe('cluster tree', () => {
   it('reports that the attached cluster stopped and offers to start the embedded one', () => {
     const [row, ...others] = buildTree({
       status: { kind: 'gone', owner: 'java (process 7)' },
-      reading: undefined,
+      snapshot: undefined,
     });
     assert.deepEqual(others, []);
     assert.equal(row?.view.label, 'The attached cluster stopped');
@@ -320,7 +320,7 @@ describe('cluster tree', () => {
       ...createSnapshot().cluster,
       topics: [topic(orders, [partition(0, { isr: [1, 2] }), partition(1, { leader: -1, isr: [] })])],
     };
-    const roots = buildTree({ reading: createSnapshot({ cluster }) });
+    const roots = buildTree({ snapshot: createSnapshot({ cluster }) });
     assert.match(
       node(`partition ${orders}/0`, roots).view.description ?? '',
       /^leader 1 · under-replicated · 1,000 messages/,
@@ -332,7 +332,7 @@ describe('cluster tree', () => {
 
   it("counts naming issues and explains each in the topic's tooltip", () => {
     const mark = { label: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
-    const roots = buildTree({ mark: () => mark, showInternal: true });
+    const roots = buildTree({ getNamingWarning: () => mark, showInternal: true });
     const { view } = node(`topic ${orders}`, roots);
     assert.deepEqual([view.icon, view.description], ['layers', '3,003 messages · 3 partitions']);
     assert.match(view.tooltip ?? '', /The version is missing\.\nSuggested: a\.b\.event\.c\.v1/);
@@ -446,7 +446,7 @@ describe('cluster tree', () => {
   it('shows how many partitions the message count covers while a broker is down', () => {
     const { offsets } = createSnapshot();
     const partial = buildTree({
-      reading: createSnapshot({ offsets: offsets.filter(({ partition }) => partition !== 1) }),
+      snapshot: createSnapshot({ offsets: offsets.filter(({ partition }) => partition !== 1) }),
     });
     assert.match(node(`topic ${orders}`, partial).view.description ?? '', /messages in \d of \d partitions/);
     assert.doesNotMatch(node(`topic ${orders}`).view.description ?? '', / in /);
@@ -458,7 +458,7 @@ describe('cluster tree', () => {
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
     const buildWith = (change: object) =>
       buildTree({
-        reading: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }),
+        snapshot: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }),
       });
     assert.match(
       node(`topic ${orders}`, buildWith({ reassignments })).view.description ?? '',
@@ -476,7 +476,7 @@ describe('cluster tree', () => {
     const moved = [partition(0, { replicas: [1, 3], isr: [1], offlineReplicas: [3] })];
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
     const tree = buildTree({
-      reading: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
+      snapshot: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
     });
     assert.match(node(`topic ${orders}`, tree).view.description ?? '', /waiting to move to broker 3/);
     assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');
@@ -511,7 +511,7 @@ describe('cluster tree', () => {
     });
 
     it('shows a row for each cluster and one that starts the embedded cluster', () => {
-      const rows = buildTree({ status: { kind: 'stopped' }, reading: undefined, remotes: [saved] });
+      const rows = buildTree({ status: { kind: 'stopped' }, snapshot: undefined, remotes: [saved] });
       assert.deepEqual(
         rows.map(({ view }) => [view.label, view.context, view.icon, view.command]),
         [
@@ -537,7 +537,7 @@ describe('cluster tree', () => {
 
     it('keeps the row of an unreachable cluster so that it can be edited', () => {
       const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'nobody answers' };
-      const rows = buildTree({ remotes: [saved], remote: saved, reading: undefined, failure });
+      const rows = buildTree({ remotes: [saved], remote: saved, snapshot: undefined, failure });
       assert.deepEqual(
         rows.map(({ view }) => view.context),
         ['cluster.other.embedded', 'failure.read.remote', 'cluster.other.remote'],

@@ -11,13 +11,13 @@ const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect 
 
 function buildTree(change: Partial<ExplorerState> = {}): GroupsTree {
   return groupsTree(
-    { reading: createSnapshot(), failure: undefined, viewOptions: defaultViewOptions, ...change },
+    { snapshot: createSnapshot(), failure: undefined, viewOptions: defaultViewOptions, ...change },
     l10n,
   );
 }
 
 function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
-  const match = indexTree(buildTree({ reading: createSnapshot(change) }).rows).get(id);
+  const match = indexTree(buildTree({ snapshot: createSnapshot(change) }).rows).get(id);
   assert.ok(match, `no node ${id}`);
   return match;
 }
@@ -30,7 +30,7 @@ describe('groups tree', () => {
     };
     assert.deepEqual(ids(''), [['group billing'], '1']);
     assert.deepEqual(ids('ship'), [[], '0 of 1, filtered']);
-    assert.deepEqual(buildTree({ reading: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
+    assert.deepEqual(buildTree({ snapshot: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
   });
 
   it('shows the details of consumer, share and streams groups', () => {
@@ -53,7 +53,7 @@ describe('groups tree', () => {
       const members = [member];
       const partitions = [{ ...partition, committed: undefined, lag: undefined }];
       const groups = [{ ...common, members, partitions, ...group }];
-      const nodes = [...indexTree(buildTree({ reading: createSnapshot({ groups }) }).rows).values()];
+      const nodes = [...indexTree(buildTree({ snapshot: createSnapshot({ groups }) }).rows).values()];
       return nodes.map(({ view }) => [view.context, view.description, view.tooltip].join('\n')).join('\n');
     };
     const consumer = renderGroup({ type: 'consumer', members: [{ ...member, revoking: member.assignment }] });
@@ -85,7 +85,7 @@ describe('groups tree', () => {
     assert.equal(rows[0]?.view.color, 'disabledForeground');
     assert.match(description, /^as of .* · 1$/);
     const labels = (change: Partial<ExplorerState>) =>
-      buildTree({ reading: undefined, ...change }).rows.map(({ view }) => view.label);
+      buildTree({ snapshot: undefined, ...change }).rows.map(({ view }) => view.label);
     assert.deepEqual(labels({}), ['Loading the cluster…']);
     assert.deepEqual(labels({ failure }), ['The cluster is not responding']);
   });

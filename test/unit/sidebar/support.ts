@@ -19,7 +19,7 @@ export const heldPartition: BlockedPartition = {
   partition: 0,
   lastStableOffset: 1000,
   transactionalId: 'billing-1',
-  seconds: 47,
+  ageSeconds: 47,
 };
 
 export function partition(number: number, overrides: Partial<PartitionInfo> = {}): PartitionInfo {

@@ -36,7 +36,7 @@ describe('arrangeTopics', () => {
         remotes: [],
         currentLocation: 'local',
         remote: undefined,
-        reading: createSnapshot({ cluster: { ...createSnapshot().cluster, topics: manyTopics } }),
+        snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics: manyTopics } }),
         failure: undefined,
         showInternal: false,
         viewOptions: defaultViewOptions,
@@ -44,7 +44,7 @@ describe('arrangeTopics', () => {
         acls: undefined,
         security: noSecurity.settings,
         configs: () => undefined,
-        mark: () => undefined,
+        getNamingWarning: () => undefined,
       },
       l10n,
     );

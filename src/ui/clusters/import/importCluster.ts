@@ -48,9 +48,9 @@ export async function importFromFile(
   const file = basename(uri.fsPath);
   const roots = (vscode.workspace.workspaceFolders ?? []).map((folder) => folder.uri.fsPath);
   const searchPaths = { directory: dirname(uri.fsPath), roots };
-  const opened = await openOrNotify(uri, file, searchPaths);
-  if (opened === undefined) return undefined;
-  const candidate = await pickCandidate(opened.candidates, file);
+  const config = await openOrNotify(uri, file, searchPaths);
+  if (config === undefined) return undefined;
+  const candidate = await pickCandidate(config.candidates, file);
   if (candidate === undefined) return undefined;
   const settings = await fillPlaceholders(candidate, l10n);
   if (settings === undefined) return undefined;
@@ -62,7 +62,7 @@ export async function importFromFile(
     await locateFiles(importRegistry(settings, cluster), searchPaths, getFileKind),
   );
   const { connection, secrets } = imported;
-  const notes = [...opened.notes, ...imported.notes, ...encodingNotes(imported, opened.file, settings)];
+  const notes = [...config.notes, ...imported.notes, ...encodingNotes(imported, config.file, settings)];
   const messages = notes.map((note) => formatImportNote(note, l10n, noteLocation(note, candidate)));
   for (const sentence of messages) log.info(`${file}: ${sentence}`);
   const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
@@ -78,14 +78,16 @@ async function openOrNotify(
   searchPaths: FileSearchPaths,
 ): Promise<OpenedConfig | undefined> {
   try {
-    const opened = await openConfig(uri, searchPaths);
-    if (opened.candidates.length > 0) return opened;
+    const config = await openConfig(uri, searchPaths);
+    if (config.candidates.length > 0) return config;
     const notFoundMessage = vscode.l10n.t(
       'No Kafka cluster found in {0}. The file must contain bootstrap.servers or spring.kafka.bootstrap-servers.',
       file,
     );
-    const imports = opened.notes.map((note) => formatImportNote(note, vscode.l10n, noteLocation(note)));
-    void showFileMessage('warning', [notFoundMessage, ...imports].join(' '), { uri });
+    const importMessages = config.notes.map((note) =>
+      formatImportNote(note, vscode.l10n, noteLocation(note)),
+    );
+    void showFileMessage('warning', [notFoundMessage, ...importMessages].join(' '), { uri });
   } catch (error) {
     const reason = errorMessage(error);
     // The error can be in a base file or an imported file.
@@ -182,21 +184,23 @@ async function fillPlaceholders(
       resolveName,
       hasSpringKafkaSettings([file]) ? 'spring' : 'kafka',
     );
-    const next = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
-    if (next === undefined) return resolved.settings;
+    const missingPlaceholder = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
+    if (missingPlaceholder === undefined) return resolved.settings;
     const value = await vscode.window.showInputBox({
       title: l10n.t('Import Cluster'),
       prompt: l10n.t(
         '{1} uses {0}, which is not defined in the file or the environment.',
-        next.name,
-        next.key,
+        missingPlaceholder.name,
+        missingPlaceholder.key,
       ),
-      placeHolder: next.name,
-      password: secretSettingPattern.test(next.key) || secretSettingPattern.test(next.name),
+      placeHolder: missingPlaceholder.name,
+      password:
+        secretSettingPattern.test(missingPlaceholder.key) ||
+        secretSettingPattern.test(missingPlaceholder.name),
       ignoreFocusOut: true,
     });
     if (value === undefined) return undefined;
-    enteredValues.set(next.name, value);
+    enteredValues.set(missingPlaceholder.name, value);
   }
 }
 

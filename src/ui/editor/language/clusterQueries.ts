@@ -36,11 +36,13 @@ export async function describeTopicUsage(
     service.offsets([topic]).catch(() => []),
     service.describeGroups().catch(() => []),
   ]);
-  const messages = messagesByTopic(offsets).get(topic);
+  const messageCount = messagesByTopic(offsets).get(topic);
   const topicGroups = groupsByTopic(groups).get(topic) ?? [];
   return [
-    ...(messages === undefined ? [] : [messagesText(messages, l10n)]),
-    ...topicGroups.map((usage) => l10n.t('{0}: {1}', usage.group.groupId, topicGroupText(usage, l10n))),
+    ...(messageCount === undefined ? [] : [messagesText(messageCount, l10n)]),
+    ...topicGroups.map((topicGroup) =>
+      l10n.t('{0}: {1}', topicGroup.group.groupId, topicGroupText(topicGroup, l10n)),
+    ),
   ];
 }
 
@@ -67,12 +69,12 @@ export async function readLatestMessages(
   if (ranges.length === 0) return [];
   const records: StoredRecord[] = [];
   // Partitions that cannot be read are skipped.
-  const reading = await service.read(
+  const reader = await service.read(
     { ranges },
     { onRecords: (batch) => void records.push(...batch), onError: () => undefined },
   );
-  const timer = setTimeout(() => void reading.close(), readTimeoutMs);
-  await reading.done;
+  const timer = setTimeout(() => void reader.close(), readTimeoutMs);
+  await reader.done;
   clearTimeout(timer);
   records.sort((a, b) => b.timestamp - a.timestamp || b.offset - a.offset);
   return (await decoder.decode(records.slice(0, maxMessages))).map(({ key, value, headers, decoded }) => ({

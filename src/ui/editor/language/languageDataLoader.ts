@@ -95,19 +95,19 @@ export class LanguageDataLoader implements vscode.Disposable {
   async load(
     uri: vscode.Uri,
     context: CursorContext,
-    needed: readonly (keyof ServiceData)[],
+    requiredKeys: readonly (keyof ServiceData)[],
     timeoutMs = 2000,
-  ): Promise<{ readonly facts: ServiceData; readonly timedOut: boolean }> {
+  ): Promise<{ readonly data: ServiceData; readonly timedOut: boolean }> {
     const request = this.#createRequest(uri, context);
-    const facts: ServiceData = {};
-    const all = Promise.allSettled(
-      needed.map(async (name) => Object.assign(facts, { [name]: await this.#loaders[name](request) })),
+    const data: ServiceData = {};
+    const allLoaded = Promise.allSettled(
+      requiredKeys.map(async (name) => Object.assign(data, { [name]: await this.#loaders[name](request) })),
     );
     const timedOut = await new Promise<boolean>((resolve) => {
       const timer = setTimeout(resolve, timeoutMs, true);
-      void all.then(() => resolve(false)).finally(() => clearTimeout(timer));
+      void allLoaded.then(() => resolve(false)).finally(() => clearTimeout(timer));
     });
-    return { facts, timedOut };
+    return { data, timedOut };
   }
 
   dispose(): void {
@@ -185,8 +185,8 @@ export class LanguageDataLoader implements vscode.Disposable {
   async #loadColumns({ uri, context: { block } }: LookupRequest): Promise<ServiceData['columns']> {
     const path = block && findRowFile(block)?.text;
     if (path === undefined) return undefined;
-    const read = await this.#cached(['rows', uri.path, path], () => readRowFile(path, getFileAccess(uri)));
-    return 'columns' in read ? read.columns : undefined;
+    const rowFile = await this.#cached(['rows', uri.path, path], () => readRowFile(path, getFileAccess(uri)));
+    return 'columns' in rowFile ? rowFile.columns : undefined;
   }
 
   /** Returns undefined if the name can be resolved only when the block runs. */
@@ -195,8 +195,8 @@ export class LanguageDataLoader implements vscode.Disposable {
     const rawTopic = entry && findProperty(entry.block, 'topic')?.value.text;
     if (entry === undefined || !rawTopic) return undefined;
     const variables = createRunVariables({ environment: await this.#environments.load(uri, cluster) });
-    const filled = substituteText(rawTopic, createBlockScope(file, entry, variables));
-    return 'value' in filled ? filled.value : undefined;
+    const result = substituteText(rawTopic, createBlockScope(file, entry, variables));
+    return 'value' in result ? result.value : undefined;
   }
 
   /** In Restricted Mode, a file cannot make Eddy connect to a cluster that is not selected. */

@@ -28,7 +28,7 @@ import { LanguageDataLoader } from './languageDataLoader.ts';
 export function registerLanguage(
   dependencies: KafkaFileDependencies,
   environments: WorkspaceEnvironments,
-  owner: LensOwner,
+  lensOwner: LensOwner,
 ): vscode.Disposable {
   const loader = new LanguageDataLoader(dependencies, environments);
   const { languages } = vscode;
@@ -38,13 +38,13 @@ export function registerLanguage(
       languageId,
       {
         provideCompletionItems: (document, position, _token, { triggerCharacter }) =>
-          owner.isEddy ? provideCompletions(document, position, triggerCharacter, loader) : undefined,
+          lensOwner.isEddy ? provideCompletions(document, position, triggerCharacter, loader) : undefined,
       },
       ...triggerCharacters,
     ),
     languages.registerHoverProvider(languageId, {
       provideHover: (document, position) =>
-        owner.isEddy ? provideHover(document, position, loader) : undefined,
+        lensOwner.isEddy ? provideHover(document, position, loader) : undefined,
     }),
     languages.registerFoldingRangeProvider(languageId, {
       provideFoldingRanges: (document) =>
@@ -68,11 +68,11 @@ async function provideCompletions(
 ): Promise<vscode.CompletionList | undefined> {
   const context = getCursorContext(parseDocument(document), document.offsetAt(position));
   if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
-  const { facts, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
+  const { data, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
   // The document may have changed during the load, and VS Code expects ranges in the text at the time of the
   // request.
   const toPosition = (offset: number) => position.translate(0, offset - context.offset);
-  const items = getCompletions(context, facts).map((suggestion, index) =>
+  const items = getCompletions(context, data).map((suggestion, index) =>
     toCompletionItem(
       suggestion,
       new vscode.Range(toPosition(suggestion.span.start), toPosition(suggestion.span.end)),
@@ -125,8 +125,8 @@ async function provideHover(
   loader: LanguageDataLoader,
 ): Promise<vscode.Hover | undefined> {
   const context = getCursorContext(parseDocument(document), document.offsetAt(position));
-  const { facts } = await loader.load(document.uri, context, dataNeededForHover(context), hoverTimeoutMs);
-  const result = getHover(context, facts);
+  const { data } = await loader.load(document.uri, context, dataNeededForHover(context), hoverTimeoutMs);
+  const result = getHover(context, data);
   if (result === undefined) return undefined;
   const text = new vscode.MarkdownString();
   for (const sentence of result.sentences) {
@@ -135,7 +135,7 @@ async function provideHover(
     text.appendMarkdown(`${localize(sentence).replace(/[!-/:-@[-`{-~]/g, '\\$&')}\n\n`);
   }
   if (result.code !== undefined) text.appendCodeblock(result.code, 'text');
-  const { topic } = facts;
+  const { topic } = data;
   const links = topic?.layout !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
   return new vscode.Hover([text, ...links], spanToRange(document, result.span));
 }

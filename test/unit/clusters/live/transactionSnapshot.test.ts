@@ -58,7 +58,7 @@ describe('transaction snapshot', () => {
     const cluster = clusterWith(async () => [open('billing-1', 40), open('billing-2', 30)], [4, 9, 4]);
     const { blockedPartitions } = await readTransactions(cluster, undefined);
     assert.deepEqual(blockedPartitions, [
-      { topic: 't', partition: 0, lastStableOffset: 4, transactionalId: 'billing-1', seconds: 40 },
+      { topic: 't', partition: 0, lastStableOffset: 4, transactionalId: 'billing-1', ageSeconds: 40 },
     ]);
     const group = (committed: number) =>
       findBlockedPartition([{ topic: 't', partition: 0, committed }], blockedPartitions);
