@@ -39,7 +39,7 @@ export interface ExplorerState {
   readonly currentLocation: string;
   /** The selected saved cluster. Undefined if the embedded cluster is selected. */
   readonly remote: SavedCluster | undefined;
-  /** The last data that was read. It is retained while the cluster does not respond. */
+  /** The last snapshot of the cluster. It is retained while the cluster does not respond. */
   readonly snapshot: ClusterSnapshot | undefined;
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
@@ -106,7 +106,7 @@ function connectedTree(
   return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
 }
 
-/** Returns the rows for the last data that was read, preceded by an error row if a later read failed. */
+/** Returns the rows for the last snapshot, preceded by an error row if a later read failed. */
 function snapshotTree(
   { failure, snapshot, remote }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',

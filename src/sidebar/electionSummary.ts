@@ -5,7 +5,7 @@ import type { PartitionFailure, PartitionResults } from '../client/adminService.
 import type { TopicPartition } from '../client/model.ts';
 import { commaList } from './labels.ts';
 
-/** Partitions beyond this limit are only counted. */
+/** The maximum number of partitions that are listed by name. Any others are only counted. */
 const maxListedPartitions = 3;
 
 export interface ElectionSummary {

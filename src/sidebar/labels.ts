@@ -5,7 +5,7 @@ export function noMajorityText(l10n: FormattingLocalizer): string {
   return l10n.t('No majority: no leader can be elected');
 }
 
-/** Marks data that could not be refreshed since the given time. */
+/** Returns the label for data that could not be refreshed since the given time. */
 export function asOfText(timeMs: number, l10n: FormattingLocalizer): string {
   return l10n.t('as of {0}', l10n.time(timeMs));
 }
@@ -20,8 +20,8 @@ export function partitionsText(count: number, l10n: FormattingLocalizer): string
 }
 
 /**
- * The number of messages between two offsets. It is an upper bound, because compaction, transactions and
- * recovery leave offsets without a message, and a client cannot detect that.
+ * Formats the number of messages between two offsets. The number is an upper bound, because compaction,
+ * transactions and recovery leave offsets without a message, and a client cannot detect these gaps.
  */
 export function messagesText(offsetCount: number, l10n: FormattingLocalizer): string {
   if (offsetCount === 0) return l10n.t('0 messages');
@@ -30,7 +30,9 @@ export function messagesText(offsetCount: number, l10n: FormattingLocalizer): st
     : l10n.t('up to {0} messages', l10n.count(offsetCount));
 }
 
-/** The short form for rows. Their tooltips explain that the number is an upper bound. */
+/**
+ * The short form of `messagesText`, for tree rows. Their tooltips explain that the number is an upper bound.
+ */
 export function shortMessagesText(offsetCount: number, l10n: FormattingLocalizer): string {
   return offsetCount === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(offsetCount));
 }

@@ -56,5 +56,7 @@ export function lagTooltipLines(
   ];
 }
 
-/** Partitions beyond this limit show the problem only in their own rows. */
+/**
+ * The maximum number of partitions that a tooltip lists. Any others show the problem only in their own rows.
+ */
 const maxListedPartitions = 3;

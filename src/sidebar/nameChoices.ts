@@ -10,7 +10,9 @@ import { isViolation } from '../naming/policy.ts';
 import { findPlaceholder } from '../naming/validity.ts';
 
 export interface NameChoice {
-  /** `take` accepts the name, `edit` lets the user complete it first, and `refuse` blocks it. */
+  /**
+   * `take` accepts the name, `edit` lets the user fill in its placeholders first, and `refuse` rejects it.
+   */
   readonly action: 'take' | 'edit' | 'refuse';
   readonly name: string;
   /** The name of a codicon. */

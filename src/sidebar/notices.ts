@@ -12,7 +12,7 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
   };
 }
 
-/** Greys out a node and its descendants. If `age` is given, the node's description starts with it. */
+/** Greys out a node and its descendants. If `ageText` is given, the node's description starts with it. */
 export function dimNode(node: TreeNode, ageText?: string): TreeNode {
   const { view } = node;
   const ageLabels =

@@ -200,7 +200,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   };
 }
 
-/** The message count covers only some partitions while a broker is down. */
+/** Formats the size of a topic. While a broker is down, the message count may cover only some partitions. */
 function sizeText(
   messages: string,
   knownCount: number,

@@ -9,7 +9,7 @@ import { messagesByTopic } from './topicItems.ts';
 
 export interface TopicSummary {
   readonly partitions: number;
-  /** An upper bound. Undefined if no partition's offsets are known. */
+  /** An upper bound for the number of messages. Undefined if no partition's offsets are known. */
   readonly messages: number | undefined;
   /** The groups that consume the topic, sorted by ID. */
   readonly groups: readonly GroupOfTopic[];

@@ -17,7 +17,7 @@ export function transactionWaitText(
   );
 }
 
-/** Repeats the text in the tooltip, because the row may be too narrow to show it. */
+/** Appends the text of `transactionWaitText` to a tooltip, because the row may be too narrow to show it. */
 export function appendWaitText(tooltip: string, waitText: string | undefined): string {
   return waitText === undefined ? tooltip : `${tooltip}\n${waitText}`;
 }

@@ -110,7 +110,7 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
   );
 }
 
-/** Omits the files that are already listed with an unknown direction. */
+/** Builds the Other references row. It omits files that already appear under "direction unknown". */
 function otherReferenceNodes(
   { name, named, unknown }: Topic,
   l10n: FormattingLocalizer,

@@ -1,6 +1,6 @@
 /**
- * Monitors a cluster that another process runs. Its owner sends no notification when it exits, so the ports
- * are polled. Polling continues while the cluster is down, because it may only be restarting.
+ * Monitors a cluster that another process runs. That process sends no notification when it exits, so the
+ * broker ports are polled. Polling continues while the cluster is down, because it may only be restarting.
  */
 import { connect } from 'node:net';
 
@@ -50,7 +50,7 @@ export class AttachedClusterMonitor {
       this.#isAlive = isAlive;
       this.#onChange();
     }
-    // The listener may have closed this monitor.
+    // The `onChange` callback may have closed this monitor.
     if (!this.#closed) this.#schedulePoll();
   }
 }

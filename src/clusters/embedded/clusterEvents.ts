@@ -21,7 +21,10 @@ export class ClusterEvents {
     return this.#requests;
   }
 
-  /** The totals ever added. A view compares them with earlier values to find the new entries. */
+  /**
+   * The total number of entries ever added. A view compares these counts with earlier ones to find the new
+   * entries.
+   */
   get counts(): { readonly events: number; readonly requests: number } {
     return { events: this.#eventCount, requests: this.#requestCount };
   }

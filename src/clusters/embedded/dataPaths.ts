@@ -1,7 +1,7 @@
 /**
- * Finds the directories in which a workspace's cluster is stored. While the extension host of a lost
- * connection still holds `<workspace>`, VS Code gives the new window `<workspace>-1` to `<workspace>-9`. The
- * cluster's location must not change with it.
+ * Finds the directories in which a workspace's cluster is stored. After a remote window loses its connection,
+ * the old extension host can still lock the storage folder `<workspace>`. VS Code then gives the new window
+ * one of `<workspace>-1` to `<workspace>-9`. The new window must still find the same cluster data.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

@@ -1,7 +1,10 @@
 /** Validates the delay that the user enters for a slow broker. Pure. The cluster validates it again. */
 import type { Localizer } from '../../base/localizer.ts';
 
-/** Noticeable in every acknowledgement, but below the failure timeouts. */
+/**
+ * Long enough to be noticeable in every acknowledgement, but too short for the broker to be treated as
+ * failed.
+ */
 export const defaultSlowDelayMs = 200;
 const maxDelayMs = 60_000;
 

@@ -137,7 +137,8 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Reads the status of the nodes again, because a fault with a request limit ends by itself.
+   * Reads the status of the nodes again, because a fault that affects a fixed number of requests ends without
+   * a notification.
    * @returns the number of client requests that each node has received, or undefined if the cluster is not
    * running
    */
@@ -150,7 +151,7 @@ export class EmbeddedCluster {
     return requests;
   }
 
-  /** The first report can arrive while the cluster is still starting. */
+  /** Stores the memory status. The first report can arrive while the cluster is still starting. */
   #onMemoryChange(memory: MemoryStatus): void {
     this.#memory = memory;
     if (this.#state.kind === 'running') this.#setState({ ...this.#state, memory });

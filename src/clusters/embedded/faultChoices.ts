@@ -62,7 +62,7 @@ const rejoinErrors: ReadonlySet<ErrorName> = new Set([
   'ILLEGAL_GENERATION',
 ]);
 
-/** Represents the delay effect until the user has entered a duration. */
+/** Represents the delay effect in the wizard until the user has entered a duration. */
 export const delayPlaceholder = { kind: 'delay', delayMs: 0 } as const;
 
 export interface EffectChoice {

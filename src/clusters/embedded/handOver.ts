@@ -1,7 +1,7 @@
 /**
  * Decides which window runs a workspace's cluster. After a lost connection, VS Code opens a new remote window
- * while the old extension host keeps running for hours. The new host requests the cluster, and the old host
- * hands it over unless its own window still responds.
+ * while the old extension host keeps running for hours. The new extension host requests the cluster. The old
+ * one hands it over, unless its own window still responds.
  */
 
 import { readFile, rm, writeFile } from 'node:fs/promises';
@@ -11,8 +11,8 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**
- * The requester creates this file empty. An owner that keeps the cluster writes its bootstrap servers into
- * it.
+ * The window that requests the cluster creates this file without content. If the owner keeps the cluster, it
+ * writes its bootstrap servers into the file.
  */
 const requestFile = '.wanted';
 
@@ -25,13 +25,15 @@ export interface ClusterOwner {
   readonly directory: string | undefined;
   readonly status: ClusterStatus;
   onDidChangeStatus(listener: () => void): Disposable;
-  /** Stops the cluster, so that another window can continue it. */
+  /** Stops the cluster, so that another window can start it with the same data. */
   handOver(): Promise<void>;
 }
 
 /**
- * Requests the directory from the process that has locked it, before a cluster is started there.
- * @returns the bootstrap servers if another window keeps the cluster, or none if this one may start it
+ * Requests the data directory from the process that has locked it. Call this before starting a cluster in
+ * that directory.
+ * @returns the bootstrap servers if another window keeps the cluster, or an empty list if this window may
+ * start it
  */
 export async function requestCluster(directory: string): Promise<readonly string[]> {
   const path = join(directory, requestFile);

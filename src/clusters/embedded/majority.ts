@@ -1,16 +1,22 @@
 /**
- * Corrects stale metadata with the known state of the nodes. Without a majority, no controller updates the
- * metadata, so it can still list brokers that are down. Pure.
+ * Corrects stale metadata with the known state of the nodes. If the controller quorum has no majority, no
+ * controller updates the metadata, so it can still list brokers that are down. Pure.
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 
-/** @param nodes the embedded cluster's nodes, or undefined for any other cluster */
+/**
+ * Returns true unless the controller quorum is known to have lost its majority.
+ * @param nodes the embedded cluster's nodes, or undefined for any other cluster
+ */
 export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] | undefined): boolean {
   return nodes === undefined ? cluster.isQuorumSilent !== true : hasRunningMajority(nodes);
 }
 
-/** Returns true if most nodes are running and connected. Every node of the embedded cluster is a voter. */
+/**
+ * Returns true if more than half of the nodes are running and connected. Every node of the embedded cluster
+ * is a voter in the controller quorum.
+ */
 export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
   const connectedNodes = nodes.filter(
     ({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated',

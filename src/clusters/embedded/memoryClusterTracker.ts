@@ -59,8 +59,8 @@ export class MemoryClusterTracker {
     const ageMs = await readAgeMs(this.#file);
     if (ageMs !== undefined && ageMs < autoRestoreMs) return { kind: 'fresh', options };
     await this.markEnded();
-    // In a browser, the stored state can miss a recent stop. A stale lock file is reliable evidence of a
-    // crash.
+    // In a browser, a recent stop may not have been written to the workspace state. So a crash is reported
+    // only if a lock file was left behind.
     const lockFile = join(dirname(this.#file), '.lock');
     return { kind: ageMs === undefined && (await readAgeMs(lockFile)) !== undefined ? 'lost' : 'none' };
   }

@@ -1,6 +1,6 @@
 /**
  * Checks whether a Kafka cluster is listening on a port (ApiVersions, then Metadata) before attaching to it.
- * It also finds the cluster's machine, because VS Code can forward ports from other machines.
+ * It also finds out on which machine the cluster runs, because VS Code can forward ports from other machines.
  */
 import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../client/clusterClient.ts';
@@ -12,9 +12,11 @@ const registryConfig = 'eddy.schema.registry.url';
 
 export interface ProbedCluster {
   readonly info: ClusterInfo;
-  /** Undefined unless it is an Eddy cluster. */
+  /**
+   * The host name and platform of the machine that runs the cluster. Undefined unless it is an Eddy cluster.
+   */
   readonly machine: string | undefined;
-  /** The URL is local to that machine. */
+  /** The URL is valid only on the machine that runs the cluster. */
   readonly schemaRegistry: { readonly url: string } | undefined;
 }
 

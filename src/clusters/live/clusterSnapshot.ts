@@ -8,8 +8,8 @@ export interface ClusterSnapshot {
   /** The time of the metadata response, in milliseconds since the epoch. */
   readonly at: number;
   /**
-   * True if the quorum has no majority. No leader can be elected, so the leaders in the metadata will not
-   * change.
+   * True if the controller quorum has no majority. No leader can be elected, so the leaders in the metadata
+   * will not change.
    */
   readonly withoutMajority: boolean;
   readonly cluster: ClusterInfo;
@@ -28,8 +28,8 @@ export interface GroupSnapshot extends GroupDetail {
 }
 
 /**
- * The number of unlisted groups that are looked up by name per snapshot. The others keep their last known
- * state.
+ * The maximum number of groups per snapshot that are missing from the group list and are described
+ * individually. The other missing groups keep their last known state.
  */
 const maxGroupLookups = 20;
 
@@ -76,7 +76,10 @@ function mayHaveReassignments({ topics }: ClusterInfo): boolean {
   );
 }
 
-/** Without a controller, a request to it is retried for seconds and would delay the whole snapshot. */
+/**
+ * Returns false if the controller is known to be unavailable. A request to the controller would then be
+ * retried for seconds, and would delay the whole snapshot.
+ */
 function hasController({ brokers, controllerId, isControllerAccessDenied }: ClusterInfo): boolean {
   if (controllerId === -1) return isControllerAccessDenied === true;
   return !brokers.some(({ id, unreachable }) => id === controllerId && unreachable);

@@ -33,9 +33,15 @@ export interface WatchedCluster {
 /** Selects the topics whose offsets a view shows. A cluster can have too many topics to read them all. */
 export type VisibleTopicSelector = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
 
-/** A remote cluster is shared and the tree stays open all day, so it is polled less often. */
+/**
+ * Other people share a remote cluster, and the Kafka view may stay open all day, so a remote cluster is
+ * polled less often.
+ */
 const remotePollIntervalMs = 5_000;
-/** If offsets and groups take longer than this, the brokers and topics are shown without them. */
+/**
+ * If reading the offsets and groups takes longer than this, the brokers and topics are shown before they
+ * arrive.
+ */
 const detailsGraceMs = 1_000;
 
 export class LiveCluster {
@@ -82,7 +88,7 @@ export class LiveCluster {
   /** Fires after each poll, when another cluster is selected, and when the cluster's status changes. */
   readonly onDidChange = this.#changed.event;
 
-  /** Polls immediately and then periodically, until the result is disposed. */
+  /** Polls immediately and then periodically, until the returned object is disposed. */
   watch(selectTopics: VisibleTopicSelector = () => []): Disposable {
     const watcher = { selectTopics };
     this.#watchers.add(watcher);
@@ -106,7 +112,8 @@ export class LiveCluster {
    */
   async refreshTopics(maxAgeMs: number): Promise<void> {
     if (this.#metadata !== undefined && Date.now() - this.#metadata.at < maxAgeMs) return;
-    // With a maximum age of 0, a request that is already in flight could return stale data.
+    // A maximum age of 0 requires a new request, because one that is already in flight could return stale
+    // data.
     const request = (maxAgeMs > 0 && this.#topicRefresh) || this.#refreshTopics();
     this.#topicRefresh = request;
     try {

@@ -49,8 +49,8 @@ const retryDelayMs = 10_000;
 export class RegistryWatcher {
   readonly #onChange: () => void;
   /**
-   * The expanded subjects; undefined represents the subject list. They stay expanded when the connection
-   * changes.
+   * The subjects whose tree rows are expanded. `undefined` represents the Schemas row. The rows stay expanded
+   * when the connection changes.
    */
   readonly #expanded = new Set<string | undefined>();
   #registry: RegistryAdmin | undefined;
@@ -109,7 +109,10 @@ export class RegistryWatcher {
     refresh.isDone = true;
   }
 
-  /** Marks a subject's row, or the list's row, as expanded, so that its details are loaded from now on. */
+  /**
+   * Marks a row as expanded, so that its details are loaded from now on. Without a subject, it marks the
+   * Schemas row.
+   */
   async expand(subject?: string): Promise<void> {
     if (this.#expanded.has(subject)) return;
     this.#expanded.add(subject);
@@ -130,7 +133,8 @@ export class RegistryWatcher {
         (error: Error) => error,
       );
       if (refresh !== this.#lastRefresh) return;
-      // If the row was expanded in the meantime, a fuller request is in flight.
+      // If the row was expanded in the meantime, a request for more versions is in flight, so this result is
+      // dropped.
       if (isExpanded === this.#expanded.has(subject))
         this.#update({ details: new Map(this.#snapshot?.details).set(subject, detail) });
     }
@@ -142,7 +146,10 @@ export class RegistryWatcher {
   }
 }
 
-/** Tolerates errors for levels and deleted subjects, because many accounts may read only schemas. */
+/**
+ * Reads the subjects. Errors for the compatibility level and the deleted subjects are ignored, because many
+ * accounts may read only schemas.
+ */
 async function readList(registry: RegistryAdmin): Promise<SubjectList> {
   const subjects = await registry.subjects();
   const [allSubjects, level] = await Promise.all([

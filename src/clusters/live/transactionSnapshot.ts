@@ -10,7 +10,7 @@ import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
 export interface TransactionSnapshot {
   /** The time of the request, in milliseconds since the epoch. */
   readonly at: number;
-  /** Oldest first. */
+  /** The open transactions, oldest first. */
   readonly open: readonly OpenTransaction[];
   /** The partitions in which read_committed consumers cannot reach the latest messages. */
   readonly blockedPartitions: readonly BlockedPartition[];
@@ -26,9 +26,12 @@ export interface BlockedPartition extends TopicPartition {
   readonly ageSeconds: number;
 }
 
-/** Younger transactions are not listed. Most end within this time, so the list would change constantly. */
+/**
+ * The minimum age of a listed transaction. Most transactions end sooner, and listing them would change the
+ * list constantly.
+ */
 const minAgeMs = 2_000;
-/** A shorter wait for a transaction is normal and is not reported. */
+/** The minimum age at which a transaction is reported as blocking a partition. Shorter waits are normal. */
 const minBlockedMs = 10_000;
 /** The poll interval while no transaction is open. */
 const idlePollIntervalMs = 4_000;

@@ -152,7 +152,10 @@ async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<v
   vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
 }
 
-/** Offers a restart that keeps the data when the port changes. It prompts because clients are connected. */
+/**
+ * Offers to restart the cluster with its data when the schema registry port changes. The restart is not
+ * automatic, because clients may be connected.
+ */
 function watchRegistryPort(clusters: Clusters): vscode.Disposable {
   let isPrompting = false;
   return vscode.workspace.onDidChangeConfiguration(async (change) => {

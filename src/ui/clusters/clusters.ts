@@ -1,4 +1,7 @@
-/** Selects the cluster that all views of this window use: the local one, or one that the user has added. */
+/**
+ * Selects the cluster that all views of this window use: the local (embedded or attached) cluster, or a saved
+ * cluster that the user has added.
+ */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -22,7 +25,7 @@ interface RemoteConnection {
 }
 
 export class Clusters implements ClusterAccess, vscode.Disposable {
-  /** It keeps running while an added cluster is selected. */
+  /** The embedded or attached cluster. It keeps running while a saved cluster is selected. */
   readonly local: LocalCluster;
   readonly #remotes: RemoteClusters;
   readonly #workspaceState: vscode.Memento;
@@ -62,12 +65,12 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     return (this.#selection.current ?? this.local).connection;
   }
 
-  /** `embedded`, or the ID of an added cluster. */
+  /** `embedded`, or the ID of a saved cluster. */
   get selected(): string {
     return this.remote?.id ?? embeddedId;
   }
 
-  /** The selected cluster, if it is one that the user has added. */
+  /** The selected cluster, if it is a saved cluster. */
   get remote(): SavedCluster | undefined {
     return this.#selection.current?.saved;
   }
@@ -103,7 +106,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     if (await this.#connectTo(id)) await this.#workspaceState.update(selectedKey, this.selected);
   }
 
-  /** Connects again after an added cluster was edited, if it is the selected one. */
+  /** Reconnects after a saved cluster was edited, if that cluster is selected. */
   async reconnect(id: string): Promise<void> {
     if (id === this.selected) await this.#connectTo(id);
   }

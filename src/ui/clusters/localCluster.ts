@@ -135,7 +135,8 @@ export class LocalCluster implements vscode.Disposable {
 
   /**
    * Starts the embedded cluster, and prompts the user if a port is in use. Never rejects.
-   * @param previousOptions The options of the run to continue. By default, the options come from the settings.
+   * @param previousOptions The options of an earlier run to reuse. By default, the options come from the
+   * settings.
    */
   start(previousOptions?: ServerOptions): Promise<void> {
     if (this.#attachment?.isAlive === true || this.#embedded.state.kind === 'running') {
@@ -169,7 +170,7 @@ export class LocalCluster implements vscode.Disposable {
     await this.start(options);
   }
 
-  /** Saves and stops the embedded cluster, so that another window can continue it. */
+  /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
   handOver(): Promise<void> {
     return this.#embedded.stop(true);
   }
@@ -202,7 +203,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#statusChanged.dispose();
   }
 
-  /** Continues the in-memory cluster that was saved when the window closed a moment ago. Never rejects. */
+  /** Restores the in-memory cluster if it was saved recently, when the window closed. Never rejects. */
   async #resume(): Promise<void> {
     const previousCluster = await this.#memoryTracker.findPrevious();
     if (previousCluster.kind === 'fresh') return await this.start(previousCluster.options);

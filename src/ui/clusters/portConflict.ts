@@ -1,6 +1,7 @@
 /**
- * Handles a cluster port that is in use. It identifies the owner if possible and prompts the user. If the
- * owner is an Eddy cluster on this machine, typically in another window, it attaches without a prompt.
+ * Handles a cluster port that is in use. If the port belongs to an Eddy cluster on this machine, typically in
+ * another window, this window attaches without a prompt. Otherwise the user is prompted, and the prompt names
+ * the process if it can be identified.
  */
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/connection/metadata.ts';

@@ -235,7 +235,10 @@ async function testConnection(
   return { failed: isHealthy ? undefined : 'brokers', text: lines.join('\n') };
 }
 
-/** Many clusters are named after their address, and a diagnosis already starts with the address. */
+/**
+ * Prefixes a diagnosis with the cluster's name, unless it already starts with it. Many clusters are named
+ * after their address, with which a diagnosis starts.
+ */
 function prefixWithName({ name }: SavedCluster, text: string): string {
   return text.startsWith(name) ? text : `${name}: ${text}`;
 }

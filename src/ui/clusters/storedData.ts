@@ -36,7 +36,8 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   for (const directory of [storagePaths.dataDirectory, dirname(storagePaths.memoryFile)])
     for (const path of listCandidateDirectories(directory)) await rm(path, { recursive: true, force: true });
-  // The stored data may have caused the last failure. `stop` resets that status and discards the saved run.
+  // The stored data may have caused the last failure. `stop` resets the `failed` status and discards the
+  // stored options of the last run.
   if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
 }
 

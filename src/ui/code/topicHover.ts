@@ -1,7 +1,7 @@
 /**
  * The hover for a topic name in source code. It shows how the name was resolved, plus the topic's size,
- * consumer groups and links. The cluster data is available only where code lenses are shown, because the
- * lenses request it.
+ * consumer groups and links. The cluster data is available only in files with code lenses, because only the
+ * lenses start the polling.
  */
 
 import * as vscode from 'vscode';

@@ -35,7 +35,7 @@ export class TopicWatch implements vscode.Disposable {
     return this.#summaries === undefined ? undefined : this.#clusters.current?.service.profile.name;
   }
 
-  /** Returns a warning if the data is outdated or the cluster has no majority. */
+  /** Returns a warning if the data is outdated or the controller quorum has no majority. */
   statusWarning(l10n: FormattingLocalizer): string | undefined {
     const { snapshot, failure } = this.#live;
     if (snapshot === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
- * Registers every command of the table. One wrapper checks read-only, resolves the target, shows errors and
- * refreshes.
+ * Registers every command in `commandTable`. A shared wrapper rejects writes to a read-only cluster, resolves
+ * the command's target, shows errors and refreshes the tree.
  */
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
@@ -66,7 +66,7 @@ async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, 
   try {
     return await (type === undefined ? handler(...args) : handler(target, ...args));
   } catch (error) {
-    // Shown before the refresh, which can take long on a cluster that is down.
+    // Show the error before the refresh, which can take a long time if the cluster is down.
     return void showFailure(host, error);
   } finally {
     const isInRegistry = type === 'registry' || type === 'subject' || type === 'schema';

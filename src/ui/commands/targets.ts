@@ -41,7 +41,7 @@ export const connectedResolvers = {
   },
   registry: registryTarget,
   subject: subjectTarget,
-  /** A schema ID, or else a subject. */
+  /** Uses the row's schema ID if it has one. Otherwise, resolves a subject. */
   schema: async (row, connection) =>
     row.id === undefined ? await subjectTarget(row, connection) : registryTarget(row, connection),
 } satisfies Record<ConnectedTarget, (row: Row, connection: Connection, l10n: FormattingLocalizer) => unknown>;

@@ -166,9 +166,9 @@ class DashboardPanel {
 
   #receive(message: unknown): void {
     void this.#session.receive(message);
-    // A hidden webview reloads when it is shown, and receives messages only after it has sent its first one.
-    // A late message from the previous page can arrive while the panel is hidden, and must not mark the panel
-    // as ready.
+    // A hidden webview reloads when it is shown again, and it cannot receive anything until it has posted to
+    // the extension. The previous page can still post while the panel is hidden, so only a visible panel is
+    // marked as ready.
     if (this.panel.visible) {
       this.#isReady = true;
       this.#flush();

@@ -32,7 +32,9 @@ const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';
 /** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
-/** Files with more blocks are checked in slices, so that the extension host stays responsive. */
+/**
+ * A file with more blocks than this is checked in time slices, so that the extension host stays responsive.
+ */
 const maxSyncBlocks = 1000;
 
 export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {

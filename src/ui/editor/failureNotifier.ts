@@ -1,6 +1,6 @@
 /**
  * Shows errors from `.kafka` files with a button that helps to fix them, such as Create Topic or Go to Line.
- * The messages for Kafka errors are defined elsewhere.
+ * `describeKafkaError` provides the texts for Kafka errors.
  */
 
 import * as vscode from 'vscode';

@@ -14,7 +14,7 @@ import type { Lens } from './lenses.ts';
 export interface VariableListItem {
   readonly name: string;
   readonly value: string;
-  /** A span is the location of a definition in the file. */
+  /** Where the variable is defined. A `Span` is the location of a definition in the `.kafka` file. */
   readonly origin: 'environment' | 'secret' | Span;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { PositionedBlock } from '../../kafkaFile/syntax.ts';
 
-/** In a file with more blocks, only those near the visible ranges get lenses. */
+/** In a file with more blocks than this, only those near the visible ranges get lenses. */
 export const maxBlocksWithLenses = 500;
 /**
  * The number of blocks that get lenses in a large file. It exceeds what the tallest screen shows, but stays

@@ -53,7 +53,8 @@ export async function produceSelection(
 }
 
 /**
- * @param pendingRecords Acknowledged records are removed from this set, so that a retry does not publish them again.
+ * @param pendingRecords Acknowledged records are removed from this set, so that a retry does not publish them
+ * again.
  */
 async function send(
   connection: ClusterConnection,

@@ -236,8 +236,8 @@ export class Producers implements vscode.Disposable {
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return undefined;
     const { profile } = connection.service;
-    // If the block requires another cluster, `createScope` reports that. Making this cluster writable would
-    // not help.
+    // If the block requires another cluster, `createScope` reports the mismatch. Skip the read-only warning
+    // then, because making this cluster writable would not help.
     const isForThisCluster = !checkClusterGuard(
       clusterAt(openedBlock.file, openedBlock),
       profile,

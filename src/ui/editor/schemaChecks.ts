@@ -34,7 +34,10 @@ import { openSchema } from '../schemas/openSchema.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
-/** Later blocks are checked only when they run. */
+/**
+ * The maximum number of blocks per file that are checked in the editor. The remaining blocks are checked only
+ * when they run.
+ */
 const maxCheckedBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
@@ -114,8 +117,8 @@ export class SchemaChecks
   }
 
   /**
-   * A link's target is resolved on click. It depends on the registry, and VS Code requests links only when
-   * the text changes.
+   * Each link runs a command that finds the schema when it is clicked. A fixed target could become outdated,
+   * because the registry can change and VS Code requests links only when the text changes.
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
     return this.#getCheckedBlocks(document).flatMap(({ block, start }) =>
@@ -209,8 +212,9 @@ export class SchemaChecks
   }
 
   /**
-   * Ignores failures that do not affect the block. A consumer can use a local file or the schema ID in each
-   * message, and a cluster that is not connected may have a registry.
+   * Returns false if a failure to load the schema does not affect the block. A consumer does not need the
+   * subject if it can decode with a local file or with the schema ID in each message. A missing registry is
+   * reported only while the block's cluster is connected.
    */
   #shouldReportFailure(
     document: vscode.TextDocument,
@@ -218,7 +222,7 @@ export class SchemaChecks
   ): boolean {
     const { origin } = schemaUse.format;
     const usesSchemaIdOfMessage = origin.type === 'subject' && origin.subject === undefined;
-    // The subject of a topic with variables is known only when the block runs.
+    // If the topic name contains variables, its subject is known only when the block runs.
     const isSubjectOptional = positionedBlock.block.kind === 'consumer' || schemaUse.topic.includes('{{');
     if (isSubjectOptional && (usesSchemaIdOfMessage || encoder !== undefined)) return false;
     return failure?.cause !== 'noRegistry' || this.#getConnection(document, positionedBlock) !== undefined;
@@ -276,7 +280,10 @@ function createRegisterSchemaActions({ failure }: LoadedSchemaReference): readon
   return [action];
 }
 
-/** Offers an example key or value: on the existing text, or anywhere in a block that has none. */
+/**
+ * Returns quick fixes that insert an example key or value. They are offered if the cursor is in the existing
+ * key or value, or anywhere in a block that has none.
+ */
 function createExampleActions(
   document: vscode.TextDocument,
   { positionedBlock, schemaUse, encoder }: LoadedSchemaReference,

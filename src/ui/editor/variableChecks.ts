@@ -1,6 +1,6 @@
 /**
- * Diagnostics for `.kafka` files that depend on other files: undefined variables, and row files that cannot
- * be read.
+ * Reports the problems in `.kafka` files that depend on other files: undefined variables, and `-- @messages:`
+ * data files that cannot be read.
  */
 import * as vscode from 'vscode';
 import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from '../../kafkaFile/syntax.ts';

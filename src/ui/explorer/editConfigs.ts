@@ -126,7 +126,10 @@ async function promptForValue(
       : await promptText({ prompt: firstSentence(entry), value: currentValue, validateAsync }, position);
   return result.kind === 'next' ? result.value : undefined;
 
-  /** The cluster validates the value. If it rejects it, the input stays open and shows the error. */
+  /**
+   * Sends the value to the cluster for validation. If the cluster rejects the value, the input stays open and
+   * shows the error.
+   */
   function validateAsync(value: string): Promise<string | undefined> {
     const validation = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
     return validation.then(

@@ -21,7 +21,7 @@ import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
-  /** Is notified of the topics that these commands delete. */
+  /** Receives the names of the topics that these commands delete. */
   readonly recreationNotice: Pick<TopicRecreationNotice, 'trackDeletion'>;
   /** Returns the current rules for new topic names. */
   nameRules(): Omit<NameRules, 'existing'>;

@@ -31,7 +31,10 @@ export class Conventions implements vscode.Disposable {
   readonly #diagnostics = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
-  /** Until the first scan, only the name of the workspace folder is known. */
+  /**
+   * The services and files that topic names come from, used for suggestions. Until the first scan, only the
+   * name of each workspace folder is known.
+   */
   #origins = new TopicOrigins(
     (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
   );
@@ -97,7 +100,7 @@ export class Conventions implements vscode.Disposable {
     return this.teamConfig(resource)?.enforce === true || isEnforced(resource);
   }
 
-  /** The service that the team config or the settings define for suggestions. */
+  /** Returns the service name to use in suggestions, from `.eddy/naming.json` or the settings. */
   service(resource?: vscode.Uri): string | undefined {
     return (this.teamConfig(resource)?.service ?? readService(resource)) || undefined;
   }
@@ -118,7 +121,10 @@ export class Conventions implements vscode.Disposable {
     return { service: this.service(resource), origin: this.getOrigin(name), existing };
   }
 
-  /** Returns the findings for a name. Names in the baseline are exempt from the convention. */
+  /**
+   * Returns the findings for a name. The baseline lists the names that existed when the convention was
+   * adopted, and these are exempt from it.
+   */
   check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly NamingFinding[] {
     const resourceKey = resource?.toString();
     if (this.#findingsCache?.resourceKey !== resourceKey || this.#findingsCache?.existing !== existing) {

@@ -68,7 +68,8 @@ function renameAction(
 ): vscode.CodeAction {
   const title = vscode.l10n.t('Rename to {0}', suggestion);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  // Auto Fix applies a preferred action without showing it.
+  // Auto Fix applies a preferred action without showing it, so a suggestion with placeholders must not be
+  // preferred.
   action.isPreferred = index === 0 && isCompleteSuggestion(suggestion);
   action.edit = new vscode.WorkspaceEdit();
   if (isCompleteSuggestion(suggestion)) {

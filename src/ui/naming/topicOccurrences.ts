@@ -43,8 +43,8 @@ export function occurrencesInKafkaFile(
         uri: document.uri,
         name: value.text,
         isVerbatim: true,
-        // Both are lazy, because a large file has thousands of names and a caller often needs only one of the
-        // two.
+        // `range` and `findings` are computed lazily, because a large file has thousands of names and a
+        // caller often needs only one of the two.
         get range() {
           return spanToRange(document, shiftSpan(value, start));
         },

@@ -51,7 +51,7 @@ interface FolderState {
   readonly folder: vscode.WorkspaceFolder;
   /** Files by URI. Open documents reflect the editor's text, and other files the text on disk. */
   files: Map<string, FileWithTopics>;
-  /** The places where code publishes to or consumes from topics. */
+  /** The locations where code publishes to or consumes from topics. */
   uses: readonly PlacedUse[];
   projects: readonly string[];
   /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
@@ -59,7 +59,10 @@ interface FolderState {
   /** The reason why each open document was skipped, by URI. */
   readonly skipReasons: Map<string, TextNames['skipReason']>;
   readonly report: ScanReport;
-  /** Knows the names from the last scan. A name that is being typed is compared with them, but not added. */
+  /**
+   * The linter, which holds the names from the last scan. A name that is being typed is compared with them,
+   * but is not added to them.
+   */
   linter: NameLinter | undefined;
   /** Whether a scan has completed. */
   isScanned: boolean;
@@ -77,8 +80,8 @@ export class WorkspaceNames implements vscode.Disposable {
   readonly #disposables = new DisposableStore();
   readonly #watch: DocumentWatch;
   /**
-   * Topics that are only published or only consumed. This spans all folders, because one may publish what
-   * another consumes.
+   * The topics that have only producers or only consumers. They are computed across all workspace folders,
+   * because the producer and the consumer may be in different folders.
    */
   #oneSidedTopics: ReturnType<typeof oneSidedTopics> = new Map();
   #timer: NodeJS.Timeout | undefined;
@@ -212,7 +215,8 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   /**
-   * Recomputes the one-sided topics once all folders are scanned. Returns the files whose findings changed.
+   * Recomputes the topics that have only producers or only consumers, once all folders are scanned. Returns
+   * the files whose findings changed.
    */
   #updateOneSidedTopics(): readonly vscode.Uri[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
@@ -365,7 +369,7 @@ export class WorkspaceNames implements vscode.Disposable {
     state.linter = linter;
     const isCurrent = () => state.linter === linter;
     await forEachInSlices(occurrences, (occurrence) => linter.add(occurrence), isCurrent);
-    // Fill the checker's cache, so that listeners of the event below get their results immediately.
+    // Fill the linter's cache, so that listeners of the event below get their results immediately.
     await forEachInSlices(occurrences, (occurrence) => linter.evaluate(occurrence), isCurrent);
     if (isCurrent()) this.#changed.fire(files.map(({ uri }) => uri));
   }

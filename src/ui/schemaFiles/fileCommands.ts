@@ -25,7 +25,10 @@ export interface FileCommandDependencies {
   readonly checkTopicName: TopicNameCheck;
 }
 
-/** Not validated yet. A menu passes a second argument that is not a subject. */
+/**
+ * The raw command arguments. They must be validated, because a menu passes a second argument that is not a
+ * subject.
+ */
 type CommandArguments = readonly [uri?: unknown, subject?: unknown];
 
 interface CheckedFile {
@@ -109,8 +112,8 @@ async function check(
 }
 
 /**
- * A subject without a file comes from a tree row, so the active editor may be unrelated and the user is
- * prompted.
+ * Returns the file to check. If the arguments have a subject but no file, the command came from a tree row.
+ * The active editor may then be unrelated, so the user is prompted for a file.
  */
 async function resolveDocument([resource, subject]: CommandArguments): Promise<
   vscode.TextDocument | undefined

@@ -129,7 +129,8 @@ export class SchemaFiles {
       return await this.#compare(registry, explicitSubjects, source, uri);
     const subjects =
       explicitSubjects.length > 0 ? explicitSubjects : (this.getState(document)?.subjects ?? []);
-    // Many schema files are unrelated to Kafka, and get their imports from a build tool.
+    // Many schema files are unrelated to Kafka, and only a build tool can resolve their imports. They must
+    // not get diagnostics.
     const isRelevant = isAssociated || subjects.length > 0 || (isComplete && source.kind !== 'JSON');
     return isRelevant ? { problems, subjects } : undefined;
   }

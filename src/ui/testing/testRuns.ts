@@ -74,8 +74,8 @@ export class TestRuns {
   }
 
   /**
-   * Prompts once for each remote connection. The user may have meant Run All Tests for unit tests while a
-   * production cluster is selected.
+   * Prompts for confirmation once for each remote connection. A user who selects Run All Tests may intend to
+   * run only unit tests, while a production cluster is selected.
    */
   async #confirmCluster(connection: ClusterConnection): Promise<boolean> {
     const { clusters } = this.#dependencies;
@@ -156,8 +156,9 @@ export class TestRuns {
 }
 
 /**
- * @param tests The items whose state may be set. An error in any other block stops the run, so it is reported
- * on the file.
+ * Reports the result of one action to the test run.
+ * @param tests The test items that are part of the run. An error in any other block stops the run, so it is
+ * reported on the file's item.
  */
 function reportResult(
   run: vscode.TestRun,

@@ -1,4 +1,7 @@
-/** The items of the Test Explorer: each `.kafka` file with expectations, and its blocks that have them. */
+/**
+ * Maintains the items of the Test Explorer. Each `.kafka` file with expectations has an item, with one child
+ * for each block that has expectations.
+ */
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
