@@ -3,7 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { describeFault } from '../clusters/embedded/faultChoices.ts';
-import { listBrokerIds } from '../clusters/live/brokerIds.ts';
+import { listBrokerIds } from '../clusters/live/listBrokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
 import { brokerConfigOwner, type ConfigOwner } from './configOwner.ts';

@@ -4,7 +4,7 @@
  */
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
-import { listBrokerIds } from '../../clusters/live/brokerIds.ts';
+import { listBrokerIds } from '../../clusters/live/listBrokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
