@@ -57,9 +57,15 @@ export class ComparisonSession implements ViewSession {
   async pollLocal(): Promise<void> {
     const { cluster } = this.#frame;
     const embedded = this.#deps.embedded();
-    const [selection, sessionMs] = [this.#selection, this.#sessionTimeoutMs];
-    if (selection === null || !this.#isActive || !cluster || !embedded || sessionMs === undefined) return;
-    const state = { cluster, sessionMs, events: embedded.events.events, brokers: embedded.nodes.length };
+    const [selection, sessionTimeoutMs] = [this.#selection, this.#sessionTimeoutMs];
+    if (selection === null || !this.#isActive || !cluster || !embedded || sessionTimeoutMs === undefined)
+      return;
+    const state = {
+      cluster,
+      sessionTimeoutMs,
+      events: embedded.events.events,
+      brokers: embedded.nodes.length,
+    };
     const comparison = buildComparison(selection, { ...state, now: this.#frame.now() });
     this.#frame.postIfChanged({ type: 'comparison', comparison });
   }

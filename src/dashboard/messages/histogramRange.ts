@@ -151,7 +151,7 @@ async function trimEarlyOutliers(
   offsets: readonly PartitionOffsets[],
   future: FutureOutliers,
   offsetsAtTime: BoundaryLookup,
-): Promise<{ readonly range: TimeRange; readonly early: number }> {
+): Promise<{ readonly range: TimeRange; readonly earlyOutlierCount: number }> {
   const indexedCounts = offsets.map(
     ({ partition, low, high }) => (future.offsets.get(partition) ?? high) - low,
   );
@@ -163,10 +163,10 @@ async function trimEarlyOutliers(
     return offsets.reduce((sum, { partition, low }) => sum + (at.get(partition) ?? low) - low, hidden);
   };
   let { from } = range;
-  let early = 0;
+  let earlyOutlierCount = 0;
   for (let round = 0; maxOutliers > 0 && round < maxRounds; round++) {
     const partMs = Math.floor((range.until - from) / partsPerRound);
-    let [nextFrom, skippedCount] = [from, early];
+    let [nextFrom, skippedCount] = [from, earlyOutlierCount];
     for (let index = 1; partMs > 0 && index < partsPerRound; index++) {
       const before = await countBefore(from + index * partMs);
       if (before > maxOutliers) break;
@@ -175,10 +175,10 @@ async function trimEarlyOutliers(
     // The early records are outliers only if nearly the whole range is empty. Otherwise, the topic just
     // started slowly.
     const isGap = nextFrom > from + (partsPerRound - 2) * partMs;
-    if (isGap || from !== range.from) [from, early] = [nextFrom, skippedCount];
+    if (isGap || from !== range.from) [from, earlyOutlierCount] = [nextFrom, skippedCount];
     if (!isGap) break;
   }
-  return { range: { from, until: range.until }, early };
+  return { range: { from, until: range.until }, earlyOutlierCount };
 }
 
 function collectTimestamps(items: readonly { readonly timestamp?: number | undefined }[]): readonly number[] {

@@ -167,7 +167,7 @@ describe('buildComparison', () => {
       faultEvent(16_000, { type: 'killNode', nodeId: 2 }),
       faultEvent(17_000, { type: 'killNode', nodeId: 3 }),
     ];
-    const input = { cluster: cluster(), events, brokers: 3, sessionMs: 1_000, now: 20_000 };
+    const input = { cluster: cluster(), events, brokers: 3, sessionTimeoutMs: 1_000, now: 20_000 };
     assert.deepEqual(
       buildComparison(defaultSelection, input).faults.map(({ at }) => at),
       [16_000, 15_000, 10_000],
@@ -176,7 +176,7 @@ describe('buildComparison', () => {
   });
 
   it('simulates a ZooKeeper outage without a fault', () => {
-    const input = { cluster: cluster(), events: [], brokers: 3, sessionMs: 1_000, now: 0 };
+    const input = { cluster: cluster(), events: [], brokers: 3, sessionTimeoutMs: 1_000, now: 0 };
     assert.equal(buildComparison(defaultSelection, input).scenario, null);
     const outage = buildComparison({ ...defaultSelection, fault: 'zookeeper' }, input).scenario;
     assert.deepEqual(outage?.kind === 'outage' && outage.segments[0], {
