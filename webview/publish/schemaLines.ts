@@ -17,13 +17,13 @@ import {
   getSchemaStatus,
   getTextBeforeExample,
   runSchemaAction,
-  type Side,
+  type SchemaSide,
 } from './schemaState.ts';
 import { selectRange } from './valueEditor.ts';
 
 type Rendered = TemplateResult | typeof nothing;
 
-export function renderSchemaSection(side: Side, { strings, draft, isReadOnly }: FormInput): Rendered {
+export function renderSchemaSection(side: SchemaSide, { strings, draft, isReadOnly }: FormInput): Rendered {
   const format = draft[`${side}Format`];
   const status = getSchemaStatus(side);
   if (side === 'value' && draft.tombstone) return nothing;
@@ -50,7 +50,11 @@ export function renderSchemaSection(side: Side, { strings, draft, isReadOnly }: 
     </div>`;
 }
 
-function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings: DashboardStrings): Rendered {
+function renderSuggestion(
+  side: SchemaSide,
+  status: SchemaStatus | undefined,
+  strings: DashboardStrings,
+): Rendered {
   if (!status?.resolved) return nothing;
   const { label, format } = status.resolved;
   return html`<div class="schema">
@@ -60,7 +64,7 @@ function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings:
 }
 
 function renderFailure(
-  side: Side,
+  side: SchemaSide,
   message: string,
   canRegister: boolean,
   strings: DashboardStrings,
@@ -71,7 +75,7 @@ function renderFailure(
 }
 
 function renderProblem(
-  side: Side,
+  side: SchemaSide,
   { start, end, message }: SchemaStatus['problems'][number],
   value: string,
   strings: DashboardStrings,

@@ -12,8 +12,8 @@ import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
 
-export type Side = SchemaField['side'];
-type BySide<T> = Readonly<Partial<Record<Side, T>>>;
+export type SchemaSide = SchemaField['side'];
+type BySide<T> = Readonly<Partial<Record<SchemaSide, T>>>;
 
 const checkDebounceMs = 200;
 
@@ -21,7 +21,7 @@ const responses = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schem
 const replacedTexts = signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
 /** Returns undefined until the host has responded for the form's current schema. */
-export function getSchemaStatus(side: Side): SchemaStatus | undefined {
+export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {
   const response = responses.value[side];
   const field = getSchemaField(side);
   const isCurrent = (['topic', 'format', 'schema'] as const).every(
@@ -31,12 +31,12 @@ export function getSchemaStatus(side: Side): SchemaStatus | undefined {
 }
 
 /** Returns the text that an example replaced, as long as the example is unedited. */
-export function getTextBeforeExample(side: Side): string | undefined {
+export function getTextBeforeExample(side: SchemaSide): string | undefined {
   const last = replacedTexts.value[side];
   return last?.example === state.draft.value[side] ? last.typed : undefined;
 }
 
-export function runSchemaAction(action: SchemaAction, side: Side): void {
+export function runSchemaAction(action: SchemaAction, side: SchemaSide): void {
   post({ type: 'schemaAction', action, field: getSchemaField(side) });
 }
 
@@ -44,7 +44,7 @@ export function runSchemaAction(action: SchemaAction, side: Side): void {
  * Returns a draft change that sets the format and the schema together, because a schema belongs to its
  * format.
  */
-export function createFormatChange(side: Side, format: string, schema?: string): Partial<Draft> {
+export function createFormatChange(side: SchemaSide, format: string, schema?: string): Partial<Draft> {
   return { [`${side}Format`]: format, [`${side}Schema`]: schema };
 }
 
@@ -65,7 +65,7 @@ export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | 
  * Requests validation when the user pauses typing. For plain text, it only checks whether an existing topic
  * has a schema.
  */
-export function checkWhileTyping(side: Side): void {
+export function checkWhileTyping(side: SchemaSide): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastRequestKey = '';
   effect(() => {
@@ -83,7 +83,7 @@ export function checkWhileTyping(side: Side): void {
   });
 }
 
-function getSchemaField(side: Side): SchemaField {
+function getSchemaField(side: SchemaSide): SchemaField {
   const draft = state.draft.value;
   const format = draft[`${side}Format`];
   const isNull = side === 'key' ? draft.key === '' : draft.tombstone;

@@ -159,8 +159,11 @@ async function trimEarlyOutliers(
   const maxOutliers = total < minRecords ? 0 : Math.max(1, Math.floor(total * maxOutlierRatio));
   const countBefore = async (time: number): Promise<number> => {
     const at = await offsetsAtTime(time);
-    const hidden = sumCounts(future.laterRecords.filter(({ timestamp }) => timestamp < time));
-    return offsets.reduce((sum, { partition, low }) => sum + (at.get(partition) ?? low) - low, hidden);
+    const laterRecordCount = sumCounts(future.laterRecords.filter(({ timestamp }) => timestamp < time));
+    return offsets.reduce(
+      (sum, { partition, low }) => sum + (at.get(partition) ?? low) - low,
+      laterRecordCount,
+    );
   };
   let { from } = range;
   let earlyOutlierCount = 0;
