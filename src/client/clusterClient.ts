@@ -90,7 +90,7 @@ export class ClusterClient implements ClusterService {
     const partitions = cluster.topics
       .filter((topic) => requested.has(topic.name))
       .flatMap((topic) => topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })));
-    return await listOffsets(open.wire, cluster, partitions, isolation);
+    return await listOffsets(open.pool, cluster, partitions, isolation);
   }
 
   async offsetsForTime(
@@ -127,24 +127,24 @@ export class ClusterClient implements ClusterService {
 
   async groups(): Promise<readonly GroupSummary[]> {
     const open = this.#open();
-    const listed = await listGroups(open.wire, (await open.cachedMetadata()).brokers);
+    const listed = await listGroups(open.pool, (await open.cachedMetadata()).brokers);
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
   async describeGroups(): Promise<readonly GroupDetail[]> {
     const open = this.#open();
-    const listed = await listGroups(open.wire, (await open.cachedMetadata()).brokers);
-    return await withOffsets(open, await describeListedGroups(open.wire, listed));
+    const listed = await listGroups(open.pool, (await open.cachedMetadata()).brokers);
+    return await withOffsets(open, await describeListedGroups(open.pool, listed));
   }
 
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const open = this.#open();
-    const { wire } = open;
-    const address = await withCoordinator(wire, groupId, 'Describe', (coordinator) => coordinator.find());
-    const listed = await wire.request(listGroupsApi, address, {});
-    wire.check(listed.errorCode);
+    const { pool } = open;
+    const address = await withCoordinator(pool, groupId, 'Describe', (coordinator) => coordinator.find());
+    const listed = await pool.request(listGroupsApi, address, {});
+    pool.check(listed.errorCode);
     const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
-    const described = await describeAtCoordinator(wire, address, address.id, [{ groupId, type }], (error) => {
+    const described = await describeAtCoordinator(pool, address, address.id, [{ groupId, type }], (error) => {
       throw error;
     });
     const [group] = await withOffsets(open, described);
@@ -154,13 +154,13 @@ export class ClusterClient implements ClusterService {
   async consume(options: ConsumeOptions, handlers: ConsumeHandlers): Promise<Consumption> {
     return this.#track(
       options.groupId === undefined
-        ? await browse(this.#createWire(), options, handlers)
+        ? await browse(this.#createPool(), options, handlers)
         : this.#join(options.groupId, options, handlers),
     );
   }
 
   async read(options: ReadOptions, handlers: ReadHandlers): Promise<Reading> {
-    return this.#track(new TopicReader(this.#createWire(), options, handlers));
+    return this.#track(new TopicReader(this.#createPool(), options, handlers));
   }
 
   async close(): Promise<void> {
@@ -188,7 +188,7 @@ export class ClusterClient implements ClusterService {
   }
 
   /** @throws {KafkaError} `CLOSED` */
-  #createWire(): ConnectionPool {
+  #createPool(): ConnectionPool {
     if (this.#closed) throw closedError();
     return new ConnectionPool(this.profile, { clientId: this.#clientId });
   }
@@ -223,7 +223,7 @@ async function withOffsets(
     requested.set(partitionKey(item.topic, item.partition), item);
   }
   // If no leader responds, the groups are returned without their lag.
-  const ranges = await listOffsets(open.wire, cluster, [...requested.values()]).catch(() => []);
+  const ranges = await listOffsets(open.pool, cluster, [...requested.values()]).catch(() => []);
   return groups.map((group) => withLag(group, ranges));
 }
 

@@ -14,11 +14,11 @@ const metadataMaxAgeMs = 500;
 const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
-  readonly wire: ConnectionPool;
+  readonly pool: ConnectionPool;
   /** Separate connections for DescribeQuorum, which blocks its connection while the quorum has no leader. */
-  readonly quorumWire: ConnectionPool;
+  readonly quorumPool: ConnectionPool;
   readonly sender: RecordSender;
-  readonly #produceWire: ConnectionPool;
+  readonly #producePool: ConnectionPool;
   readonly #controllerWatch: ControllerWatch;
   #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
 
@@ -28,29 +28,29 @@ export class OpenCluster {
    * detects that.
    */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
-    this.wire = new ConnectionPool(profile, { clientId });
-    this.#produceWire = new ConnectionPool(profile, { clientId, requestTimeoutMs: 20_000 });
-    this.quorumWire = new ConnectionPool(profile, { clientId });
-    const majorityWatch = new MajorityWatch(this.wire, this.quorumWire);
-    this.sender = new RecordSender(this.#produceWire, hasMajority ?? (() => majorityWatch.hasMajority()));
-    this.#controllerWatch = new ControllerWatch(this.quorumWire, profile.bootstrapServers);
+    this.pool = new ConnectionPool(profile, { clientId });
+    this.#producePool = new ConnectionPool(profile, { clientId, requestTimeoutMs: 20_000 });
+    this.quorumPool = new ConnectionPool(profile, { clientId });
+    const majorityWatch = new MajorityWatch(this.pool, this.quorumPool);
+    this.sender = new RecordSender(this.#producePool, hasMajority ?? (() => majorityWatch.hasMajority()));
+    this.#controllerWatch = new ControllerWatch(this.quorumPool, profile.bootstrapServers);
   }
 
   async metadata(): Promise<ClusterInfo> {
-    const quorumLeader = await this.#controllerWatch.leader(this.wire.brokers);
+    const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // The controller has the newest metadata. A partitioned broker would keep returning stale data.
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
-    this.wire.preferred = address;
-    this.#produceWire.preferred = address;
-    const described = await describeAllTopics(this.wire).catch((error: unknown) => {
+    this.pool.preferred = address;
+    this.#producePool.preferred = address;
+    const described = await describeAllTopics(this.pool).catch((error: unknown) => {
       // The preferred broker went down, so another broker is tried.
       if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
-      this.wire.preferred = undefined;
-      return describeAllTopics(this.wire);
+      this.pool.preferred = undefined;
+      return describeAllTopics(this.pool);
     });
     const brokers = described.brokers.map((broker) =>
-      this.wire.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
+      this.pool.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
     );
     const controller =
       quorumLeader === undefined ? { hasQuorum: false as const } : toControllerFields(quorumLeader);
@@ -96,7 +96,7 @@ export class OpenCluster {
       mayHaveSucceeded ||= error.name === 'NETWORK';
       return error.name === 'NOT_CONTROLLER' || error.name === 'NETWORK';
     };
-    return await retry(sendOnce, { maxAttempts: 5, delayMs: 300, signal: this.wire.signal, isRetriable });
+    return await retry(sendOnce, { maxAttempts: 5, delayMs: 300, signal: this.pool.signal, isRetriable });
   }
 
   /**
@@ -105,11 +105,11 @@ export class OpenCluster {
    */
   async waitForMetadata(isDone: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(isDone, () => false);
-    await pollUntil(isSettled, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: this.wire.signal });
+    await pollUntil(isSettled, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: this.pool.signal });
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.wire, this.#produceWire, this.quorumWire].map((wire) => wire.close()));
+    await Promise.all([this.pool, this.#producePool, this.quorumPool].map((pool) => pool.close()));
   }
 }
 

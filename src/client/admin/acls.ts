@@ -49,10 +49,10 @@ const matchAllFilter = {
 };
 
 export async function describeAcls(cluster: OpenCluster): Promise<readonly AclResource[] | undefined> {
-  if (!(await cluster.wire.supports(describeAclsApi))) return undefined;
-  const response = await cluster.wire.request(describeAclsApi, 'any', matchAllFilter);
+  if (!(await cluster.pool.supports(describeAclsApi))) return undefined;
+  const response = await cluster.pool.request(describeAclsApi, 'any', matchAllFilter);
   if (response.errorCode === errorCodes.SECURITY_DISABLED) return undefined;
-  cluster.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
+  cluster.pool.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
   return response.resources
     .map(({ resourceType, resourceName, patternType, acls }) => ({
       type: resourceTypes[resourceType] ?? 'unknown',
@@ -69,7 +69,7 @@ export async function describeAcls(cluster: OpenCluster): Promise<readonly AclRe
 }
 
 export async function createAcls(
-  { wire }: OpenCluster,
+  { pool }: OpenCluster,
   target: AclTarget,
   operationNames: readonly string[],
 ): Promise<void> {
@@ -82,12 +82,12 @@ export async function createAcls(
     operation: operations.indexOf(name),
     permissionType: target.isDenied ? denyPermission : allowPermission,
   }));
-  const { results } = await wire.request(createAclsApi, 'any', { creations });
+  const { results } = await pool.request(createAclsApi, 'any', { creations });
   for (const { errorCode, errorMessage } of results)
-    wire.check(errorCode, errorMessage, { operation: 'Alter' });
+    pool.check(errorCode, errorMessage, { operation: 'Alter' });
 }
 
-export async function deleteAcls({ wire }: OpenCluster, target: AclTarget): Promise<void> {
+export async function deleteAcls({ pool }: OpenCluster, target: AclTarget): Promise<void> {
   const filter = {
     resourceTypeFilter: resourceTypes.indexOf(target.type),
     resourceNameFilter: target.name,
@@ -97,7 +97,7 @@ export async function deleteAcls({ wire }: OpenCluster, target: AclTarget): Prom
     operation: matchAny,
     permissionType: target.isDenied ? denyPermission : allowPermission,
   };
-  const { filterResults } = await wire.request(deleteAclsApi, 'any', { filters: [filter] });
+  const { filterResults } = await pool.request(deleteAclsApi, 'any', { filters: [filter] });
   for (const { errorCode, errorMessage } of filterResults)
-    wire.check(errorCode, errorMessage, { operation: 'Alter' });
+    pool.check(errorCode, errorMessage, { operation: 'Alter' });
 }

@@ -28,13 +28,13 @@ export function createAdminService(open: () => OpenCluster): AdminService {
     cancelReassignments: async (...args) => await moves.cancelReassignments(open(), ...args),
     electPreferredLeaders: async (...args) => await elections.electPreferredLeaders(open(), ...args),
     offsetsForTimes: async (...args) => await inspect.offsetsForTimes(open(), ...args),
-    alterGroupOffsets: async (...args) => await groups.alterGroupOffsets(open().wire, ...args),
-    deleteGroupOffsets: async (...args) => await groups.deleteGroupOffsets(open().wire, ...args),
-    alterShareOffsets: async (...args) => await shares.alterShareOffsets(open().wire, ...args),
-    deleteShareOffsets: async (...args) => await shares.deleteShareOffsets(open().wire, ...args),
-    deleteGroups: async (...args) => await groups.deleteGroups(open().wire, ...args),
-    removeMembers: async (...args) => await groups.removeMembers(open().wire, ...args),
-    featureLevel: async (feature) => await featureLevel(open().wire, feature),
+    alterGroupOffsets: async (...args) => await groups.alterGroupOffsets(open().pool, ...args),
+    deleteGroupOffsets: async (...args) => await groups.deleteGroupOffsets(open().pool, ...args),
+    alterShareOffsets: async (...args) => await shares.alterShareOffsets(open().pool, ...args),
+    deleteShareOffsets: async (...args) => await shares.deleteShareOffsets(open().pool, ...args),
+    deleteGroups: async (...args) => await groups.deleteGroups(open().pool, ...args),
+    removeMembers: async (...args) => await groups.removeMembers(open().pool, ...args),
+    featureLevel: async (feature) => await featureLevel(open().pool, feature),
     describeAcls: async () => await acls.describeAcls(open()),
     createAcls: async (...args) => await acls.createAcls(open(), ...args),
     deleteAcls: async (...args) => await acls.deleteAcls(open(), ...args),
@@ -50,9 +50,9 @@ export function createAdminService(open: () => OpenCluster): AdminService {
 const clientSoftware = { clientSoftwareName: 'eddy', clientSoftwareVersion: 'unknown' };
 
 /** The level of a feature (KIP-584): 0 if it is off, undefined if the brokers do not support it. */
-async function featureLevel(wire: ConnectionPool, feature: string): Promise<number | undefined> {
-  const versions = await wire.request(apiVersionsApi, 'any', clientSoftware);
-  wire.check(versions.errorCode);
+async function featureLevel(pool: ConnectionPool, feature: string): Promise<number | undefined> {
+  const versions = await pool.request(apiVersionsApi, 'any', clientSoftware);
+  pool.check(versions.errorCode);
   if (!versions.supportedFeatures.some(({ name }) => name === feature)) return undefined;
   return versions.finalizedFeatures.find(({ name }) => name === feature)?.maxVersionLevel ?? 0;
 }

@@ -60,10 +60,10 @@ export async function describeTopicConfigs(
   for (let start = 0; start < topics.length; start += topicsPerRequest) {
     const names = topics.slice(start, start + topicsPerRequest);
     try {
-      const results = await describe(open.wire, 'any', resourceTypes.topic, names, options);
+      const results = await describe(open.pool, 'any', resourceTypes.topic, names, options);
       for (const result of results) {
         const permission = { operation: 'DescribeConfigs', topic: result.resourceName } as const;
-        const error = open.wire.error(result.errorCode, result.errorMessage, permission);
+        const error = open.pool.error(result.errorCode, result.errorMessage, permission);
         if (error === undefined) {
           values.set(result.resourceName, toConfigEntries(result.configs));
         } else {
@@ -92,9 +92,9 @@ export async function describeBrokerConfigs(
     brokers.map(async (id) => {
       try {
         const address = await findBrokerAddress(open, id);
-        const [result] = await describe(open.wire, address, resourceTypes.broker, [`${id}`], options);
+        const [result] = await describe(open.pool, address, resourceTypes.broker, [`${id}`], options);
         const permission = { operation: 'DescribeConfigs' } as const;
-        open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
+        open.pool.check(result?.errorCode ?? -1, result?.errorMessage, permission);
         values.set(id, toConfigEntries(result?.configs ?? []));
       } catch (error) {
         errors.set(id, toKafkaError(error));
@@ -105,12 +105,12 @@ export async function describeBrokerConfigs(
 }
 
 export async function describeGroupConfigs(
-  { wire }: Pick<OpenCluster, 'wire'>,
+  { pool }: Pick<OpenCluster, 'pool'>,
   group: string,
   options: DescribeConfigsOptions = {},
 ): Promise<readonly ConfigEntry[]> {
-  const [result] = await describe(wire, 'any', resourceTypes.group, [group], options);
-  wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'DescribeConfigs', group });
+  const [result] = await describe(pool, 'any', resourceTypes.group, [group], options);
+  pool.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'DescribeConfigs', group });
   return toConfigEntries(result?.configs ?? []);
 }
 
@@ -121,7 +121,7 @@ export async function alterTopicConfigs(
   options: ValidateOption = {},
 ): Promise<void> {
   await open.withController((controller) =>
-    alter(open.wire, controller, { resourceType: resourceTypes.topic, resourceName: topic }, change, options),
+    alter(open.pool, controller, { resourceType: resourceTypes.topic, resourceName: topic }, change, options),
   );
 }
 
@@ -134,7 +134,7 @@ export async function alterBrokerConfigs(
   // Only the broker itself can validate a dynamic change to its own configs.
   const destination = broker === 'all' ? 'any' : await findBrokerAddress(open, broker);
   const resourceName = broker === 'all' ? '' : `${broker}`;
-  await alter(open.wire, destination, { resourceType: resourceTypes.broker, resourceName }, change, options);
+  await alter(open.pool, destination, { resourceType: resourceTypes.broker, resourceName }, change, options);
 }
 
 type DescribeResult = Decoded<typeof describeConfigsApi.response>['results'][number];
@@ -161,7 +161,7 @@ export function toConfigEntries(configs: DescribeResult['configs']): readonly Co
 }
 
 async function describe(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   destination: BrokerAddress | 'any',
   resourceType: DescribeResult['resourceType'],
   names: readonly string[],
@@ -172,8 +172,8 @@ async function describe(
   // Brokers before Kafka 2.6 do not return documentation.
   const includeDocumentation =
     options.documentation === true &&
-    (await wire.version(describeConfigsApi, destination)) >= minDocumentationVersion;
-  const response = await wire.request(describeConfigsApi, destination, {
+    (await pool.version(describeConfigsApi, destination)) >= minDocumentationVersion;
+  const response = await pool.request(describeConfigsApi, destination, {
     resources,
     includeSynonyms: true,
     includeDocumentation,
@@ -186,7 +186,7 @@ type Alteration = Encodable<typeof incrementalAlterConfigsApi.request>['resource
 
 /** Resolves when the change is visible to the next describe request. */
 async function alter(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   destination: BrokerAddress | 'any',
   resource: Resource,
   change: ConfigChange,
@@ -200,17 +200,17 @@ async function alter(
     })),
     ...(change.delete ?? []).map((name) => ({ name, configOperation: operations.delete, value: null })),
   ];
-  const response = await wire.request(incrementalAlterConfigsApi, destination, {
+  const response = await pool.request(incrementalAlterConfigsApi, destination, {
     resources: [{ ...resource, configs }],
     validateOnly,
   });
   const [result] = response.responses;
   const permission = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
-  wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
+  pool.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   if (!validateOnly) {
     // The change succeeded, so a failure to confirm it is ignored.
     await waitForPropagation(
-      wire,
+      pool,
       resource.resourceType === resourceTypes.topic ? 'any' : destination,
       resource,
       change,
@@ -223,7 +223,7 @@ async function alter(
  * one, and the wait ends at the timeout.
  */
 async function waitForPropagation(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   destination: BrokerAddress | 'any',
   { resourceType, resourceName }: Resource,
   change: ConfigChange,
@@ -232,7 +232,7 @@ async function waitForPropagation(
   const source = resourceType === resourceTypes.topic ? 'dynamic-topic' : brokerSource;
   const names = [...Object.keys(change.set ?? {}), ...(change.delete ?? [])];
   const isApplied = async (): Promise<boolean> => {
-    const [result] = await describe(wire, destination, resourceType, [resourceName], { names });
+    const [result] = await describe(pool, destination, resourceType, [resourceName], { names });
     const overrides = new Map(
       toConfigEntries(result?.configs ?? [])
         .filter((entry) => entry.source === source)
@@ -243,7 +243,7 @@ async function waitForPropagation(
     const isDeleted = (name: string): boolean => !overrides.has(name);
     return Object.entries(change.set ?? {}).every(isSet) && (change.delete ?? []).every(isDeleted);
   };
-  await pollUntil(isApplied, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: wire.signal });
+  await pollUntil(isApplied, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: pool.signal });
 }
 
 async function findBrokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {

@@ -18,15 +18,15 @@ export async function electPreferredLeaders(
   const topicPartitions = topic === undefined ? null : [await fetchPartitions(open, topic)];
   return await open.withController(async (controller) => {
     const request = { electionType: preferredElection, topicPartitions, timeoutMs };
-    const response = await open.wire.request(electLeadersApi, controller, request);
-    open.wire.check(response.errorCode, null, { operation: 'Alter' });
+    const response = await open.pool.request(electLeadersApi, controller, request);
+    open.pool.check(response.errorCode, null, { operation: 'Alter' });
     const topics = response.replicaElectionResults.map(({ topic: name, partitionResult }) => ({
       name,
       partitions: partitionResult
         .filter(({ errorCode }) => errorCode !== errorCodes.ELECTION_NOT_NEEDED)
         .map(({ partitionId, ...result }) => ({ ...result, partitionIndex: partitionId })),
     }));
-    return toPartitionResults(open.wire, topics, 'Alter', () => ({}));
+    return toPartitionResults(open.pool, topics, 'Alter', () => ({}));
   });
 }
 

@@ -43,7 +43,7 @@ export async function offsetsForTimes(
   return await queryLeaders(open, partitions, async (broker, items) => {
     if (
       time === 'max-timestamp' &&
-      (await open.wire.version(listOffsetsApi, broker)) < minMaxTimestampVersion
+      (await open.pool.version(listOffsetsApi, broker)) < minMaxTimestampVersion
     ) {
       throw localError('UNSUPPORTED', 'Kafka before 3.0 cannot find the latest timestamp.');
     }
@@ -55,12 +55,12 @@ export async function offsetsForTimes(
         timestamp,
       })),
     }));
-    const response = await open.wire.request(listOffsetsApi, broker, {
+    const response = await open.pool.request(listOffsetsApi, broker, {
       replicaId: consumerReplicaId,
       isolationLevel: isolationLevels[isolation],
       topics,
     });
-    return toPartitionResults(open.wire, response.topics, 'Describe', (result) => ({
+    return toPartitionResults(open.pool, response.topics, 'Describe', (result) => ({
       offset: nonNegative(result.offset),
       timestamp: nonNegative(result.timestamp),
       leaderEpoch: result.leaderEpoch < 0 ? undefined : result.leaderEpoch,
@@ -71,10 +71,10 @@ export async function offsetsForTimes(
 export async function describeQuorum(open: OpenCluster): Promise<QuorumInfo> {
   const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
   return await open.withController(async (controller) => {
-    const response = await open.quorumWire.request(describeQuorumApi, controller, { topics });
-    open.wire.check(response.errorCode, response.errorMessage, describeClusterPermission);
+    const response = await open.quorumPool.request(describeQuorumApi, controller, { topics });
+    open.pool.check(response.errorCode, response.errorMessage, describeClusterPermission);
     const quorum = response.topics[0]?.partitions[0];
-    open.wire.check(quorum?.errorCode ?? -1, quorum?.errorMessage);
+    open.pool.check(quorum?.errorCode ?? -1, quorum?.errorMessage);
     return toQuorumInfo(quorum as Quorum);
   }, true);
 }
@@ -128,11 +128,11 @@ export async function describeLogDirs(
   await Promise.all(
     cluster.brokers.map(async (broker) => {
       try {
-        const response = await open.wire.request(describeLogDirsApi, broker, { topics: request ?? null });
-        open.wire.check(response.errorCode, undefined, describeClusterPermission);
+        const response = await open.pool.request(describeLogDirsApi, broker, { topics: request ?? null });
+        open.pool.check(response.errorCode, undefined, describeClusterPermission);
         values.set(
           broker.id,
-          response.results.map((result) => toLogDir(open.wire, result)),
+          response.results.map((result) => toLogDir(open.pool, result)),
         );
       } catch (error) {
         errors.set(broker.id, toKafkaError(error));
@@ -151,8 +151,8 @@ export async function describeProducers(
       name: topic,
       partitionIndexes: topicItems.map(({ partition }) => partition),
     }));
-    const response = await open.wire.request(describeProducersApi, broker, { topics });
-    return toPartitionResults(open.wire, response.topics, 'Read', (result) => ({
+    const response = await open.pool.request(describeProducersApi, broker, { topics });
+    return toPartitionResults(open.pool, response.topics, 'Read', (result) => ({
       producers: result.activeProducers.map((producer) => ({
         producerId: producer.producerId,
         producerEpoch: producer.producerEpoch,
@@ -165,12 +165,12 @@ export async function describeProducers(
 }
 
 function toLogDir(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   result: Decoded<typeof describeLogDirsApi.response>['results'][number],
 ): LogDir {
   return {
     path: result.logDir,
-    error: wire.error(result.errorCode),
+    error: pool.error(result.errorCode),
     totalBytes: nonNegative(result.totalBytes),
     usableBytes: nonNegative(result.usableBytes),
     replicas: result.topics.flatMap((topic) =>

@@ -12,8 +12,8 @@ const timeoutMs = 10_000;
 
 export async function listReassignments(open: OpenCluster): Promise<readonly PartitionReassignmentInfo[]> {
   return await open.withController(async (controller) => {
-    const response = await open.wire.request(listPartitionReassignmentsApi, controller, { timeoutMs });
-    open.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
+    const response = await open.pool.request(listPartitionReassignmentsApi, controller, { timeoutMs });
+    open.pool.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
     return response.topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, addingReplicas: to, removingReplicas: from }) => ({
         topic,
@@ -34,12 +34,12 @@ export async function cancelReassignments(
     partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
   }));
   return await open.withController(async (controller, mayHaveSucceeded) => {
-    const response = await open.wire.request(alterPartitionReassignmentsApi, controller, {
+    const response = await open.pool.request(alterPartitionReassignmentsApi, controller, {
       timeoutMs,
       topics,
     });
-    open.wire.check(response.errorCode, response.errorMessage, { operation: 'Alter' });
-    const { items, failures } = toPartitionResults(open.wire, response.responses, 'Alter', () => ({}));
+    open.pool.check(response.errorCode, response.errorMessage, { operation: 'Alter' });
+    const { items, failures } = toPartitionResults(open.pool, response.responses, 'Alter', () => ({}));
     const isDone = ({ error }: PartitionFailure): boolean =>
       mayHaveSucceeded && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
     return {

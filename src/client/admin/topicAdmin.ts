@@ -27,7 +27,7 @@ export async function createTopic(
   };
   const existed = findTopicInfo(await open.cachedMetadata(), topic.name) !== undefined;
   await open.withController(async (controller, mayHaveSucceeded) => {
-    const response = await open.wire.request(createTopicsApi, controller, {
+    const response = await open.pool.request(createTopicsApi, controller, {
       topics: [request],
       timeoutMs,
       validateOnly,
@@ -37,7 +37,7 @@ export async function createTopic(
       mayHaveSucceeded && !existed && result?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
     if (wasCreatedByRetry) return;
     const permission = { operation: 'Create', topic: topic.name } as const;
-    open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
+    open.pool.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   });
   if (!validateOnly) {
     await waitForPartitions(open, topic.name, topic.partitions);
@@ -51,14 +51,14 @@ export async function createTopic(
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
   const ids = new Map((await open.cachedMetadata()).topics.map(({ name, id }) => [name, id]));
   await open.withController(async (controller, mayHaveSucceeded) => {
-    const response = await open.wire.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
+    const response = await open.pool.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
     const isAlreadyDeleted = (code: number): boolean =>
       mayHaveSucceeded && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     const failed = response.responses.find(
       ({ errorCode }) => errorCode !== 0 && !isAlreadyDeleted(errorCode),
     );
     const permission = { operation: 'Delete', topic: failed?.name } as const;
-    open.wire.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, permission);
+    open.pool.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, permission);
   });
   const stillExists = ({ name, id }: TopicInfo): boolean =>
     names.includes(name) && (ids.get(name) ?? id) === id;
@@ -74,7 +74,7 @@ export async function createPartitions(
 ): Promise<void> {
   const request = { name: topic, count: total, assignments: null };
   await open.withController(async (controller, mayHaveSucceeded) => {
-    const response = await open.wire.request(createPartitionsApi, controller, {
+    const response = await open.pool.request(createPartitionsApi, controller, {
       topics: [request],
       timeoutMs,
       validateOnly,
@@ -84,7 +84,7 @@ export async function createPartitions(
       const currentCount = findTopicInfo(await open.cachedMetadata(), topic)?.partitions.length;
       if (currentCount === total) return;
     }
-    open.wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
+    open.pool.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
   });
   if (!validateOnly) {
     await waitForPartitions(open, topic, total);
@@ -100,8 +100,8 @@ export async function deleteRecords(
       name: topic,
       partitions: topicItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
     }));
-    const response = await open.wire.request(deleteRecordsApi, broker, { topics, timeoutMs });
-    return toPartitionResults(open.wire, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
+    const response = await open.pool.request(deleteRecordsApi, broker, { topics, timeoutMs });
+    return toPartitionResults(open.pool, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
   });
 }
 

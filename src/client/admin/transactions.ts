@@ -35,7 +35,7 @@ export async function describeOpenTransactions(
 ): Promise<readonly OpenTransaction[]> {
   const { brokers } = await open.cachedMetadata();
   const settled = await Promise.allSettled(
-    brokers.map((broker) => listOpenTransactions(open.wire, broker, minAgeMs)),
+    brokers.map((broker) => listOpenTransactions(open.pool, broker, minAgeMs)),
   );
   const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failure = settled.find((result) => result.status === 'rejected');
@@ -44,19 +44,19 @@ export async function describeOpenTransactions(
 }
 
 async function listOpenTransactions(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerInfo,
   minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
-  const canFilter = (await wire.version(listTransactionsApi, broker)) >= minDurationFilterVersion;
-  const listed = await wire.request(listTransactionsApi, broker, {
+  const canFilter = (await pool.version(listTransactionsApi, broker)) >= minDurationFilterVersion;
+  const listed = await pool.request(listTransactionsApi, broker, {
     stateFilters: [...states.keys()],
     ...(canFilter ? { durationFilter: minAgeMs } : {}),
   });
-  wire.check(listed.errorCode, undefined, { operation: 'Describe' });
+  pool.check(listed.errorCode, undefined, { operation: 'Describe' });
   const transactionalIds = listed.transactionStates.map(({ transactionalId }) => transactionalId);
   if (transactionalIds.length === 0) return [];
-  const described = await wire.request(describeTransactionsApi, broker, { transactionalIds });
+  const described = await pool.request(describeTransactionsApi, broker, { transactionalIds });
   return described.transactionStates.flatMap((transaction) => {
     const state = states.get(transaction.transactionState);
     // The transaction may have ended since it was listed.
@@ -71,26 +71,26 @@ async function listOpenTransactions(
  * Works like Kafka's `forceTerminateTransaction`: initializing a new producer with the transactional ID ends
  * the old producer's transaction.
  */
-export async function abortTransaction({ wire }: OpenCluster, transactionalId: string): Promise<void> {
+export async function abortTransaction({ pool }: OpenCluster, transactionalId: string): Promise<void> {
   // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.
   const isRetriable = (error: unknown) => toKafkaError(error).retriable;
-  await retry(() => fenceProducer(wire, transactionalId), {
+  await retry(() => fenceProducer(pool, transactionalId), {
     ...retryLimits,
-    signal: wire.signal,
+    signal: pool.signal,
     isRetriable,
   });
 }
 
-async function fenceProducer(wire: ConnectionPool, transactionalId: string): Promise<void> {
+async function fenceProducer(pool: ConnectionPool, transactionalId: string): Promise<void> {
   const permission = { operation: 'Write', transactionalId } as const;
-  const coordinator = await wire.request(findCoordinatorApi, 'any', {
+  const coordinator = await pool.request(findCoordinatorApi, 'any', {
     key: transactionalId,
     keyType: transactionKeyType,
   });
-  wire.check(coordinator.errorCode, coordinator.errorMessage, permission);
-  const { errorCode } = await wire.request(initProducerIdApi, coordinator, {
+  pool.check(coordinator.errorCode, coordinator.errorMessage, permission);
+  const { errorCode } = await pool.request(initProducerIdApi, coordinator, {
     transactionalId,
     transactionTimeoutMs,
   });
-  wire.check(errorCode, undefined, permission);
+  pool.check(errorCode, undefined, permission);
 }

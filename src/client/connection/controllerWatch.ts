@@ -30,7 +30,7 @@ interface QuorumLeader {
 }
 
 export class ControllerWatch {
-  readonly #wire: ConnectionPool;
+  readonly #pool: ConnectionPool;
   readonly #servers: readonly string[];
   /** The last response of each server. A server in a network partition may keep reporting a stale leader. */
   readonly #leaderByServer = new Map<string, QuorumLeader | 'unsupported'>();
@@ -42,8 +42,8 @@ export class ControllerWatch {
   #noLeaderSinceMs: number | undefined;
 
   /** @param servers the `host:port` addresses to query, as long as at least one is reachable */
-  constructor(wire: ConnectionPool, servers: readonly string[]) {
-    this.#wire = wire;
+  constructor(pool: ConnectionPool, servers: readonly string[]) {
+    this.#pool = pool;
     this.#servers = servers;
   }
 
@@ -113,10 +113,10 @@ export class ControllerWatch {
     const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
     this.#noLeaderSinceMs ??= Date.now();
     try {
-      const response = await this.#wire.request(describeQuorumApi, parseBrokerAddress(server), { topics });
+      const response = await this.#pool.request(describeQuorumApi, parseBrokerAddress(server), { topics });
       this.#unreachable.delete(server);
       const partition = response.topics[0]?.partitions[0];
-      this.#wire.check(response.errorCode || (partition?.errorCode ?? -1));
+      this.#pool.check(response.errorCode || (partition?.errorCode ?? -1));
       if (partition !== undefined) {
         this.#leaderByServer.set(server, { leader: partition.leaderId, epoch: partition.leaderEpoch });
         if (partition.leaderId >= 0) this.#noLeaderSinceMs = undefined;

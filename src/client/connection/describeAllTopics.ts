@@ -18,35 +18,35 @@ type Page = Decoded<typeof describeTopicPartitionsApi.response>;
  * Never creates a topic.
  * @throws {KafkaError} if no broker responds
  */
-export async function describeAllTopics(wire: ConnectionPool): Promise<ClusterInfo> {
-  if (!(await wire.supports(describeTopicPartitionsApi))) return (await describeCluster(wire, null)).cluster;
+export async function describeAllTopics(pool: ConnectionPool): Promise<ClusterInfo> {
+  if (!(await pool.supports(describeTopicPartitionsApi))) return (await describeCluster(pool, null)).cluster;
   const [response, topics] = await Promise.all([
-    wire.request(metadataApi, 'any', { topics: [], allowAutoTopicCreation: false }),
-    fetchAllPages(wire),
+    pool.request(metadataApi, 'any', { topics: [], allowAutoTopicCreation: false }),
+    fetchAllPages(pool),
   ]);
-  wire.brokers = response.brokers;
+  pool.brokers = response.brokers;
   return toClusterInfo(response, topics);
 }
 
-async function fetchAllPages(wire: ConnectionPool): Promise<readonly TopicInfo[]> {
+async function fetchAllPages(pool: ConnectionPool): Promise<readonly TopicInfo[]> {
   const topics: TopicInfo[] = [];
   let cursor: Page['nextCursor'] = null;
   do {
-    const page: Page = await wire.request(describeTopicPartitionsApi, 'any', {
+    const page: Page = await pool.request(describeTopicPartitionsApi, 'any', {
       topics: [],
       responsePartitionLimit: partitionsPerPage,
       cursor,
     });
-    for (const topic of page.topics) appendTopic(topics, wire, topic);
+    for (const topic of page.topics) appendTopic(topics, pool, topic);
     cursor = page.nextCursor;
   } while (cursor !== null);
   return topics;
 }
 
 /** Topics are sorted by name, and the last topic of a page may continue on the next page. */
-function appendTopic(topics: TopicInfo[], wire: ConnectionPool, topic: Page['topics'][number]): void {
+function appendTopic(topics: TopicInfo[], pool: ConnectionPool, topic: Page['topics'][number]): void {
   if (topic.errorCode !== 0 || topic.name === null) return;
-  const info = toTopicInfo(wire, topic.name, topic);
+  const info = toTopicInfo(pool, topic.name, topic);
   const last = topics.at(-1);
   if (last?.name !== info.name) topics.push(info);
   else topics[topics.length - 1] = { ...last, partitions: [...last.partitions, ...info.partitions] };

@@ -38,7 +38,7 @@ export async function queryLeaders<Item extends TopicPartition, Result extends T
     remaining = remaining.filter((item) => retryKeys.has(partitionKey(item.topic, item.partition)));
     return remaining.length === 0;
   };
-  const { signal } = open.wire;
+  const { signal } = open.pool;
   if (items.length > 0 && !(await pollUntil(runRound, { ...retryLimits, signal }))) signal.throwIfAborted();
   return { items: results, failures };
 }
@@ -63,7 +63,7 @@ async function queryOnce<Item extends TopicPartition, Result extends TopicPartit
   );
   const failures = leaderless.map(({ topic, partition }) => {
     const exists = findTopicInfo(cluster, topic)?.partitions.some((info) => info.partition === partition);
-    const error = open.wire.error(exists === true ? leaderNotAvailable : unknownTopicOrPartition);
+    const error = open.pool.error(exists === true ? leaderNotAvailable : unknownTopicOrPartition);
     return { topic, partition, error: toKafkaError(error) };
   });
   return {
@@ -92,7 +92,7 @@ interface TopicResponse<Result> {
  * @param operation the ACL operation that the request requires on the topic
  */
 export function toPartitionResults<Result, Item extends object>(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   topics: readonly TopicResponse<Result>[],
   operation: Operation,
   toItem: (result: Result) => Item,
@@ -102,7 +102,7 @@ export function toPartitionResults<Result, Item extends object>(
   for (const { name: topic, partitions } of topics) {
     for (const result of partitions) {
       const partition = result.partitionIndex;
-      const error = wire.error(result.errorCode, result.errorMessage, { operation, topic });
+      const error = pool.error(result.errorCode, result.errorMessage, { operation, topic });
       if (error === undefined) {
         items.push({ topic, partition, ...toItem(result) });
       } else {

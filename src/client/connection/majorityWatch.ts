@@ -22,8 +22,8 @@ const pollIntervalMs = 100;
 const idleTimeoutMs = 1_000;
 
 export class MajorityWatch {
-  readonly #wire: ConnectionPool;
-  readonly #quorumWire: ConnectionPool;
+  readonly #pool: ConnectionPool;
+  readonly #quorumPool: ConnectionPool;
   #isWatching = false;
   #lastCheckMs = 0;
   /**
@@ -35,11 +35,11 @@ export class MajorityWatch {
   #quorumDelayMs = 0;
 
   /**
-   * @param quorumWire separate connections, because a stalled DescribeQuorum blocks the requests behind it
+   * @param quorumPool separate connections, because a stalled DescribeQuorum blocks the requests behind it
    */
-  constructor(wire: ConnectionPool, quorumWire: ConnectionPool) {
-    this.#wire = wire;
-    this.#quorumWire = quorumWire;
+  constructor(pool: ConnectionPool, quorumPool: ConnectionPool) {
+    this.#pool = pool;
+    this.#quorumPool = quorumPool;
   }
 
   /** Returns the latest estimate. Call it periodically while waiting for the cluster. */
@@ -63,8 +63,8 @@ export class MajorityWatch {
   async #queryQuorum(): Promise<void> {
     this.#queryStartMs = performance.now();
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const responses = this.#wire.brokers.map(async (broker) => {
-      const { topics: described } = await this.#quorumWire.request(describeQuorumApi, broker, { topics });
+    const responses = this.#pool.brokers.map(async (broker) => {
+      const { topics: described } = await this.#quorumPool.request(describeQuorumApi, broker, { topics });
       if ((described[0]?.partitions[0]?.leaderId ?? -1) < 0) throw new Error('no leader');
     });
     await Promise.any(responses).catch(() => {});
@@ -77,7 +77,7 @@ export class MajorityWatch {
     const queryStartMs = this.#queryStartMs;
     if (queryStartMs === undefined) return;
     const elapsedMs = performance.now() - queryStartMs;
-    const { clusterId } = await this.#wire.request(metadataApi, 'any', { topics: [] });
+    const { clusterId } = await this.#pool.request(metadataApi, 'any', { topics: [] });
     if (this.#queryStartMs === queryStartMs && isEddyCluster({ clusterId: clusterId ?? '' }))
       this.#quorumDelayMs = elapsedMs;
   }

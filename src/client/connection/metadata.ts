@@ -22,24 +22,24 @@ export interface ClusterDescription {
  * @throws {KafkaError} if no broker responds
  */
 export async function describeCluster(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   topics: readonly string[] | null,
   allowAutoCreation = false,
 ): Promise<ClusterDescription> {
-  const response = await wire.request(metadataApi, 'any', {
+  const response = await pool.request(metadataApi, 'any', {
     topics: topics === null ? null : topics.map((name) => ({ name, topicId: zeroUuid })),
     allowAutoTopicCreation: allowAutoCreation,
   });
-  wire.brokers = response.brokers;
+  pool.brokers = response.brokers;
   const errors = new Map<string, KafkaError>();
   const described: TopicInfo[] = [];
   for (const topic of response.topics) {
-    const error = wire.error(topic.errorCode, undefined, { operation: 'Describe', topic: topic.name });
+    const error = pool.error(topic.errorCode, undefined, { operation: 'Describe', topic: topic.name });
     if (topic.name === null) {
       continue;
     }
     if (error === undefined) {
-      described.push(toTopicInfo(wire, topic.name, topic));
+      described.push(toTopicInfo(pool, topic.name, topic));
     } else {
       errors.set(topic.name, error);
     }
@@ -162,7 +162,7 @@ interface DescribedTopic {
   }[];
 }
 
-export function toTopicInfo(wire: ConnectionPool, name: string, topic: DescribedTopic): TopicInfo {
+export function toTopicInfo(pool: ConnectionPool, name: string, topic: DescribedTopic): TopicInfo {
   const partitions = topic.partitions.map((partition) => ({
     partition: partition.partitionIndex,
     leader: partition.leaderId,
@@ -170,7 +170,7 @@ export function toTopicInfo(wire: ConnectionPool, name: string, topic: Described
     replicas: partition.replicaNodes,
     isr: partition.isrNodes,
     offlineReplicas: partition.offlineReplicas,
-    error: wire.error(partition.errorCode)?.name,
+    error: pool.error(partition.errorCode)?.name,
   }));
   return {
     name,

@@ -16,33 +16,33 @@ const isolation = 'read_committed';
  * @throws {KafkaError} `UNKNOWN_TOPIC_OR_PARTITION` if a topic does not exist
  */
 export async function browse(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   options: ConsumeOptions,
   handlers: ConsumeHandlers,
 ): Promise<Consumption> {
   try {
-    const positions = options.partitions ?? (await resolveStartOffsets(wire, options));
-    const loop = new FetchLoop(wire, handlers, { isolation });
+    const positions = options.partitions ?? (await resolveStartOffsets(pool, options));
+    const loop = new FetchLoop(pool, handlers, { isolation });
     loop.add(positions);
     return loop;
   } catch (error) {
-    await wire.close();
+    await pool.close();
     throw error;
   }
 }
 
 async function resolveStartOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   options: ConsumeOptions,
 ): Promise<readonly PartitionOffset[]> {
-  const { cluster, errors } = await describeCluster(wire, options.topics);
+  const { cluster, errors } = await describeCluster(pool, options.topics);
   for (const [topic, error] of errors) {
     throw topicError(error, topic, 'Read');
   }
   const partitions = cluster.topics.flatMap((topic) =>
     topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })),
   );
-  const ranges = await listOffsets(wire, cluster, partitions, isolation);
+  const ranges = await listOffsets(pool, cluster, partitions, isolation);
   return partitions.map(({ topic, partition }) => {
     const range = ranges.find((item) => item.topic === topic && item.partition === partition);
     // A leaderless partition has no known offsets. An out-of-range offset is corrected once the partition has

@@ -87,7 +87,7 @@ interface PartitionRecords {
 }
 
 export class FetchLoop {
-  readonly #wire: ConnectionPool;
+  readonly #pool: ConnectionPool;
   readonly #handlers: FetchHandlers;
   readonly #options: FetchOptions;
   readonly #brokerLoops = new Map<number, Promise<void>>();
@@ -103,8 +103,8 @@ export class FetchLoop {
    * Takes ownership of the pool and closes it at the end. It cannot be shared, because a fetch blocks its
    * connection.
    */
-  constructor(wire: ConnectionPool, handlers: FetchHandlers, options: FetchOptions = {}) {
-    this.#wire = wire;
+  constructor(pool: ConnectionPool, handlers: FetchHandlers, options: FetchOptions = {}) {
+    this.#pool = pool;
     this.#options = options;
     this.#handlers = handlers;
   }
@@ -130,7 +130,7 @@ export class FetchLoop {
     this.#closed = true;
     this.#positions = new Map();
     this.#wake();
-    await this.#wire.close();
+    await this.#pool.close();
     await Promise.all([...this.#brokerLoops.values(), this.#refreshing]);
   }
 
@@ -148,7 +148,7 @@ export class FetchLoop {
     while (!this.#closed && this.#positions.size > 0) {
       const topics = [...new Set([...this.#positions.values()].map((position) => position.topic))];
       try {
-        const { cluster, errors } = await describeCluster(this.#wire, topics);
+        const { cluster, errors } = await describeCluster(this.#pool, topics);
         this.#cluster = cluster;
         this.#dropMissing(errors, missingSince);
         if (this.#startBrokerLoops()) {
@@ -253,7 +253,7 @@ export class FetchLoop {
         partitionMaxBytes: this.#options.maxPartitionBytes ?? defaultPartitionBytes,
       })),
     }));
-    return await this.#wire.request(fetchApi, broker, {
+    return await this.#pool.request(fetchApi, broker, {
       maxWaitMs,
       minBytes: 1,
       maxBytes: this.#options.maxBytes ?? defaultBytes,
@@ -269,7 +269,7 @@ export class FetchLoop {
     cluster: ClusterInfo,
     positions: readonly FetchPosition[],
   ): Promise<boolean> {
-    this.#wire.check(response.errorCode);
+    this.#pool.check(response.errorCode);
     let leadersValid = true;
     this.#responseCount++;
     const sources: PartitionRecords[] = [];
@@ -280,7 +280,7 @@ export class FetchLoop {
         const position = positions.find(
           (item) => item.topic === name && item.partition === result.partitionIndex,
         );
-        const error = this.#wire.error(result.errorCode, undefined, { operation: 'Read', topic: name });
+        const error = this.#pool.error(result.errorCode, undefined, { operation: 'Read', topic: name });
         if (position === undefined) {
           continue;
         }
@@ -344,7 +344,7 @@ export class FetchLoop {
       }
       return !error.retriable;
     }
-    const [range] = await listOffsets(this.#wire, cluster, [position]);
+    const [range] = await listOffsets(this.#pool, cluster, [position]);
     if (range === undefined) return false;
     const offset = Math.min(Math.max(position.offset, range.low), range.high);
     // The offset is in range again, probably because a new leader has caught up. It is retried unchanged.

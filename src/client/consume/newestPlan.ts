@@ -78,7 +78,7 @@ export class NewestPlan {
         partition,
         low: lowestOffset,
         start: end,
-        width: rangeLength,
+        rangeLength,
         recordCount: 0,
         firstTimestamp: Number.POSITIVE_INFINITY,
       };
@@ -164,7 +164,7 @@ export class NewestPlan {
           : Math.ceil((perPartition * rangeLength) / recordCount);
       return {
         ...progress,
-        width: Math.min(neededLength, Math.max(perPartition, rangeLength * maxGrowthFactor)),
+        rangeLength: Math.min(neededLength, Math.max(perPartition, rangeLength * maxGrowthFactor)),
       };
     });
   }

@@ -27,7 +27,7 @@ const partitionsPerRequest = 1_000;
  * @throws {KafkaError} only if all queried brokers fail
  */
 export async function listOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   cluster: ClusterInfo,
   partitions: readonly TopicPartition[],
   isolation: Isolation = 'read_uncommitted',
@@ -40,8 +40,8 @@ export async function listOffsets(
     for (let from = 0; from < items.length; from += partitionsPerRequest) {
       const chunk = items.slice(from, from + partitionsPerRequest);
       const [low, high] = await Promise.all([
-        requestOffsets(wire, broker, chunk, earliestTimestamp, isolation),
-        requestOffsets(wire, broker, chunk, latestTimestamp, isolation),
+        requestOffsets(pool, broker, chunk, earliestTimestamp, isolation),
+        requestOffsets(pool, broker, chunk, latestTimestamp, isolation),
       ]);
       offsets.push(...joinOffsets(low, high));
     }
@@ -57,7 +57,7 @@ export async function listOffsets(
 }
 
 async function requestOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerAddress,
   partitions: readonly TopicPartition[],
   timestamp: number,
@@ -67,7 +67,7 @@ async function requestOffsets(
     name: topic,
     partitions: items.map((item) => ({ partitionIndex: item.partition, currentLeaderEpoch: -1, timestamp })),
   }));
-  const response = await wire.request(listOffsetsApi, broker, {
+  const response = await pool.request(listOffsetsApi, broker, {
     replicaId: consumerReplicaId,
     isolationLevel: isolationLevels[isolation],
     topics,

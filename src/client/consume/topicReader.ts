@@ -22,13 +22,13 @@ export class TopicReader implements Reading {
   #closing: Promise<void> | undefined;
 
   /** Takes ownership of the connection pool and closes it at the end. */
-  constructor(wire: ConnectionPool, options: ReadOptions, handlers: ReadHandlers) {
+  constructor(pool: ConnectionPool, options: ReadOptions, handlers: ReadHandlers) {
     const done = deferred();
     this.done = done.promise;
     this.#finish = done.resolve;
     this.#handlers = handlers;
     this.#loop = new FetchLoop(
-      wire,
+      pool,
       {
         onRecord: (record) => this.#buffered.push(record),
         shouldFetch: (partition) => handlers.shouldFetch?.(partition) !== false,

@@ -76,7 +76,7 @@ export class ClassicMember implements MemberProtocol {
   }
 
   async #joinAndSync(): Promise<Generation> {
-    const { coordinator, options, joinWire, applyAssignment } = this.#context;
+    const { coordinator, options, joinPool, applyAssignment } = this.#context;
     const { sessionTimeoutMs, rebalanceTimeoutMs, topics } = options;
     const joinRequest = {
       ...this.#identity,
@@ -85,7 +85,7 @@ export class ClassicMember implements MemberProtocol {
       protocolType,
       protocols: [{ name: assignor, metadata: encodeSubscription(topics) }],
     };
-    const joinResponse = await coordinator.request(joinGroupApi, joinRequest, joinWire);
+    const joinResponse = await coordinator.request(joinGroupApi, joinRequest, joinPool);
     // A new member first receives its ID and then joins again with it (KIP-394).
     if (joinResponse.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
       this.#memberId = joinResponse.memberId;
@@ -104,7 +104,7 @@ export class ClassicMember implements MemberProtocol {
       protocolName: joinResponse.protocolName,
       assignments,
     };
-    const syncResponse = await coordinator.request(syncGroupApi, syncRequest, joinWire);
+    const syncResponse = await coordinator.request(syncGroupApi, syncRequest, joinPool);
     coordinator.check(syncResponse.errorCode);
     const partitions = decodeAssignment(syncResponse.assignment).flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
@@ -137,7 +137,7 @@ export class ClassicMember implements MemberProtocol {
   }
 
   async #partitionCounts(topics: readonly string[]): Promise<ReadonlyMap<string, number>> {
-    const { cluster } = await describeCluster(this.#context.wire, [...new Set(topics)]);
+    const { cluster } = await describeCluster(this.#context.pool, [...new Set(topics)]);
     return new Map(cluster.topics.map((topic) => [topic.name, topic.partitions.length]));
   }
 

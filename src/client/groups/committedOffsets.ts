@@ -15,18 +15,18 @@ export type CommittedOffsets = Decoded<typeof offsetFetchApi.response>['groups']
  * @returns one entry per group, each with its own error code
  */
 export async function fetchCommittedOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
 ): Promise<readonly CommittedOffsets[]> {
   if (groupIds.length === 0) return [];
-  if ((await wire.version(offsetFetchApi, broker)) >= minBatchedGroupsVersion) {
+  if ((await pool.version(offsetFetchApi, broker)) >= minBatchedGroupsVersion) {
     const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
-    return (await wire.request(offsetFetchApi, broker, { groups })).groups;
+    return (await pool.request(offsetFetchApi, broker, { groups })).groups;
   }
   return await Promise.all(
     groupIds.map(async (groupId) => {
-      const { topics, errorCode } = await wire.request(offsetFetchApi, broker, { groupId, topics: null });
+      const { topics, errorCode } = await pool.request(offsetFetchApi, broker, { groupId, topics: null });
       return { groupId, errorCode, topics: topics.map((topic) => ({ ...topic, topicId: zeroUuid })) };
     }),
   );

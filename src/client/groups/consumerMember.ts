@@ -97,8 +97,8 @@ export class ConsumerMember implements MemberProtocol {
     assigned: TopicAssignments,
   ): Promise<{ readonly known: TopicAssignments; readonly partitions: readonly TopicPartition[] }> {
     if (assigned.some(({ topicId }) => !this.#topicNames.has(topicId))) {
-      const { wire, options } = this.#context;
-      const described = await describeCluster(wire, options.topics).catch(() => undefined);
+      const { pool, options } = this.#context;
+      const described = await describeCluster(pool, options.topics).catch(() => undefined);
       for (const { id, name } of described?.cluster.topics ?? []) this.#topicNames.set(id, name);
     }
     const known = assigned.filter(({ topicId }) => this.#topicNames.has(topicId));

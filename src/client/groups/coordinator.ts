@@ -21,14 +21,14 @@ interface CoordinatorAddress extends BrokerAddress {
 }
 
 export class Coordinator {
-  readonly #wire: ConnectionPool;
+  readonly #pool: ConnectionPool;
   readonly #groupId: string;
   readonly #operation: Operation;
   #address: CoordinatorAddress | undefined;
 
   /** @param operation the ACL operation that the requests require */
-  constructor(wire: ConnectionPool, groupId: string, operation: Operation = 'Read') {
-    this.#wire = wire;
+  constructor(pool: ConnectionPool, groupId: string, operation: Operation = 'Read') {
+    this.#pool = pool;
     this.#groupId = groupId;
     this.#operation = operation;
   }
@@ -36,8 +36,8 @@ export class Coordinator {
   /** @throws {KafkaError} e.g. `COORDINATOR_NOT_AVAILABLE` while the offsets topic is being created */
   async find(): Promise<CoordinatorAddress> {
     if (this.#address === undefined) {
-      const response = await this.#wire.request(findCoordinatorApi, 'any', { key: this.#groupId });
-      this.#wire.check(response.errorCode, response.errorMessage, this.#permission());
+      const response = await this.#pool.request(findCoordinatorApi, 'any', { key: this.#groupId });
+      this.#pool.check(response.errorCode, response.errorMessage, this.#permission());
       this.#address = { id: response.nodeId, host: response.host, port: response.port };
     }
     return this.#address;
@@ -50,20 +50,20 @@ export class Coordinator {
   async request<A extends Api>(
     api: A,
     body: Encodable<A['request']>,
-    wire = this.#wire,
+    pool = this.#pool,
   ): Promise<Decoded<A['response']>> {
-    return await this.#withAddress((address) => wire.request(api, address, body));
+    return await this.#withAddress((address) => pool.request(api, address, body));
   }
 
   /** Returns the version that `request` would use. */
   async version(api: Api): Promise<number> {
-    return await this.#withAddress((address) => this.#wire.version(api, address));
+    return await this.#withAddress((address) => this.#pool.version(api, address));
   }
 
   /** Returns all committed offsets of the group. */
   async fetchCommitted(): Promise<CommittedOffsets | undefined> {
     const [committed] = await this.#withAddress((address) =>
-      fetchCommittedOffsets(this.#wire, address, [this.#groupId]),
+      fetchCommittedOffsets(this.#pool, address, [this.#groupId]),
     );
     return committed;
   }
@@ -73,7 +73,7 @@ export class Coordinator {
    * @param topic the topic that the code refers to
    */
   error(code: number, topic?: string): KafkaError | undefined {
-    const error = this.#wire.error(code, undefined, this.#permission(topic));
+    const error = this.#pool.error(code, undefined, this.#permission(topic));
     if (error !== undefined && coordinatorErrors.has(error.name)) {
       this.#address = undefined;
     }

@@ -23,7 +23,7 @@ const retryLimits = { maxAttempts: 8, delayMs: 300 };
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
 export async function alterGroupOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -36,9 +36,9 @@ export async function alterGroupOffsets(
       committedMetadata: '',
     })),
   }));
-  const { items, failures } = await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
+  const { items, failures } = await withCoordinator(pool, groupId, 'Read', async (coordinator) => {
     const response = await coordinator.request(offsetCommitApi, { groupId, ...noMember, topics });
-    const results = toPartitionResults(wire, response.topics, 'Read', () => ({}));
+    const results = toPartitionResults(pool, response.topics, 'Read', () => ({}));
     // A coordinator error applies to the whole group, although it is reported for each partition.
     const coordinatorFailure = results.failures.find(({ error }) => coordinatorErrors.has(error.name));
     if (coordinatorFailure !== undefined) coordinator.check(coordinatorFailure.error.code);
@@ -51,7 +51,7 @@ export async function alterGroupOffsets(
 }
 
 export async function deleteGroupOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   partitions: readonly TopicPartition[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -59,21 +59,21 @@ export async function deleteGroupOffsets(
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition })),
   }));
-  return await withCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+  return await withCoordinator(pool, groupId, 'Delete', async (coordinator) => {
     const response = await coordinator.request(offsetDeleteApi, { groupId, topics });
     coordinator.check(response.errorCode);
-    return toPartitionResults(wire, response.topics, 'Read', () => ({}));
+    return toPartitionResults(pool, response.topics, 'Read', () => ({}));
   });
 }
 
 /** Sends one request per group, because each group has its own coordinator. */
 export async function deleteGroups(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupIds: readonly string[],
 ): Promise<ReadonlyMap<string, KafkaError>> {
   const errors = new Map<string, KafkaError>();
   const remove = async (groupId: string): Promise<void> => {
-    await withCoordinator(wire, groupId, 'Delete', async (coordinator, mayHaveSucceeded) => {
+    await withCoordinator(pool, groupId, 'Delete', async (coordinator, mayHaveSucceeded) => {
       const response = await coordinator.request(deleteGroupsApi, { groupsNames: [groupId] });
       const errorCode = response.results[0]?.errorCode ?? -1;
       if (mayHaveSucceeded && errorCode === errorCodes.GROUP_ID_NOT_FOUND) return;
@@ -85,7 +85,7 @@ export async function deleteGroups(
 }
 
 export async function removeMembers(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   members: readonly MemberIdentity[],
   reason = '',
@@ -95,7 +95,7 @@ export async function removeMembers(
     groupInstanceId: groupInstanceId ?? null,
     reason: reason || null,
   }));
-  const codes = await withCoordinator(wire, groupId, 'Read', async (coordinator, mayHaveSucceeded) => {
+  const codes = await withCoordinator(pool, groupId, 'Read', async (coordinator, mayHaveSucceeded) => {
     const response = await coordinator.request(leaveGroupApi, { groupId, members: leavingMembers });
     coordinator.check(response.errorCode);
     const isAlreadyRemoved = (code: number): boolean =>
@@ -105,7 +105,7 @@ export async function removeMembers(
     );
   });
   return members.flatMap((member, index) => {
-    const error = wire.error(codes[index] ?? -1);
+    const error = pool.error(codes[index] ?? -1);
     return error === undefined ? [] : [{ ...member, error }];
   });
 }
@@ -116,12 +116,12 @@ export async function removeMembers(
  * response was lost
  */
 export async function withCoordinator<Result>(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   operation: Operation,
   send: (coordinator: Coordinator, mayHaveSucceeded: boolean) => Promise<Result>,
 ): Promise<Result> {
-  const coordinator = new Coordinator(wire, groupId, operation);
+  const coordinator = new Coordinator(pool, groupId, operation);
   let mayHaveSucceeded = false;
   const isRetriable = (error: unknown): boolean => {
     const { name } = toKafkaError(error);
@@ -130,7 +130,7 @@ export async function withCoordinator<Result>(
   };
   return await retry(() => send(coordinator, mayHaveSucceeded), {
     ...retryLimits,
-    signal: wire.signal,
+    signal: pool.signal,
     isRetriable,
   }).catch((error: unknown) => Promise.reject(toKafkaError(error)));
 }

@@ -30,7 +30,7 @@ type GroupDescription = Omit<GroupDetail, 'partitions'>;
 export type GroupErrorCheck = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 
 interface DescribeGroupsQuery {
-  readonly wire: ConnectionPool;
+  readonly pool: ConnectionPool;
   /** The groups' coordinator. */
   readonly broker: BrokerAddress;
   readonly coordinator: number;
@@ -48,13 +48,13 @@ export const groupDescribers: Readonly<
 };
 
 async function describeClassic({
-  wire,
+  pool,
   broker,
   coordinator,
   groupIds,
   isDescribed,
 }: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
-  const response = await wire.request(describeGroupsApi, broker, { groups: groupIds });
+  const response = await pool.request(describeGroupsApi, broker, { groups: groupIds });
   return response.groups.filter(isDescribed).map((group) => ({
     groupId: group.groupId,
     state: group.groupState,
@@ -81,13 +81,13 @@ function toClassicMember(protocolType: string, member: DescribedClassicMember): 
 }
 
 async function describeConsumer({
-  wire,
+  pool,
   broker,
   coordinator,
   groupIds,
   isDescribed,
 }: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
-  const response = await wire.request(consumerGroupDescribeApi, broker, { groupIds });
+  const response = await pool.request(consumerGroupDescribeApi, broker, { groupIds });
   return response.groups.filter(isDescribed).map((group) =>
     toModernGroup('consumer', coordinator, group, (member) => ({
       assignment: toAssignment(member.assignment),
@@ -99,14 +99,14 @@ async function describeConsumer({
 }
 
 async function describeShare({
-  wire,
+  pool,
   broker,
   coordinator,
   groupIds,
   isDescribed,
 }: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const body = { groupIds, includeAuthorizedOperations: false };
-  const response = await wire.request(shareGroupDescribeApi, broker, body);
+  const response = await pool.request(shareGroupDescribeApi, broker, body);
   return response.groups.filter(isDescribed).map((group) =>
     toModernGroup('share', coordinator, group, ({ assignment }) => ({
       assignment: toAssignment(assignment),
@@ -115,14 +115,14 @@ async function describeShare({
 }
 
 async function describeStreams({
-  wire,
+  pool,
   broker,
   coordinator,
   groupIds,
   isDescribed,
 }: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const body = { groupIds, includeAuthorizedOperations: false };
-  const response = await wire.request(streamsGroupDescribeApi, broker, body);
+  const response = await pool.request(streamsGroupDescribeApi, broker, body);
   return response.groups.filter(isDescribed).map((group) => ({
     ...toModernGroup('streams', coordinator, group, (member) => streamsFields(group, member)),
     topology: group.topology?.subtopologies?.map((subtopology) => ({

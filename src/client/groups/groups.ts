@@ -41,10 +41,10 @@ interface ListedGroup extends GroupSummary {
 
 /** @throws {KafkaError} only if no broker responds */
 export async function listGroups(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   brokers: readonly BrokerInfo[],
 ): Promise<readonly ListedGroup[]> {
-  const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(wire, broker)));
+  const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(pool, broker)));
   const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failure = settled.find((result) => result.status === 'rejected');
   if (lists.length === 0 && failure !== undefined) {
@@ -58,7 +58,7 @@ export async function listGroups(
  * omitted.
  */
 export async function describeListedGroups(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   listed: readonly ListedGroup[],
 ): Promise<readonly GroupState[]> {
   const byCoordinator = new Map<number, ListedGroup[]>();
@@ -69,7 +69,7 @@ export async function describeListedGroups(
     const broker = (groups[0] as ListedGroup).coordinator;
     const failures = new Map<string, KafkaError>();
     const onError = (error: KafkaError, groupId: string) => void failures.set(groupId, error);
-    const states = await describeAtCoordinator(wire, broker, id, groups, onError).catch((error: unknown) => {
+    const states = await describeAtCoordinator(pool, broker, id, groups, onError).catch((error: unknown) => {
       for (const { groupId } of groups) onError(toKafkaError(error), groupId);
       return [];
     });
@@ -94,14 +94,14 @@ function toFailedGroup(
  * groups are omitted without an error.
  */
 export async function describeAtCoordinator(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerAddress,
   coordinator: number,
   groups: readonly { readonly groupId: string; readonly type: GroupKind }[],
   onError: (error: KafkaError, groupId: string) => void,
 ): Promise<readonly GroupState[]> {
   const isDescribed: GroupErrorCheck = ({ errorCode, groupId: group }) => {
-    const error = wire.error(errorCode, undefined, { operation: 'Describe', group });
+    const error = pool.error(errorCode, undefined, { operation: 'Describe', group });
     if (error !== undefined && error.name !== 'GROUP_ID_NOT_FOUND') onError(error, group);
     return error === undefined;
   };
@@ -111,7 +111,7 @@ export async function describeAtCoordinator(
     const groupIds = groupIdsOfKind(kind);
     if (groupIds.length === 0) return [];
     // A broker may list a group type that it cannot describe. That must not affect the other types.
-    return await groupDescribers[kind]({ wire, broker, coordinator, groupIds, isDescribed }).catch(
+    return await groupDescribers[kind]({ pool, broker, coordinator, groupIds, isDescribed }).catch(
       (error: unknown) => {
         for (const groupId of groupIds) onError(toKafkaError(error), groupId);
         return [];
@@ -120,9 +120,9 @@ export async function describeAtCoordinator(
   });
   const [descriptions, committed, shared] = await Promise.all([
     Promise.all(described),
-    fetchCommitted(wire, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
+    fetchCommitted(pool, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
     // Early broker versions with share groups cannot describe their offsets.
-    describeShareOffsets(wire, broker, groupIdsOfKind('share'), isDescribed).catch(
+    describeShareOffsets(pool, broker, groupIdsOfKind('share'), isDescribed).catch(
       () => new Map<string, never>(),
     ),
   ]);
@@ -183,9 +183,9 @@ export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]):
   return { ...rest, partitions };
 }
 
-async function listGroupsOnBroker(wire: ConnectionPool, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
-  const response = await wire.request(listGroupsApi, broker, {});
-  wire.check(response.errorCode);
+async function listGroupsOnBroker(pool: ConnectionPool, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
+  const response = await pool.request(listGroupsApi, broker, {});
+  pool.check(response.errorCode);
   return response.groups.map((group) => ({
     groupId: group.groupId,
     state: group.groupState,
@@ -196,12 +196,12 @@ async function listGroupsOnBroker(wire: ConnectionPool, broker: BrokerInfo): Pro
 }
 
 async function fetchCommitted(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
   isDescribed: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, GroupState['committed']>> {
-  const groups = await fetchCommittedOffsets(wire, broker, groupIds);
+  const groups = await fetchCommittedOffsets(pool, broker, groupIds);
   return new Map(
     groups.filter(isDescribed).map((group) => [
       group.groupId,

@@ -25,9 +25,9 @@ export interface MembershipOptions {
 export interface MemberContext {
   readonly options: MembershipOptions;
   readonly coordinator: Coordinator;
-  readonly wire: ConnectionPool;
+  readonly pool: ConnectionPool;
   /** A separate pool for requests that wait for the other members, because they block their connection. */
-  readonly joinWire: ConnectionPool;
+  readonly joinPool: ConnectionPool;
   /** Aborted when the member leaves or is killed. */
   readonly signal: AbortSignal;
   /**

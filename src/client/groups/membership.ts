@@ -56,8 +56,8 @@ const rejoinErrors = new Set([
 ]);
 
 export class Membership {
-  readonly #wire: ConnectionPool;
-  readonly #joinWire: ConnectionPool;
+  readonly #pool: ConnectionPool;
+  readonly #joinPool: ConnectionPool;
   readonly #options: MembershipOptions;
   readonly #handlers: MembershipHandlers;
   readonly #coordinator: Coordinator;
@@ -70,22 +70,22 @@ export class Membership {
 
   constructor(
     protocol: GroupProtocol,
-    openWire: (requestTimeoutMs: number) => ConnectionPool,
+    openPool: (requestTimeoutMs: number) => ConnectionPool,
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
     // Waiting longer than the session timeout is useless: by then, the coordinator has removed the member or
     // has moved.
-    this.#wire = openWire(options.sessionTimeoutMs);
-    this.#joinWire = openWire(joinTimeoutMs);
+    this.#pool = openPool(options.sessionTimeoutMs);
+    this.#joinPool = openPool(joinTimeoutMs);
     this.#options = options;
     this.#handlers = handlers;
-    this.#coordinator = new Coordinator(this.#wire, options.groupId);
+    this.#coordinator = new Coordinator(this.#pool, options.groupId);
     this.#protocol = new protocols[protocol]({
       options,
       coordinator: this.#coordinator,
-      wire: this.#wire,
-      joinWire: this.#joinWire,
+      pool: this.#pool,
+      joinPool: this.#joinPool,
       signal: this.#abort.signal,
       applyAssignment: (epoch, partitions) => this.#applyAssignment(epoch, partitions),
     });
@@ -153,7 +153,7 @@ export class Membership {
   }
 
   async #close(): Promise<void> {
-    await Promise.all([this.#wire.close(), this.#joinWire.close()]);
+    await Promise.all([this.#pool.close(), this.#joinPool.close()]);
     await this.#running;
   }
 

@@ -25,14 +25,14 @@ export interface ShareProgress extends PartitionOffset {
  * @returns the progress by group ID, without partitions that were never read
  */
 export async function describeShareOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   broker: BrokerAddress,
   groupIds: readonly string[],
   isDescribed: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, readonly ShareProgress[]>> {
   if (groupIds.length === 0) return new Map();
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
-  const response = await wire.request(describeShareGroupOffsetsApi, broker, { groups });
+  const response = await pool.request(describeShareGroupOffsetsApi, broker, { groups });
   return new Map(
     response.groups.filter(isDescribed).map(({ groupId, topics }) => [
       groupId,
@@ -49,7 +49,7 @@ export async function describeShareOffsets(
 
 /** Fails with `NON_EMPTY_GROUP` if the group has members. */
 export async function alterShareOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
@@ -57,11 +57,11 @@ export async function alterShareOffsets(
     topicName: topic,
     partitions: items.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
   }));
-  return await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
+  return await withCoordinator(pool, groupId, 'Read', async (coordinator) => {
     const response = await coordinator.request(alterShareGroupOffsetsApi, { groupId, topics });
     coordinator.check(response.errorCode);
     const responses = response.responses.map(({ topicName: name, partitions }) => ({ name, partitions }));
-    return toPartitionResults(wire, responses, 'Read', () => ({}));
+    return toPartitionResults(pool, responses, 'Read', () => ({}));
   });
 }
 
@@ -70,11 +70,11 @@ export async function alterShareOffsets(
  * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members
  */
 export async function deleteShareOffsets(
-  wire: ConnectionPool,
+  pool: ConnectionPool,
   groupId: string,
   topics: readonly string[],
 ): Promise<void> {
-  await withCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+  await withCoordinator(pool, groupId, 'Delete', async (coordinator) => {
     const body = { groupId, topics: topics.map((topicName) => ({ topicName })) };
     const response = await coordinator.request(deleteShareGroupOffsetsApi, body);
     coordinator.check(response.errorCode);

@@ -66,7 +66,7 @@ interface PartitionWriter extends ProducerId {
 }
 
 export class RecordSender {
-  readonly #wire: ConnectionPool;
+  readonly #pool: ConnectionPool;
   readonly #stickyPartitions = new Map<string, StickyPartition>();
   /**
    * A partition keeps its producer ID until that partition rejects it. With a new ID, the broker could not
@@ -79,8 +79,8 @@ export class RecordSender {
   readonly #hasMajority: () => boolean;
 
   /** @param pool must not be shared, because a cancelled send closes its connections */
-  constructor(wire: ConnectionPool, hasMajority: () => boolean) {
-    this.#wire = wire;
+  constructor(pool: ConnectionPool, hasMajority: () => boolean) {
+    this.#pool = pool;
     this.#hasMajority = hasMajority;
   }
 
@@ -103,7 +103,7 @@ export class RecordSender {
     const cancellation = new SendCancellation({
       signal: options.signal,
       hasMajority: this.#hasMajority,
-      onCancel: (reason) => this.#wire.disconnect(reason),
+      onCancel: (reason) => this.#pool.disconnect(reason),
     });
     try {
       return await this.#send(records, { ...options, cancellation });
@@ -135,7 +135,7 @@ export class RecordSender {
     let hasRetried = false;
     for (;;) {
       cancellation.throwIfCancelled();
-      const described = await describeCluster(this.#wire, topics, true).catch((error: unknown) => {
+      const described = await describeCluster(this.#pool, topics, true).catch((error: unknown) => {
         // A connection that the broker closed while it was idle fails one request, so one retry is allowed.
         if (hasRetried || !toKafkaError(error).retriable) throw error;
         hasRetried = true;
@@ -240,7 +240,7 @@ export class RecordSender {
 
   /** Returns fresh metadata, or the previous metadata if no broker responds. */
   async #refreshMetadata(topics: readonly string[], previous: ClusterInfo): Promise<ClusterInfo> {
-    return await describeCluster(this.#wire, topics).then(
+    return await describeCluster(this.#pool, topics).then(
       ({ cluster }) => cluster,
       () => previous,
     );
@@ -275,7 +275,7 @@ export class RecordSender {
     );
     const withLeader = new Set(byLeader.flatMap((group) => group.items));
     for (const batch of batches.filter((candidate) => !withLeader.has(candidate))) {
-      fail(batch, this.#wire.error(5) as KafkaError);
+      fail(batch, this.#pool.error(5) as KafkaError);
     }
     const acknowledge = (batch: PartitionBatch, baseOffset: number): void => {
       const { topic, partition } = batch;
@@ -325,17 +325,17 @@ export class RecordSender {
       })),
     };
     if (acks === '0') {
-      await this.#wire.sendWithoutResponse(produceApi, broker, body);
+      await this.#pool.sendWithoutResponse(produceApi, broker, body);
       for (const batch of batches) acknowledge(batch, -1);
       return;
     }
-    const { responses: topics } = await this.#wire.request(produceApi, broker, body);
+    const { responses: topics } = await this.#pool.request(produceApi, broker, body);
     for (const batch of batches) {
       const results = topics.find((topic) => topic.name === batch.topic)?.partitionResponses;
       const result = results?.find((partition) => partition.index === batch.partition);
       const detail = result?.recordErrors[0]?.batchIndexErrorMessage ?? result?.errorMessage;
       const permission = { operation: 'Write', topic: batch.topic } as const;
-      const error = this.#wire.error(result?.errorCode ?? -1, detail, permission);
+      const error = this.#pool.error(result?.errorCode ?? -1, detail, permission);
       if (error !== undefined) {
         fail(batch, new SendError(error, rejectedRecordIndex(batch, result?.recordErrors[0]?.batchIndex)));
         continue;
@@ -360,7 +360,7 @@ export class RecordSender {
 
   async #producerId(): Promise<ProducerId> {
     if (this.#producer === undefined) {
-      const response = await this.#wire.request(initProducerIdApi, 'any', {
+      const response = await this.#pool.request(initProducerIdApi, 'any', {
         transactionalId: null,
         transactionTimeoutMs: 60_000,
       });
@@ -368,7 +368,7 @@ export class RecordSender {
       // Without IDEMPOTENT_WRITE, fall back to a non-idempotent producer. A missing Write permission is
       // reported by Produce.
       const isForbidden = errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
-      if (!isForbidden) this.#wire.check(errorCode);
+      if (!isForbidden) this.#pool.check(errorCode);
       this.#producer ??= isForbidden ? noProducerId : { id, epoch };
     }
     return this.#producer;

@@ -120,15 +120,15 @@ describe('MSK IAM authentication', () => {
   });
   const connect = (login: Login): ConnectionPool =>
     new ConnectionPool(profileWith(login), { clientId: 'test' });
-  const requestMetadata = async (wire: ConnectionPool): Promise<unknown> =>
-    await wire.request(metadataApi, 'any', { topics: null, allowAutoTopicCreation: false });
+  const requestMetadata = async (pool: ConnectionPool): Promise<unknown> =>
+    await pool.request(metadataApi, 'any', { topics: null, allowAutoTopicCreation: false });
   const loginError = async (login: Login): Promise<string> => {
-    const wire = connect(login);
-    const error = await requestMetadata(wire).then(
+    const pool = connect(login);
+    const error = await requestMetadata(pool).then(
       () => assert.fail('it works'),
       (reason: Error) => reason,
     );
-    await wire.close();
+    await pool.close();
     assert.equal(error.name, 'AUTHENTICATION');
     return error.message;
   };
@@ -138,12 +138,12 @@ describe('MSK IAM authentication', () => {
       writeFile(credentials, `[dev]\naws_access_key_id=${id}\naws_secret_access_key=s\n`);
     await write('first');
     nextResponse = { errorCode: 0, lifetime: 60_000 };
-    const wire = connect({ profile: 'dev', region: 'eu-west-1' });
-    await requestMetadata(wire);
+    const pool = connect({ profile: 'dev', region: 'eu-west-1' });
+    await requestMetadata(pool);
     await write('second');
     mock.timers.enable({ apis: ['Date'], now: Date.now() + 60_000 });
-    await requestMetadata(wire).finally(() => mock.timers.reset());
-    await wire.close();
+    await requestMetadata(pool).finally(() => mock.timers.reset());
+    await pool.close();
     assert.deepEqual(
       logins.map((login) => login['x-amz-credential']?.split('/')[0]),
       ['first', 'second'],

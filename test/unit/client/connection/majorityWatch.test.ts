@@ -13,10 +13,10 @@ const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, 
 
 describe('MajorityWatch', () => {
   let broker: FakeBroker;
-  let wires: readonly ConnectionPool[];
+  let pools: readonly ConnectionPool[];
 
   afterEach(async () => {
-    for (const wire of wires) await wire.close();
+    for (const pool of pools) await pool.close();
     broker.close();
   });
 
@@ -37,14 +37,14 @@ describe('MajorityWatch', () => {
       handleApi(describeQuorumApi, 0, () => (reports.leader === true ? leader : undefined)),
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
-    const [wire, quorumWire] = [
+    const [pool, quorumPool] = [
       new ConnectionPool(profile, { clientId: 'x' }),
       new ConnectionPool(profile, { clientId: 'x' }),
     ];
-    wires = [wire, quorumWire];
-    await describeCluster(wire, []);
+    pools = [pool, quorumPool];
+    await describeCluster(pool, []);
     isSilent = reports.anything === false;
-    const watch = new MajorityWatch(wire, quorumWire);
+    const watch = new MajorityWatch(pool, quorumPool);
     for (let polls = 0; polls < maxPolls && watch.hasMajority(); polls++) await sleep(100);
     return watch.hasMajority();
   }
