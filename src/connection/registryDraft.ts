@@ -36,11 +36,11 @@ export function toRegistryDraft({ saved, secrets, stored }: ClusterDraft): Clust
 export function withRegistryDraft(draft: ClusterDraft, changes: Partial<ClusterDraft>): ClusterDraft {
   const { saved, secrets } = { ...toRegistryDraft(draft), ...changes };
   const { id, name, readOnly, bootstrapServers, protocol, mechanism, ...registry } = saved;
-  const others = Object.entries(draft.secrets).filter(([field]) => !field.startsWith('registry.'));
+  const clusterSecrets = Object.entries(draft.secrets).filter(([field]) => !field.startsWith('registry.'));
   return {
     ...draft,
     saved: { ...draft.saved, schemaRegistry: registry as SavedRegistry },
-    secrets: { ...Object.fromEntries(others), ...asRegistrySecrets(secrets) },
+    secrets: { ...Object.fromEntries(clusterSecrets), ...asRegistrySecrets(secrets) },
   };
 }
 

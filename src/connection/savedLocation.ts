@@ -5,7 +5,7 @@
 import type { Localizer } from '../base/localizer.ts';
 import type { SavedCluster } from './savedCluster.ts';
 
-const local = 'local';
+const localLocation = 'local';
 
 /**
  * Returns the location of a window, as it is stored with a cluster.
@@ -15,7 +15,7 @@ const local = 'local';
  * WSL.
  */
 export function windowLocation(remoteName: string | undefined, machine: string): string {
-  if (remoteName === undefined) return local;
+  if (remoteName === undefined) return localLocation;
   return /^(?:wsl|codespaces|.*container)$/.test(remoteName) ? remoteName : machine;
 }
 
@@ -42,7 +42,7 @@ export function formatSavedElsewhere(
     (caFile ?? certFile ?? keyFile ?? awsProfile ?? registry?.caFile ?? registry?.certFile) !== undefined;
   const usesLoopback = bootstrapServers.some((server) => /^(?:127\.|localhost:|\[::1\])/i.test(server));
   if (!hasFiles && !usesLoopback) return undefined;
-  return savedIn === local
+  return savedIn === localLocation
     ? l10n.t('Saved in a local window. File paths and 127.0.0.1 refer to that machine.')
     : l10n.t('Saved in a remote window ({0}). File paths and 127.0.0.1 refer to that machine.', savedIn);
 }

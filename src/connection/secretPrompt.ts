@@ -18,10 +18,10 @@ export function chooseSecretPrompt(
   isStored: boolean,
   isRequired: boolean,
 ): SecretPrompt {
-  const typed = changes[field];
-  return isStored && typeof typed !== 'string'
+  const enteredText = changes[field];
+  return isStored && typeof enteredText !== 'string'
     ? { kind: 'choice', mayForget: !isRequired }
-    : { kind: 'text', value: typed ?? '', mayBeEmpty: !isRequired };
+    : { kind: 'text', value: enteredText ?? '', mayBeEmpty: !isRequired };
 }
 
 /** An empty text removes the secret. */

@@ -25,8 +25,10 @@ export async function testCluster(
   runDiagnosis: typeof diagnose = diagnose,
 ): Promise<readonly ConnectionTestResult[]> {
   try {
-    const loaded = await loadProfile();
-    return (await Promise.all([runDiagnosis(loaded), testRegistry(loaded.schemaRegistry)])).flat();
+    const clusterProfile = await loadProfile();
+    return (
+      await Promise.all([runDiagnosis(clusterProfile), testRegistry(clusterProfile.schemaRegistry)])
+    ).flat();
   } catch (error) {
     return [errorToResult(error)];
   }

@@ -13,7 +13,7 @@ const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
 
-const steps = [
+const bucketDurationsMs = [
   ...[1, 2, 5, 10, 15, 30].map((count) => count * second),
   ...[1, 2, 5, 10, 15, 30].map((count) => count * minute),
   ...[1, 2, 3, 6, 12].map((count) => count * hour),
@@ -25,15 +25,16 @@ export function chooseBucketMs({ from, until }: TimeRange): number {
   const length = until - from;
   const century = 36_500 * day;
   return (
-    steps.find((step) => length / step <= maxBuckets) ?? Math.ceil(length / maxBuckets / century) * century
+    bucketDurationsMs.find((bucketMs) => length / bucketMs <= maxBuckets) ??
+    Math.ceil(length / maxBuckets / century) * century
   );
 }
 
 /** Returns the start of each bucket, followed by the end of the last one. All are multiples of `step`. */
-export function bucketBoundaries({ from, until }: TimeRange, step: number): readonly number[] {
-  const first = Math.floor(from / step);
-  const last = Math.max(first + 1, Math.ceil(until / step));
-  return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
+export function bucketBoundaries({ from, until }: TimeRange, bucketMs: number): readonly number[] {
+  const first = Math.floor(from / bucketMs);
+  const last = Math.max(first + 1, Math.ceil(until / bucketMs));
+  return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * bucketMs);
 }
 
 /** Counts the records in each bucket, from the partitions' offsets at each boundary. */

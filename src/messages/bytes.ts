@@ -12,8 +12,8 @@ const controlCharacters = /[\0-\x08\x0b\x0e-\x1a\x1c-\x1f]/;
 
 /** Returns true for UTF-8 without such control characters. */
 export function isReadableText(bytes: Uint8Array): boolean {
-  const part = trimPartialCharacter(bytes.subarray(0, maxExaminedBytes));
-  return isUtf8(part) && !controlCharacters.test(decodeUtf8(part));
+  const sample = trimPartialCharacter(bytes.subarray(0, maxExaminedBytes));
+  return isUtf8(sample) && !controlCharacters.test(decodeUtf8(sample));
 }
 
 /**
@@ -31,20 +31,20 @@ export function decodeUtf8(bytes: Uint8Array): string {
 
 /** Formats at most `maxBytes` bytes as in `00 1f …`. */
 export function formatHex(bytes: Uint8Array, maxBytes: number): string {
-  const shown = asBuffer(bytes.subarray(0, maxBytes))
+  const hex = asBuffer(bytes.subarray(0, maxBytes))
     .toString('hex')
     .replace(/..(?=.)/g, '$& ');
-  return bytes.length > maxBytes ? `${shown} …` : shown;
+  return bytes.length > maxBytes ? `${hex} …` : hex;
 }
 
 /** Removes an incomplete UTF-8 character from the end. */
 export function trimPartialCharacter(bytes: Uint8Array): Uint8Array {
   const last = bytes.length - 1;
-  for (let back = 0; back < 4 && back <= last; back++) {
-    const byte = bytes[last - back] ?? 0;
+  for (let distanceFromEnd = 0; distanceFromEnd < 4 && distanceFromEnd <= last; distanceFromEnd++) {
+    const byte = bytes[last - distanceFromEnd] ?? 0;
     if ((byte & 0xc0) !== 0x80) {
       const length = byte < 0xc0 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
-      return length > back + 1 ? bytes.subarray(0, last - back) : bytes;
+      return length > distanceFromEnd + 1 ? bytes.subarray(0, last - distanceFromEnd) : bytes;
     }
   }
   return bytes;

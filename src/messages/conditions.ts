@@ -23,10 +23,10 @@ export function compileConditions(
   const texts = parseExpression(expression).op === '&&' ? splitAtAnd(expression) : [expression];
   const conditions: ExpressionCondition[] = [];
   for (const text of texts) {
-    const part = compileExpression(text);
-    if ('error' in part) return part;
+    const compiledCondition = compileExpression(text);
+    if ('error' in compiledCondition) return compiledCondition;
     const fields = [...new Set(collectFields(parseExpression(text), text))];
-    conditions.push({ text: text.trim(), test: part.test, fields });
+    conditions.push({ text: text.trim(), test: compiledCondition.test, fields });
   }
   return { conditions };
 }
@@ -36,9 +36,9 @@ export function compileConditions(
  * as a loop variable.
  */
 export function formatFieldValue(field: string, record: StoredRecord): string | undefined {
-  const part = compileSelector(field);
-  if ('error' in part) return undefined;
-  const value = part.read(record);
+  const selector = compileSelector(field);
+  if ('error' in selector) return undefined;
+  const value = selector.read(record);
   if (typeof value === 'bigint') return String(value);
   return JSON.stringify(value, (_, inner) => (typeof inner === 'bigint' ? String(inner) : inner));
 }

@@ -32,15 +32,15 @@ export function writeCsvRow({ timestamp, partition, offset, key, value, headers,
 /** Writes a decoded key or value as JSON, and its original bytes in two extra cells. */
 export function writeDecodedCsvRow(record: StoredRecord): string {
   const row = { ...record };
-  const exact = { key: '', value: '' };
+  const exactCells = { key: '', value: '' };
   for (const side of ['key', 'value'] as const) {
     const json = record.decoded?.[side]?.json;
     const bytes = record[side];
     if (json === undefined || bytes === null) continue;
     row[side] = Buffer.from(json);
-    exact[side] = quotedCell(base64Json(bytes));
+    exactCells[side] = quotedCell(base64Json(bytes));
   }
-  return `${writeCsvRow(row)},${exact.key},${exact.value}`;
+  return `${writeCsvRow(row)},${exactCells.key},${exactCells.value}`;
 }
 
 export function formatIsoTime(timestamp: number): string {
@@ -64,9 +64,9 @@ function bytesCell(bytes: Uint8Array | null): string {
 function formatHeaders(headers: readonly RecordHeader[]): string {
   const names = headers.map(({ key }) => toJsonString(key));
   const isObject = new Set(names).size === names.length && !names.some((name) => /^"\d+"$|\\/.test(name));
-  const [open, between, close] = isObject ? ['', ':', ''] : ['[', ',', ']'];
+  const [open, separator, close] = isObject ? ['', ':', ''] : ['[', ',', ']'];
   const entries = headers.map(
-    ({ key, value }) => `${open}${toJsonString(key)}${between}${bytesToJson(value)}${close}`,
+    ({ key, value }) => `${open}${toJsonString(key)}${separator}${bytesToJson(value)}${close}`,
   );
   return isObject ? `{${entries.join(',')}}` : `[${entries.join(',')}]`;
 }
@@ -103,13 +103,13 @@ export function createCsvRowReader(
       return { parseError: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
     }
     const cellByName = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
-    const exact = (side: string): CsvCell | undefined =>
+    const findPayloadCell = (side: string): CsvCell | undefined =>
       cellByName(cellByName(`exact${side}`)?.text ? `exact${side}` : side);
     return readMessage(() => ({
       partition: parseScalarCell(cellByName('partition')),
       timestamp: parseScalarCell(cellByName('timestamp')),
-      key: parseBytesCell(exact('key')),
-      value: parseBytesCell(exact('value')),
+      key: parseBytesCell(findPayloadCell('key')),
+      value: parseBytesCell(findPayloadCell('value')),
       headers: cellByName('headers')?.text ? JSON.parse(cellByName('headers')?.text ?? '') : undefined,
     }));
   };

@@ -27,16 +27,16 @@ export function* parseCsvRows(text: string): Generator<CsvRow> {
     let isBroken = false;
     const start = position;
     for (let isLast = false; !isLast; ) {
-      const close = text[position] === '"' ? findQuotedEnd(text, position) : undefined;
-      cellEnd.lastIndex = close ?? position;
+      const quotedEndIndex = text[position] === '"' ? findQuotedEnd(text, position) : undefined;
+      cellEnd.lastIndex = quotedEndIndex ?? position;
       const end = cellEnd.exec(text);
       const endIndex = end?.index ?? text.length;
       cells.push(
-        close === undefined
+        quotedEndIndex === undefined
           ? { text: text.slice(position, endIndex), isQuoted: false }
-          : { text: text.slice(position + 1, close - 1).replaceAll('""', '"'), isQuoted: true },
+          : { text: text.slice(position + 1, quotedEndIndex - 1).replaceAll('""', '"'), isQuoted: true },
       );
-      isBroken ||= close === undefined ? text[position] === '"' : endIndex > close;
+      isBroken ||= quotedEndIndex === undefined ? text[position] === '"' : endIndex > quotedEndIndex;
       isLast = end?.[0] !== separator;
       position = endIndex + (end?.[0].length ?? 0);
     }
@@ -47,9 +47,9 @@ export function* parseCsvRows(text: string): Generator<CsvRow> {
 }
 
 /** Returns the index after the closing quote, or undefined if there is none. */
-function findQuotedEnd(text: string, open: number): number | undefined {
+function findQuotedEnd(text: string, openingQuoteIndex: number): number | undefined {
   for (
-    let position = text.indexOf('"', open + 1);
+    let position = text.indexOf('"', openingQuoteIndex + 1);
     position !== -1;
     position = text.indexOf('"', position + 2)
   ) {

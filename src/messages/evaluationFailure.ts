@@ -114,21 +114,21 @@ function failedOperands({ code, node }: EvaluationError): readonly Node[] {
 
 /** Returns `string` and `int` for `no such overload: dyn<string> > int`. */
 function parseTypeNames(summary: string): readonly string[] {
-  const plain = stripTypeArguments(summary);
-  const [, only, left, right] =
-    /^no such overload: (?:[-!]([\w.]+)|([\w.]+) \S+ ([\w.]+))$/.exec(plain) ?? [];
+  const simplified = stripTypeArguments(summary);
+  const [, unaryOperand, left, right] =
+    /^no such overload: (?:[-!]([\w.]+)|([\w.]+) \S+ ([\w.]+))$/.exec(simplified) ?? [];
   const [, receiver, argumentTypes] =
-    /^found no matching overload for '(?:([^(]+)\.)?\w+\((.*)\)'$/.exec(plain) ?? [];
-  const [, range] = /^Expression of type '([\w.]+)' cannot be range/.exec(plain) ?? [];
-  return [only, left, right, receiver, ...(argumentTypes?.split(', ') ?? []), range].filter(
+    /^found no matching overload for '(?:([^(]+)\.)?\w+\((.*)\)'$/.exec(simplified) ?? [];
+  const [, range] = /^Expression of type '([\w.]+)' cannot be range/.exec(simplified) ?? [];
+  return [unaryOperand, left, right, receiver, ...(argumentTypes?.split(', ') ?? []), range].filter(
     (name) => name !== undefined,
   );
 }
 
 /** Returns `list` for `dyn<list<string>>`. */
 function stripTypeArguments(text: string): string {
-  const shorter = text.replace(/(\w+)<([^<>]*)>/g, (_, outer: string, inner: string) =>
+  const stripped = text.replace(/(\w+)<([^<>]*)>/g, (_, outer: string, inner: string) =>
     outer === 'dyn' ? inner : outer,
   );
-  return shorter === text ? text : stripTypeArguments(shorter);
+  return stripped === text ? text : stripTypeArguments(stripped);
 }

@@ -40,7 +40,7 @@ interface Macro {
   readonly evaluate: (evaluator: Evaluator, macro: Macro, context: Context) => unknown;
 }
 
-const loops: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
+const loopMacros: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
 const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
 const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
@@ -105,8 +105,8 @@ function coerceToNumber(node: CelNode, expression: string, variables: readonly s
   if (!isJsonField || !['id', '.', '[]'].includes(node.op)) return;
   const read = requireExact(node.op === 'id' ? readVariable : nullSafeAccess(expression));
   const evaluate: Evaluate = (evaluator, self, context) => {
-    const part = read(evaluator, self, context);
-    return context.getValue('quotesNumbers') === true ? unquoteNumbers(part) : part;
+    const result = read(evaluator, self, context);
+    return context.getValue('quotesNumbers') === true ? unquoteNumbers(result) : result;
   };
   node.setMeta('evaluate', evaluate);
 }
@@ -127,7 +127,7 @@ function rewriteMethodCall(call: unknown[], expression: string, variables: reado
     throw new Error('bind() is not supported');
   } else if (name === 'all' && others.length === 0) {
     rename(childNodes(receiver)[0], 'headers', everyHeader);
-  } else if (loops.includes(name)) {
+  } else if (loopMacros.includes(name)) {
     const root = rootVariable(receiver);
     if (variables.length > 0 && (root === undefined || !variables.includes(root))) {
       throw new Error(`${String(name)}() inside another loop must use the variable of that loop`);
@@ -144,7 +144,10 @@ function rewriteMethodCall(call: unknown[], expression: string, variables: reado
  */
 function useJsonKey({ op, args }: CelNode): void {
   const [first, second] = childNodes(args);
-  if (accessOperators.includes(op) || (op === 'rcall' && Array.isArray(args) && loops.includes(args[0]))) {
+  if (
+    accessOperators.includes(op) ||
+    (op === 'rcall' && Array.isArray(args) && loopMacros.includes(args[0]))
+  ) {
     rename(first, 'key', keyAsJson);
   } else if (op === 'in') {
     rename(second, 'key', keyAsJson);
@@ -171,11 +174,11 @@ const readVariable: Evaluate = (_evaluator, { args }, context) => context.getVal
 
 function requireExact(evaluate: Evaluate): Evaluate {
   return (evaluator, node, context) => {
-    const part = evaluate(evaluator, node, context);
-    if (isInexact(part) && context.getValue('isExact') !== true) {
+    const result = evaluate(evaluator, node, context);
+    if (isInexact(result) && context.getValue('isExact') !== true) {
       throw inexactNumberError;
     }
-    return part;
+    return result;
   };
 }
 

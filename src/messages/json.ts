@@ -48,20 +48,20 @@ function parseLongNumbers(text: string): unknown {
 
 function restoreMarkedNumbers(container: Record<string, unknown>): void {
   for (const name of Object.keys(container)) {
-    const part = container[name];
-    if (typeof part === 'object' && part !== null) {
-      restoreMarkedNumbers(part as Record<string, unknown>);
-    } else if (typeof part === 'string' && part.startsWith(numberMarker)) {
-      container[name] = parseInteger(part.slice(1));
+    const value = container[name];
+    if (typeof value === 'object' && value !== null) {
+      restoreMarkedNumbers(value as Record<string, unknown>);
+    } else if (typeof value === 'string' && value.startsWith(numberMarker)) {
+      container[name] = parseInteger(value.slice(1));
     }
   }
 }
 
 /** Converts a numeric string such as "12.50" to a number, also within lists. Other values are unchanged. */
-export function unquoteNumbers(part: unknown): unknown {
-  if (Array.isArray(part)) return part.map(unquoteNumbers);
-  if (typeof part !== 'string' || !/^-?\d{1,100}(?:\.\d+)?$/.test(part)) return part;
-  return part.includes('.') ? Number(part) : parseInteger(part);
+export function unquoteNumbers(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(unquoteNumbers);
+  if (typeof value !== 'string' || !/^-?\d{1,100}(?:\.\d+)?$/.test(value)) return value;
+  return value.includes('.') ? Number(value) : parseInteger(value);
 }
 
 function parseInteger(digits: string): number | bigint {

@@ -17,10 +17,10 @@ const backslash = 0x5c;
  * How a byte is written in a JSON string: unchanged, as an escape like `\n`, as a `\u` escape, not at all
  * (binary data), or as part of a multi-byte character.
  */
-const plain = 0;
+const plainByte = 0;
 const shortEscape = 1;
 const unicodeEscape = 2;
-const binary = 3;
+const binaryByte = 3;
 const multiByte = 4;
 const escapeLetters = Uint8Array.from({ length: 0x80 }, (_, byte) => {
   const [, letter] = JSON.stringify(String.fromCharCode(byte)).match(/^"\\([^u])"$/) ?? [];
@@ -28,9 +28,9 @@ const escapeLetters = Uint8Array.from({ length: 0x80 }, (_, byte) => {
 });
 const byteKinds = Uint8Array.from({ length: 0x100 }, (_, byte) => {
   if (byte >= 0x80) return multiByte;
-  if (decodeLosslessText(Uint8Array.of(byte)) === undefined) return binary;
+  if (decodeLosslessText(Uint8Array.of(byte)) === undefined) return binaryByte;
   if (escapeLetters[byte] !== 0) return shortEscape;
-  return byte < 0x20 || byte === 0x7f ? unicodeEscape : plain;
+  return byte < 0x20 || byte === 0x7f ? unicodeEscape : plainByte;
 });
 
 export class JsonLinesWriter {
@@ -112,7 +112,7 @@ export class JsonLinesWriter {
 
   /** Returns false if the bytes are not text. Some output may have been written by then. */
   #writeText(bytes: Uint8Array): boolean {
-    let isChecked = false;
+    let isUtf8Checked = false;
     for (let index = 0; index < bytes.length; ) {
       const chunkEnd = Math.min(bytes.length, index + chunkBytes);
       this.#ensureCapacity((chunkEnd - index) * maxEscapeBytes);
@@ -121,16 +121,16 @@ export class JsonLinesWriter {
       while (index < chunkEnd) {
         const byte = bytes[index] as number;
         const kind = byteKinds[byte];
-        if (kind === plain || kind === shortEscape) {
+        if (kind === plainByte || kind === shortEscape) {
           if (kind === shortEscape) out[length++] = backslash;
           out[length++] = kind === shortEscape ? (escapeLetters[byte] as number) : byte;
           index += 1;
           continue;
         }
-        if (kind === binary) return false;
-        if (kind === multiByte && !isChecked) {
+        if (kind === binaryByte) return false;
+        if (kind === multiByte && !isUtf8Checked) {
           if (!isUtf8(bytes)) return false;
-          isChecked = true;
+          isUtf8Checked = true;
         }
         const code = kind === unicodeEscape ? byte : unsafeCodePointAt(bytes, index);
         if (code === undefined) {

@@ -40,26 +40,26 @@ function* parseJsonArray(text: string): Generator<FileMessage> {
   const jsonError = findJsonError(text);
   if (jsonError !== undefined)
     return yield { line: lines.lineAt(jsonError.position) + 1, parseError: jsonError.parseError };
-  let read: ItemParser | undefined;
+  let parseItem: ItemParser | undefined;
   for (const { start, end } of topLevelRanges(text)) {
     const item = text.slice(start, end);
-    read ??= chooseParser(item);
-    yield { line: lines.lineAt(start) + 1, ...read(item) };
+    parseItem ??= chooseParser(item);
+    yield { line: lines.lineAt(start) + 1, ...parseItem(item) };
   }
 }
 
 function* parseJsonLines(text: string): Generator<FileMessage> {
-  let read: ItemParser | undefined;
+  let parseItem: ItemParser | undefined;
   let line = 0;
   for (const [rawLine] of text.matchAll(/[^\n]*\n?/g)) {
     line += 1;
     const item = rawLine.trim();
     if (item === '') continue;
-    if (read === undefined && (findJsonError(item)?.position ?? 0) >= item.length) {
+    if (parseItem === undefined && (findJsonError(item)?.position ?? 0) >= item.length) {
       return yield parseSingleObject(text, line);
     }
-    read ??= chooseParser(item);
-    yield { line, ...read(item) };
+    parseItem ??= chooseParser(item);
+    yield { line, ...parseItem(item) };
   }
 }
 
@@ -94,15 +94,15 @@ function readValue(item: string): MessageParseResult {
 }
 
 function* parseCsv(text: string): Generator<FileMessage> {
-  let read: ReturnType<typeof createCsvRowReader>;
+  let parseItem: ReturnType<typeof createCsvRowReader>;
   for (const row of parseCsvRows(text)) {
     const { line } = row;
-    if (read !== undefined) {
-      yield { line, ...read(row) };
+    if (parseItem !== undefined) {
+      yield { line, ...parseItem(row) };
       continue;
     }
-    read = createCsvRowReader(row.cells);
-    if (read === undefined) {
+    parseItem = createCsvRowReader(row.cells);
+    if (parseItem === undefined) {
       const template = 'A CSV file needs a first line that names its columns, one of them "value".';
       return yield { line, parseError: { template, values: [] } };
     }

@@ -128,9 +128,9 @@ function unusedKeyNotes(settings: ClientSettings, used: ReadonlySet<string>): re
     (key) => !used.has(key) && !ignorableKeys.test(key) && !isRegistryKey(key),
   );
   const unsupported = keys.filter((key) => connectionKeys.test(key));
-  const others = keys.filter((key) => !connectionKeys.test(key));
+  const otherKeys = keys.filter((key) => !connectionKeys.test(key));
   return [
     ...(unsupported.length === 0 ? [] : [{ kind: 'unsupported', keys: unsupported } as const]),
-    ...(others.length === 0 ? [] : [{ kind: 'notConnection', keys: others } as const]),
+    ...(otherKeys.length === 0 ? [] : [{ kind: 'notConnection', keys: otherKeys } as const]),
   ];
 }

@@ -72,21 +72,24 @@ async function readDocuments(
   depth = 0,
 ): Promise<readonly ConfigDocument[]> {
   const documents = /\.ya?ml$/i.test(file.name) ? await readYaml(file) : readProperties(file);
-  const all: ConfigDocument[] = [];
+  const activeDocuments: ConfigDocument[] = [];
   for (const document of documents) {
     const platform = requiredCloudPlatform(document);
     if (platform !== undefined) {
       if (hasSpringKafkaSettings([document])) onSkipped(platform);
       continue;
     }
-    all.push(document);
+    activeDocuments.push(document);
     for (const { location, where, condition } of depth < maxImportDepth ? listConfigImports(document) : []) {
       const imported = await open(location, where);
-      const inner = imported === undefined ? [] : await readDocuments(imported, open, onSkipped, depth + 1);
-      all.push(...inner.map((importedDocument) => restrictToProfiles(condition, importedDocument)));
+      const importedDocuments =
+        imported === undefined ? [] : await readDocuments(imported, open, onSkipped, depth + 1);
+      activeDocuments.push(
+        ...importedDocuments.map((importedDocument) => restrictToProfiles(condition, importedDocument)),
+      );
     }
   }
-  return all;
+  return activeDocuments;
 }
 
 function toPlainClient(documents: readonly ConfigDocument[]): ImportCandidate {

@@ -82,11 +82,11 @@ function importPassword(
 ): ImportedPart {
   const username = options.get('username') ?? settings.get('sasl.username');
   const password = options.get('password') ?? settings.get('sasl.password');
-  const others = [...options.keys()].filter((name) => name !== 'username' && name !== 'password');
+  const unsupportedOptions = [...options.keys()].filter((name) => name !== 'username' && name !== 'password');
   return {
     connection: { mechanism, ...(username === undefined ? {} : { username }) },
     secrets: password === undefined || password === '' ? {} : { password },
-    notes: unsupportedKeys(others.map(optionKey)),
+    notes: createUnsupportedNotes(unsupportedOptions.map(optionKey)),
     used: ['sasl.username', 'sasl.password'],
   };
 }
@@ -101,11 +101,11 @@ function usesIamTokens(settings: ClientSettings): boolean {
 /** Imports Amazon's Java login module. Without a profile, it uses the default AWS credentials. */
 function importIam(options: ClientSettings): ImportedPart {
   const awsProfile = options.get('awsProfileName');
-  const others = [...options.keys()].filter((name) => name !== 'awsProfileName');
+  const unsupportedOptions = [...options.keys()].filter((name) => name !== 'awsProfileName');
   return {
     connection: { mechanism: 'AWS_MSK_IAM', ...(awsProfile === undefined ? {} : { awsProfile }) },
     secrets: {},
-    notes: unsupportedKeys(others.map(optionKey)),
+    notes: createUnsupportedNotes(unsupportedOptions.map(optionKey)),
     used: ['sasl.client.callback.handler.class', loginHandler],
   };
 }
@@ -131,7 +131,7 @@ const extensionsKey = 'sasl.oauthbearer.extensions';
 /** Java uses one login module option per extension. */
 const extensionPrefix = 'extension_';
 /** These select the token fetcher in other clients. Eddy fetches tokens itself. */
-const handlers = [loginHandler, 'sasl.oauthbearer.method'];
+const tokenHandlerKeys = [loginHandler, 'sasl.oauthbearer.method'];
 
 function importOAuth(settings: ClientSettings, options: ClientSettings): ImportedPart {
   const find = (field: keyof typeof tokenNames): string | undefined => {
@@ -149,12 +149,14 @@ function importOAuth(settings: ClientSettings, options: ClientSettings): Importe
     clientId: find('clientId'),
     scope: find('scope'),
   };
-  const secret = { clientSecret: find('clientSecret'), token: find('token') };
-  const known = new Set<string>(Object.values(tokenNames).flatMap(([inOptions]) => inOptions));
-  const others = [...options.keys()].filter((name) => !known.has(name) && !name.startsWith(extensionPrefix));
-  const declared = readExtensions(settings, options);
-  const extensions = declared.filter(isSendable);
-  const unsendable = declared.filter((extension) => !isSendable(extension));
+  const secretFields = { clientSecret: find('clientSecret'), token: find('token') };
+  const knownOptions = new Set<string>(Object.values(tokenNames).flatMap(([inOptions]) => inOptions));
+  const unsupportedOptions = [...options.keys()].filter(
+    (name) => !knownOptions.has(name) && !name.startsWith(extensionPrefix),
+  );
+  const declaredExtensions = readExtensions(settings, options);
+  const extensions = declaredExtensions.filter(isValidExtension);
+  const invalidExtensions = declaredExtensions.filter((extension) => !isValidExtension(extension));
   return {
     connection: {
       mechanism: 'OAUTHBEARER',
@@ -164,13 +166,16 @@ function importOAuth(settings: ClientSettings, options: ClientSettings): Importe
         ? {}
         : { extensions: Object.fromEntries(extensions.map(({ name, value }) => [name, value])) }),
     },
-    secrets: omitUndefined(secret),
+    secrets: omitUndefined(secretFields),
     notes: [
       ...(isUsable ? [] : [{ kind: 'endpoint', text: endpoint } as const]),
-      ...unsupportedKeys([...others.map(optionKey), ...unsendable.map(({ key }) => key)]),
+      ...createUnsupportedNotes([
+        ...unsupportedOptions.map(optionKey),
+        ...invalidExtensions.map(({ key }) => key),
+      ]),
     ],
     used: [
-      ...[...handlers, urlencodeKey, extensionsKey],
+      ...[...tokenHandlerKeys, urlencodeKey, extensionsKey],
       ...Object.values(tokenNames).flatMap(([, inSettings]) => inSettings),
     ],
   };
@@ -198,11 +203,11 @@ function readExtensions(settings: ClientSettings, options: ClientSettings): read
 }
 
 /** Checks the syntax of RFC 7628, 3.1. One invalid extension makes the broker reject the whole login. */
-function isSendable({ name, value }: Extension): boolean {
+function isValidExtension({ name, value }: Extension): boolean {
   return /^[A-Za-z]+$/.test(name) && name !== 'auth' && /^[\x20-\x7e\t\r\n]+$/.test(value);
 }
 
-function unsupportedKeys(keys: readonly string[]): readonly ImportNote[] {
+function createUnsupportedNotes(keys: readonly string[]): readonly ImportNote[] {
   return keys.length === 0 ? [] : [{ kind: 'unsupported', keys }];
 }
 

@@ -28,18 +28,20 @@ export function isRegistryKey(key: string): boolean {
 /** @param cluster the imported brokers, whose login the registry may inherit */
 export function importRegistry(settings: ClientSettings, cluster: ImportedCluster): ImportedRegistry {
   // All URLs in a list belong to the same registry, so the first is used.
-  const [first = ''] = (settings.get(registryUrlKey) ?? '')
+  const [firstUrl = ''] = (settings.get(registryUrlKey) ?? '')
     .replace(/^(["'])(.*)\1$/, '$2')
     .split(/,\s*(?=https?:|$)/i);
-  if (first.trim() === '') return noRegistry;
-  const address = parseRegistryUrl(first);
+  if (firstUrl.trim() === '') return noRegistry;
+  const address = parseRegistryUrl(firstUrl);
   if (address === undefined) return { ...noRegistry, notes: [{ kind: 'registryUrl', key: registryUrlKey }] };
   const entries = [...settings].filter(([key]) => isRegistryKey(key));
   const registrySettings = new Map(entries.map(([key, value]) => [key.replace(prefix, ''), value]));
   const tls = importTls(address.url.startsWith('https:') ? registrySettings : new Map());
   const login =
-    bearerLogin(registrySettings, cluster) ?? basicLogin(registrySettings, address, cluster) ?? noRegistry;
-  const keys = entries.flatMap(([key, value]) => {
+    importBearerLogin(registrySettings, cluster) ??
+    importBasicLogin(registrySettings, address, cluster) ??
+    noRegistry;
+  const unsupportedKeys = entries.flatMap(([key, value]) => {
     const name = key.replace(prefix, '');
     const isKnown = name.endsWith('.credentials.source')
       ? credentialSources.test(normalizeKeyword(value))
@@ -52,7 +54,7 @@ export function importRegistry(settings: ClientSettings, cluster: ImportedCluste
     notes: [
       ...tls.notes,
       ...login.notes,
-      ...(keys.length === 0 ? [] : [{ kind: 'unsupported', keys } as const]),
+      ...(unsupportedKeys.length === 0 ? [] : [{ kind: 'unsupported', keys: unsupportedKeys } as const]),
     ],
   };
 }
@@ -74,7 +76,7 @@ const credentialSources = /^(URL|USER_INFO|SASL_INHERIT|STATIC_TOKEN|OAUTHBEARER
 const supportedKeys =
   /^(url|basic\.auth\.user\.info|bearer\.auth\.(token|issuer\.endpoint\.url|client\.(id|secret)|scope|logical\.cluster|identity\.pool\.id))$/;
 
-function basicLogin(
+function importBasicLogin(
   registrySettings: ClientSettings,
   { login }: RegistryAddress,
   cluster: ImportedCluster,
@@ -90,17 +92,21 @@ function basicLogin(
   return { connection: { auth: 'basic', username }, secrets: password ? { password } : {}, notes: [] };
 }
 
-function bearerLogin(
+function importBearerLogin(
   registrySettings: ClientSettings,
   cluster: ImportedCluster,
 ): ImportedRegistry | undefined {
-  const value = (name: string) => registrySettings.get(`bearer.auth.${name}`)?.trim() || undefined;
+  const readBearerSetting = (name: string) =>
+    registrySettings.get(`bearer.auth.${name}`)?.trim() || undefined;
   const inherited =
-    normalizeKeyword(value('credentials.source') ?? '') === 'SASL_OAUTHBEARER_INHERIT' ? cluster : undefined;
-  const token = value('token');
-  const tokenEndpoint = value('issuer.endpoint.url') ?? inherited?.connection.tokenEndpoint;
-  const logicalCluster = value('logical.cluster');
-  const identityPool = value('identity.pool.id') ?? inherited?.connection.extensions?.identityPoolId;
+    normalizeKeyword(readBearerSetting('credentials.source') ?? '') === 'SASL_OAUTHBEARER_INHERIT'
+      ? cluster
+      : undefined;
+  const token = readBearerSetting('token');
+  const tokenEndpoint = readBearerSetting('issuer.endpoint.url') ?? inherited?.connection.tokenEndpoint;
+  const logicalCluster = readBearerSetting('logical.cluster');
+  const identityPool =
+    readBearerSetting('identity.pool.id') ?? inherited?.connection.extensions?.identityPoolId;
   const bearer = {
     auth: 'bearer',
     ...(logicalCluster && { logicalCluster }),
@@ -110,9 +116,9 @@ function bearerLogin(
     return token === undefined ? undefined : { connection: bearer, secrets: { token }, notes: [] };
   if (endpointProblem(tokenEndpoint) !== undefined)
     return { connection: bearer, secrets: {}, notes: [{ kind: 'endpoint', text: tokenEndpoint }] };
-  const clientId = value('client.id') ?? inherited?.connection.clientId ?? '';
-  const clientSecret = value('client.secret') ?? inherited?.secrets.clientSecret;
-  const scope = value('scope') ?? inherited?.connection.scope;
+  const clientId = readBearerSetting('client.id') ?? inherited?.connection.clientId ?? '';
+  const clientSecret = readBearerSetting('client.secret') ?? inherited?.secrets.clientSecret;
+  const scope = readBearerSetting('scope') ?? inherited?.connection.scope;
   return {
     connection: { ...bearer, tokenEndpoint, clientId, headerUrlencode: false, ...(scope && { scope }) },
     secrets: clientSecret ? { clientSecret } : {},

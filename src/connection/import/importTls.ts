@@ -19,16 +19,17 @@ export function importTls(settings: ClientSettings): ImportedPart {
 /** Reads Java's trust store settings, or librdkafka's CA settings, which are always PEM. */
 function importTrustStore(settings: ClientSettings): ImportedPart {
   const text = value(settings, 'ssl.truststore.certificates') ?? value(settings, 'ssl.ca.pem');
-  const store = file(settings, 'ssl.truststore.location');
-  const type = store === undefined ? 'PEM' : detectStoreType(store, settings.get('ssl.truststore.type'));
+  const storeFile = file(settings, 'ssl.truststore.location');
+  const type =
+    storeFile === undefined ? 'PEM' : detectStoreType(storeFile, settings.get('ssl.truststore.type'));
   const location = file(settings, 'ssl.ca.location');
   // With `probe`, librdkafka searches the usual system locations.
   const isProbed = location === 'probe';
-  const caFile = (isProbed ? undefined : location) ?? (type === 'PEM' ? store : undefined);
+  const caFile = (isProbed ? undefined : location) ?? (type === 'PEM' ? storeFile : undefined);
   const notes: ImportNote[] = [
-    ...(store === undefined || type === 'PEM'
+    ...(storeFile === undefined || type === 'PEM'
       ? []
-      : [{ kind: 'store', file: store, type, holds: 'authority' } as const]),
+      : [{ kind: 'store', file: storeFile, type, holds: 'authority' } as const]),
     ...(isProbed && text === undefined && caFile === undefined
       ? [{ kind: 'authorities', text: 'ssl.ca.location=probe' } as const]
       : []),
@@ -48,14 +49,15 @@ function importTrustStore(settings: ClientSettings): ImportedPart {
 function importKeyStore(settings: ClientSettings): ImportedPart {
   const chain = value(settings, 'ssl.keystore.certificate.chain') ?? value(settings, 'ssl.certificate.pem');
   const key = value(settings, 'ssl.keystore.key') ?? value(settings, 'ssl.key.pem');
-  const store = file(settings, 'ssl.keystore.location');
-  const type = store === undefined ? 'PEM' : detectStoreType(store, settings.get('ssl.keystore.type'));
-  const pemStore = type === 'PEM' ? store : undefined;
+  const storeFile = file(settings, 'ssl.keystore.location');
+  const type =
+    storeFile === undefined ? 'PEM' : detectStoreType(storeFile, settings.get('ssl.keystore.type'));
+  const pemStore = type === 'PEM' ? storeFile : undefined;
   const certFile = file(settings, 'ssl.certificate.location') ?? pemStore;
   const keyFile = file(settings, 'ssl.key.location') ?? pemStore;
   const passphrase = value(settings, 'ssl.key.password');
   const notes: ImportNote[] =
-    store === undefined || type === 'PEM' ? [] : [{ kind: 'store', file: store, type, holds: 'key' }];
+    storeFile === undefined || type === 'PEM' ? [] : [{ kind: 'store', file: storeFile, type, holds: 'key' }];
   return {
     connection: {
       ...(chain === undefined ? {} : { cert: normalizePem(chain) }),
@@ -86,8 +88,8 @@ function importHostnameVerification(settings: ClientSettings): ImportedPart {
 
 /** If the type is missing or unknown, it is inferred from the file extension and defaults to JKS. */
 function detectStoreType(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
-  const named = normalizeKeyword(type ?? '');
-  if (named === 'PEM' || named === 'PKCS12' || named === 'JKS') return named;
+  const declaredType = normalizeKeyword(type ?? '');
+  if (declaredType === 'PEM' || declaredType === 'PKCS12' || declaredType === 'JKS') return declaredType;
   if (/\.(pem|crt|cer|key)$/i.test(file)) return 'PEM';
   return /\.(p12|pfx)$/i.test(file) ? 'PKCS12' : 'JKS';
 }

@@ -14,26 +14,26 @@ export interface ResolvedSettings {
 export type PlaceholderSyntax = 'kafka' | 'spring';
 
 interface ResolveContext {
-  known(name: string): string | undefined;
+  lookUp(name: string): string | undefined;
   readonly syntax: PlaceholderSyntax;
   /** Collects the unresolved names. */
   readonly missing: string[];
 }
 
 /**
- * @param known returns the value of a name, or undefined if it is unknown. The value may contain further
+ * @param lookUp returns the value of a name, or undefined if it is unknown. The value may contain further
  * placeholders.
  */
 export function resolvePlaceholders(
   settings: ConfigDocument,
-  known: (name: string) => string | undefined,
+  lookUp: (name: string) => string | undefined,
   syntax: PlaceholderSyntax = 'kafka',
 ): ResolvedSettings {
   const missing = new Map<string, string>();
   const resolved = new Map<string, string>();
   for (const [key, { text }] of settings) {
     const names: string[] = [];
-    resolved.set(key, substitute(convertMavenPlaceholders(key, text), { known, syntax, missing: names }, 0));
+    resolved.set(key, substitute(convertMavenPlaceholders(key, text), { lookUp, syntax, missing: names }, 0));
     for (const name of names) if (!missing.has(name)) missing.set(name, key);
   }
   return { settings: resolved, missing: [...missing].map(([name, key]) => ({ name, key })) };
@@ -76,8 +76,8 @@ function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefin
  * `bootstrap.servers`, it can appear anywhere.
  */
 function convertMavenPlaceholders(key: string, text: string): string {
-  const filtered = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
-  return text.replaceAll(filtered, (_, name: string) => `\${${name}}`);
+  const pattern = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
+  return text.replaceAll(pattern, (_, name: string) => `\${${name}}`);
 }
 
 const maxDepth = 10;
@@ -97,7 +97,7 @@ function substitute(text: string, context: ResolveContext, depth: number): strin
 function resolvePlaceholder(content: string, context: ResolveContext, depth: number): string {
   const { name: rawName, fallback } = splitNameAndDefault(content, context.syntax);
   const name = substitute(rawName, context, depth + 1);
-  const value = context.known(name) ?? fallback;
+  const value = context.lookUp(name) ?? fallback;
   if (value !== undefined) return substitute(value, context, depth + 1);
   context.missing.push(name);
   return '';

@@ -6,10 +6,10 @@ import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 export function readProperties({ name, text }: ConfigFile): readonly ConfigDocument[] {
   const documents: Map<string, SettingValue>[] = [new Map()];
   let line = 1;
-  let counted = 0;
+  let countedUntilIndex = 0;
   for (const { key, value, keyStart, document } of parseProperties(text)) {
-    line += text.slice(counted, keyStart).match(/\r\n?|\n/g)?.length ?? 0;
-    counted = keyStart;
+    line += text.slice(countedUntilIndex, keyStart).match(/\r\n?|\n/g)?.length ?? 0;
+    countedUntilIndex = keyStart;
     while (documents.length <= document) documents.push(new Map());
     documents[document]?.set(key, { text: value, where: `${name}:${line}` });
   }

@@ -39,8 +39,13 @@ export function findSpringClients(documents: readonly ConfigDocument[]): readonl
   const normalized = documents.map(normalizeKeys);
   const profiles = normalized.flatMap((document) => {
     const condition = profileCondition(document) ?? '';
-    const together = profileCombinations(condition).filter((combination) => combination.length > 1);
-    return [...listProfiles(condition), ...together.map((combination) => combination.join(','))];
+    const multiProfileCombinations = profileCombinations(condition).filter(
+      (combination) => combination.length > 1,
+    );
+    return [
+      ...listProfiles(condition),
+      ...multiProfileCombinations.map((combination) => combination.join(',')),
+    ];
   });
   const clients = [...new Set([...activeProfiles(normalized), undefined, ...profiles])].flatMap((profile) => {
     const file = mergeForProfile(normalized, profile);
@@ -183,10 +188,10 @@ function clientSettings(file: ConfigDocument, role: SpringClientRole | undefined
 function withSharedRegistry(settings: ConfigDocument, file: ConfigDocument): ConfigDocument {
   if (settings.has(registryUrlKey)) return settings;
   const servers = (client: ConfigDocument) => client.get('bootstrap.servers')?.text;
-  const other = roles
+  const clientWithRegistry = roles
     .map((role) => clientSettings(file, role))
     .find((client) => client.has(registryUrlKey) && servers(client) === servers(settings));
-  return new Map([...settings, ...[...(other ?? [])].filter(([key]) => isRegistryKey(key))]);
+  return new Map([...settings, ...[...(clientWithRegistry ?? [])].filter(([key]) => isRegistryKey(key))]);
 }
 
 function kafkaSettings(file: ConfigDocument, keyPrefix: string): ConfigDocument {
@@ -220,8 +225,8 @@ function jaasSettings(file: ConfigDocument): ConfigDocument {
  * placeholders.
  */
 function connectionFingerprint(settings: ConfigDocument, file: ConfigDocument): readonly string[] {
-  const known = (name: string) => lookUpPlaceholder(name, { typed: new Map(), environment: {}, file });
-  const values = resolvePlaceholders(settings, known, 'spring').settings;
+  const lookUp = (name: string) => lookUpPlaceholder(name, { typed: new Map(), environment: {}, file });
+  const values = resolvePlaceholders(settings, lookUp, 'spring').settings;
   const relevant = [...settings].filter(
     ([key]) => /^(bootstrap\.servers$|security\.|sasl\.|ssl\.)/.test(key) || isRegistryKey(key),
   );

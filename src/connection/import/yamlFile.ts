@@ -24,15 +24,15 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
   const lineCounter = new LineCounter();
   // All scalars stay strings, because a password may look like a number or a date.
   const options = { schema: 'failsafe', merge: true, lineCounter } as const;
-  const plain = normalizeIndentation(text);
-  const documents = parseAllDocuments(plain, options);
+  const normalizedText = normalizeIndentation(text);
+  const documents = parseAllDocuments(normalizedText, options);
   if (!Array.isArray(documents)) return [new Map()];
   const fail = (message: string, offset: number): never => {
     const { line, col } = lineCounter.linePos(offset);
     throw new YamlSyntaxError(`${message} at line ${line}, column ${col}`, name, line);
   };
   return documents.map((document) => {
-    const error = document.errors.find((candidate) => !isFilteredByMaven(plain, candidate));
+    const error = document.errors.find((candidate) => !isFilteredByMaven(normalizedText, candidate));
     if (error !== undefined) fail(withoutContent(error.message), error.pos[0]);
     visit(document, {
       Alias: (_, alias) => {
@@ -40,9 +40,10 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
       },
     });
     const settings = new Map<string, SettingValue>();
-    const where = (path: YamlPath) => `${name}:${lineCounter.linePos(findValueOffset(document, path)).line}`;
+    const formatLocation = (path: YamlPath) =>
+      `${name}:${lineCounter.linePos(findValueOffset(document, path)).line}`;
     flatten(document.toJS({ maxAliasCount: 100 }), [], (path, value) => {
-      settings.set(pathToKey(path), { text: value, where: where(path) });
+      settings.set(pathToKey(path), { text: value, where: formatLocation(path) });
     });
     return settings;
   });
