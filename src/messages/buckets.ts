@@ -30,7 +30,7 @@ export function chooseBucketMs({ from, until }: TimeRange): number {
   );
 }
 
-/** Returns the start of each bucket, followed by the end of the last one. All are multiples of `step`. */
+/** Returns the start of each bucket, followed by the end of the last one. All are multiples of `bucketMs`. */
 export function bucketBoundaries({ from, until }: TimeRange, bucketMs: number): readonly number[] {
   const first = Math.floor(from / bucketMs);
   const last = Math.max(first + 1, Math.ceil(until / bucketMs));

@@ -10,7 +10,7 @@ const maxExaminedBytes = 64 * 1024;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
 const controlCharacters = /[\0-\x08\x0b\x0e-\x1a\x1c-\x1f]/;
 
-/** Returns true for UTF-8 without such control characters. */
+/** Returns true if the bytes are UTF-8 and contain none of the `controlCharacters`. */
 export function isReadableText(bytes: Uint8Array): boolean {
   const sample = trimPartialCharacter(bytes.subarray(0, maxExaminedBytes));
   return isUtf8(sample) && !controlCharacters.test(decodeUtf8(sample));

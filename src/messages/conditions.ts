@@ -14,7 +14,7 @@ export interface ExpressionCondition {
   readonly fields: readonly string[];
 }
 
-/** The expression is true exactly if all conditions are true. */
+/** Compiles each condition separately. The expression is true if and only if all conditions are true. */
 export function compileConditions(
   expression: string,
 ): { readonly conditions: readonly ExpressionCondition[] } | { readonly error: FilterError } {

@@ -3,8 +3,8 @@
 export type Numeric = number | bigint;
 
 /**
- * The operators for one double and one integer. JSON does not distinguish 5 from 5.0, so both operands may be
- * integers.
+ * The operators for a CEL double and a CEL int. The double may be a whole number too, because JSON does not
+ * distinguish 5 from 5.0.
  */
 export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric) => Numeric>> = {
   '+': (left, right) => withPrecision(Number(left) + Number(right), left, right, (a, b) => a + b),

@@ -7,7 +7,10 @@ import { type DecodedPayload, isDecoded, schemaFields } from './decoded.ts';
 import { parseExactJson } from './json.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
-/** Expressions see larger values, and invalid JSON, as text. */
+/**
+ * The maximum size of a value that is parsed as JSON. Expressions treat larger values, and invalid JSON, as
+ * text.
+ */
 export const maxJsonBytes = 256 * 1024;
 
 /** Internal variable names that users cannot type. `expressionTree.ts` inserts them. */

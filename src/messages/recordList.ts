@@ -23,8 +23,8 @@ export class RecordList {
   /** All records in eviction order, which is independent of the display order. */
   #evictionQueue: StoredRecord[] = [];
   /**
-   * The length of the queue's prefix whose order is final. The rest is history that was read in any order,
-   * and is evicted by age.
+   * The number of records at the start of the eviction queue whose order is final. The rest were read in
+   * arbitrary order, and are sorted by age before eviction.
    */
   #liveCount = 0;
   #bytes = 0;

@@ -62,7 +62,10 @@ export class TimeMerge {
     return this.#emptyCount === 0 ? 0 : (this.#queues.get(partition)?.bytes ?? 0);
   }
 
-  /** Removes and returns the records whose order is certain, oldest first. */
+  /**
+   * Removes and returns records, oldest first, until an unfinished partition has none left. Its next record
+   * could be the oldest.
+   */
   take(): readonly StoredRecord[] {
     const taken: StoredRecord[] = [];
     while (this.#emptyCount === 0) {

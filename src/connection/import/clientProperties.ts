@@ -32,7 +32,7 @@ export type ImportNote =
   /** The value is omitted, because it may contain a password. */
   | { readonly kind: 'registryUrl'; readonly key: string }
   | { readonly kind: 'missingFile'; readonly file: string }
-  /** The trusted CAs are not specified as a file. */
+  /** The trusted CAs are specified as a folder or as `probe`, not as a file. */
   | { readonly kind: 'authorities'; readonly text: string }
   | { readonly kind: 'endpoint'; readonly text: string }
   /** A suspicious user name or secret. Only the field name is reported, never the value. */

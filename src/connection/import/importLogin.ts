@@ -110,7 +110,10 @@ function importIam(options: ClientSettings): ImportedPart {
   };
 }
 
-/** The names of each value: first as login module options (Kafka's and Strimzi's), then as settings. */
+/**
+ * The names under which each OAuth field can be set: first the login module options (Kafka's and Strimzi's),
+ * then the client settings.
+ */
 const tokenNames = {
   tokenEndpoint: [['oauth.token.endpoint.uri'], ['sasl.oauthbearer.token.endpoint.url']],
   clientId: [

@@ -64,7 +64,10 @@ export function lookUpPlaceholder(
   return explicit ?? (file.get(name) ?? findRelaxed(file, name))?.text;
 }
 
-/** Relaxed binding applies only to names in lowercase kebab case. */
+/**
+ * Finds a key with Spring's relaxed binding, which ignores case, dashes and underscores. It applies only to
+ * names in lowercase kebab case.
+ */
 function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefined {
   if (!/^[a-z0-9.-]+$/.test(name)) return undefined;
   const normalize = (key: string): string => key.replaceAll(/[-_]/g, '').toLowerCase();

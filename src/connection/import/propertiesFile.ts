@@ -1,4 +1,4 @@
-/** Reads a `.properties` file as Spring documents, with the line of each value. Pure. */
+/** Reads a `.properties` file as Spring documents, with the line number of each value. It does no I/O. */
 import { parseProperties } from '../../base/properties.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 

@@ -137,7 +137,10 @@ export function listConfigImports(document: ConfigDocument): readonly {
   return locations.filter(Boolean).map((location) => ({ location, where, condition }));
 }
 
-/** Ignores a value with a placeholder, because Maven or the environment sets it. */
+/**
+ * Returns the value of `spring.profiles.active`. A value with a placeholder is ignored, because Maven or the
+ * environment sets it.
+ */
 function activeProfiles(documents: readonly ConfigDocument[]): readonly string[] {
   const active = documents.findLast((document) => document.has(activeKey))?.get(activeKey)?.text ?? '';
   return active.trim() === '' || /[$@]/.test(active) ? [] : [active.replaceAll(/\s/g, '')];
