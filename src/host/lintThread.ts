@@ -7,12 +7,12 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type {
-  FolderNames,
+  FolderScanResult,
   LintRequest,
   LintResponse,
   LintSetup,
   ScanProgress,
-  TextNames,
+  TextScanResult,
 } from '../lint/control.ts';
 
 export interface LintThreadOptions extends LintSetup {
@@ -66,7 +66,7 @@ export class LintThread {
   }
 
   /** Finds the names in a text. `folder` is a path on disk, and `path` is relative to it. */
-  async findNames(folder: string, path: string, text: string): Promise<TextNames> {
+  async findNames(folder: string, path: string, text: string): Promise<TextScanResult> {
     if (!this.#getExcludedPaths(folder).includes(path)) {
       const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
       if (response.kind === 'found') return response.result;
@@ -77,7 +77,7 @@ export class LintThread {
   /**
    * Finds the names in the files of a folder. Rejects if the signal is aborted or the thread keeps failing.
    */
-  async scan(folder: string, { paths, signal, progress }: ThreadScanOptions = {}): Promise<FolderNames> {
+  async scan(folder: string, { paths, signal, progress }: ThreadScanOptions = {}): Promise<FolderScanResult> {
     for (let restarts = 0; ; restarts += 1) {
       signal?.throwIfAborted();
       const id = this.#nextId();

@@ -31,14 +31,14 @@ export async function collectTopicUses(targets: readonly ScannedTarget[]): Promi
       const absolutePath = toPosixPath(join(folder, use.path));
       return {
         ...use,
-        whole: absolutePath,
+        absolutePath,
         service: services.serviceForFile(absolutePath),
         file: toDisplayPath(use.path),
       };
     });
   });
   // Remove duplicates, because one scanned path may contain another.
-  const toKey = ({ whole: absolutePath, line, act, name }: (typeof uses)[number]) =>
+  const toKey = ({ absolutePath, line, act, name }: (typeof uses)[number]) =>
     `${absolutePath}:${line} ${act} ${name}`;
   return [...new Map(uses.map((use) => [toKey(use), use])).values()];
 }

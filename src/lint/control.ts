@@ -5,14 +5,7 @@
 import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
 import type { LocatedName, LocatedUse } from './locatedName.ts';
 
-export type {
-  FileNames,
-  FolderScanResult as FolderNames,
-  LocatedName as PlacedName,
-  LocatedUse as PlacedUse,
-  ScanProgress,
-  TextScanResult as TextNames,
-};
+export type { FileNames, FolderScanResult, LocatedName, LocatedUse, ScanProgress, TextScanResult };
 
 /** The thread's `workerData`. */
 export interface LintSetup {

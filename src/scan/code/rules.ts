@@ -90,7 +90,7 @@ export interface LibraryRule {
   /** The rule does not apply if any argument is a matching constant, such as `Transport.RMQ`. */
   readonly unless?: RegExp;
   /** The required number of arguments, if other overloads have a different meaning. */
-  readonly arguments?: readonly [least: number, most: number];
+  readonly arguments?: readonly [min: number, max: number];
   /** The separator, if a string can contain several names. */
   readonly separator?: string;
   /**

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { PlacedName } from '../../lint/control.ts';
+import type { LocatedName } from '../../lint/control.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { consumerGroupsText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
@@ -67,7 +67,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#changed.fire();
   }
 
-  #referencesIn(document: vscode.TextDocument): readonly PlacedName[] {
+  #referencesIn(document: vscode.TextDocument): readonly LocatedName[] {
     const isEnabled = vscode.workspace.getConfiguration(section, document.uri).get('topicLenses', true);
     if (!isEnabled || isKafkaFile(document)) return [];
     return this.#names

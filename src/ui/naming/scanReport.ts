@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import type { FolderNames } from '../../lint/control.ts';
+import type { FolderScanResult } from '../../lint/control.ts';
 
 export class ScanReport {
   /** The files whose analysis reached a limit in the last scan. */
@@ -19,7 +19,7 @@ export class ScanReport {
     this.#log = log;
   }
 
-  recordSuccess(skipped: FolderNames['skipped']): void {
+  recordSuccess(skipped: FolderScanResult['skipped']): void {
     this.failure = undefined;
     this.incompleteFiles = skipped
       .filter(({ reason }) => reason === 'incomplete')

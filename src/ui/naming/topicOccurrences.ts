@@ -5,7 +5,7 @@
  */
 import * as vscode from 'vscode';
 import { shiftSpan } from '../../kafkaFile/syntax.ts';
-import type { PlacedName } from '../../lint/control.ts';
+import type { LocatedName } from '../../lint/control.ts';
 import type { NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
@@ -21,7 +21,7 @@ export interface TopicOccurrence {
   /** True if the range contains exactly the name, so that it can be replaced. */
   readonly isVerbatim: boolean;
   /** The reference in another file that shows this to be a topic name. */
-  readonly through?: PlacedName['through'];
+  readonly through?: LocatedName['through'];
   readonly findings: readonly NamingFinding[];
 }
 

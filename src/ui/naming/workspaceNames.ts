@@ -8,7 +8,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
-import type { FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
+import type { FolderScanResult, LocatedName, LocatedUse, TextScanResult } from '../../lint/control.ts';
 import { type NameEvaluation, NameLinter } from '../../naming/nameLinter.ts';
 import { ServiceResolver } from '../../naming/services.ts';
 import { type TopicLocation, topicLocations } from '../../naming/topicMap.ts';
@@ -36,7 +36,7 @@ const kafkaHintPattern = /kafka|topic|stream|messaging|destination|kcat|racecar|
 const ignoredPathPattern =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
 
-const noNames: TextNames = { names: [], uses: [], skipReason: undefined };
+const noNames: TextScanResult = { names: [], uses: [], skipReason: undefined };
 
 /** A reference to a topic in a workspace file, with the service that the file belongs to. */
 export interface WorkspaceTopicReference extends TopicLocation {
@@ -52,12 +52,12 @@ interface FolderState {
   /** Files by URI. Open documents reflect the editor's text, and other files the text on disk. */
   files: Map<string, FileWithTopics>;
   /** The locations where code publishes to or consumes from topics. */
-  uses: readonly PlacedUse[];
+  uses: readonly LocatedUse[];
   projects: readonly string[];
   /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
   lastScan?: ScannedFolder;
   /** The reason why each open document was skipped, by URI. */
-  readonly skipReasons: Map<string, TextNames['skipReason']>;
+  readonly skipReasons: Map<string, TextScanResult['skipReason']>;
   readonly report: ScanReport;
   /**
    * The linter, which holds the names from the last scan. A name that is being typed is compared with them,
@@ -113,16 +113,16 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   /** Returns the topic names that have been found in a file so far. */
-  namesIn(uri: vscode.Uri): readonly PlacedName[] {
+  namesIn(uri: vscode.Uri): readonly LocatedName[] {
     return this.#findState(uri)?.files.get(uri.toString())?.names ?? [];
   }
 
   /** Returns undefined if the document was fully analyzed. */
-  getSkipReason(uri: vscode.Uri): TextNames['skipReason'] {
+  getSkipReason(uri: vscode.Uri): TextScanResult['skipReason'] {
     return this.#findState(uri)?.skipReasons.get(uri.toString());
   }
 
-  check(uri: vscode.Uri, { name, mention, configured }: PlacedName): NameEvaluation {
+  check(uri: vscode.Uri, { name, mention, configured }: LocatedName): NameEvaluation {
     const state = this.#findState(uri);
     if (state === undefined) return { verdict: 'ignored', findings: [] };
     state.linter ??= this.#createLinter(state.folder);
@@ -194,7 +194,7 @@ export class WorkspaceNames implements vscode.Disposable {
     const editorUris = documentsDifferingFromDisk(files);
     const filesFromDisk = [...files].filter(([uri]) => !editorUris.has(uri));
     state.files = new Map([...filesFromDisk, ...[...state.files].filter(([uri]) => editorUris.has(uri))]);
-    const isFromEditor = ({ path }: PlacedUse) =>
+    const isFromEditor = ({ path }: LocatedUse) =>
       editorUris.has(vscode.Uri.joinPath(folder.uri, path).toString());
     state.uses = [...result.uses.filter((use) => !isFromEditor(use)), ...state.uses.filter(isFromEditor)];
     state.projects = result.projects;
@@ -238,7 +238,7 @@ export class WorkspaceNames implements vscode.Disposable {
     { folder, report }: FolderState,
     signal: AbortSignal,
     progress: (fileCount: number) => void,
-  ): Promise<FolderNames> {
+  ): Promise<FolderScanResult> {
     try {
       return await this.#thread.scan(folder.uri.fsPath, {
         signal,
@@ -275,7 +275,10 @@ export class WorkspaceNames implements vscode.Disposable {
     if (names.length > 0) this.#scanOnce(state);
   }
 
-  async #analyzeDocument(document: vscode.TextDocument, folder: vscode.WorkspaceFolder): Promise<TextNames> {
+  async #analyzeDocument(
+    document: vscode.TextDocument,
+    folder: vscode.WorkspaceFolder,
+  ): Promise<TextScanResult> {
     try {
       return await this.#thread.findNames(
         folder.uri.fsPath,
