@@ -73,10 +73,10 @@ export function formatTerminalReport(
       (skipsConvention && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
   );
   const shortPath = createPathShortener(report);
-  const sections = sectionOrder.flatMap((group) => {
-    const members = visibleEntries.filter((entry) => entry.section === group);
+  const sections = sectionOrder.flatMap((section) => {
+    const members = visibleEntries.filter((entry) => entry.section === section);
     if (members.length === 0) return [];
-    const { title, style } = sectionHeadings[group];
+    const { title, style } = sectionHeadings[section];
     const layout = { columns: terminal.columns, paint, style, shortPath };
     return [
       paint('bold', `${title}: ${members.length}`),
@@ -155,11 +155,11 @@ function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
     else existing.push(checked);
   }
   const entries = [...byName].map(([name, uses]) => {
-    const group =
+    const section =
       sectionOrder.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
-    const findings = uses.find((checked) => getSection(checked) === group)?.findings ?? [];
+    const findings = uses.find((checked) => getSection(checked) === section)?.findings ?? [];
     const occurrences = findings.length === 0 ? uses : uses.filter((checked) => checked.findings.length > 0);
-    return { name, group, findings, occurrences };
+    return { name, group: section, findings, occurrences };
   });
   const getRank = ({ findings }: NameEntry): number => levelOrder.indexOf(findings[0]?.level);
   return entries.sort(
@@ -169,7 +169,7 @@ function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
 }
 
 function getSection({ findings, verdict }: CheckedName): ReportSection {
-  const worst = sectionOrder.find((group) => findings.some(({ severity }) => severity === group));
+  const worst = sectionOrder.find((section) => findings.some(({ severity }) => severity === section));
   return worst ?? (verdict === 'conforming' || verdict === 'ignored' ? verdict : 'off');
 }
 

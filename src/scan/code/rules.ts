@@ -175,7 +175,7 @@ export function findTopicSites(
     const candidates: readonly (Call | Mapping)[] =
       rule.form === 'struct'
         ? structs
-        : [...callsByName].flatMap(([name, named]) => (rule.name.test(name) ? named : []));
+        : [...callsByName].flatMap(([name, callsWithName]) => (rule.name.test(name) ? callsWithName : []));
     return candidates.flatMap((candidate) => {
       const expressions = matcher
         .findTopicExpressions(candidate, rule)
@@ -246,14 +246,17 @@ class RuleMatcher {
 
   #matchesCall(
     call: Call,
-    { form, on, allowsNoReceiver, first, unless, impliesKafka, arguments: count }: LibraryRule,
+    { form, on, allowsNoReceiver, first, unless, impliesKafka, arguments: argumentCount }: LibraryRule,
   ): boolean {
     if (call.form !== form) return false;
     if (first !== undefined && !first.test(expressionText(call.arguments[0]?.value ?? unknownValue)))
       return false;
     if (unless !== undefined && call.arguments.some(({ value }) => unless.test(expressionText(value))))
       return false;
-    if (count !== undefined && (call.arguments.length < count[0] || call.arguments.length > count[1]))
+    if (
+      argumentCount !== undefined &&
+      (call.arguments.length < argumentCount[0] || call.arguments.length > argumentCount[1])
+    )
       return false;
     if (!impliesKafka && this.#isFromOtherLibrary(call.callee)) return false;
     const isOnReceiver =
@@ -287,41 +290,45 @@ class RuleMatcher {
 
   #selectAll(args: readonly Argument[], { topicAt, siblingKey }: LibraryRule): readonly Expression[] {
     return topicAt.flatMap((selector) => {
-      const [first = '', ...path] = selector.split('.');
-      const start = this.#selectArguments(args, first, path.length === 0 ? siblingKey : undefined);
-      return this.#followPath(start, path, siblingKey);
+      const [argumentSelector = '', ...path] = selector.split('.');
+      const selectedArguments = this.#selectArguments(
+        args,
+        argumentSelector,
+        path.length === 0 ? siblingKey : undefined,
+      );
+      return this.#followPath(selectedArguments, path, siblingKey);
     });
   }
 
-  #selectArguments(args: readonly Argument[], first: string, beside?: RegExp): readonly Expression[] {
-    const [, index, andAfter] = /^(\d+)(\+?)$/.exec(first) ?? [];
+  #selectArguments(args: readonly Argument[], selector: string, siblingKey?: RegExp): readonly Expression[] {
+    const [, index, plusSign] = /^(\d+)(\+?)$/.exec(selector) ?? [];
     if (index !== undefined) {
       const from = Number(index);
-      const selected = andAfter === '' ? args.slice(from, from + 1) : args.slice(from);
+      const selected = plusSign === '' ? args.slice(from, from + 1) : args.slice(from);
       return selected.filter(({ name }) => name === undefined).map(({ value }) => value);
     }
-    const named = args.filter(({ name }) => name === first).map(({ value }) => value);
-    if (this.#hasNoOptionObjects) return named;
-    const positional = args.filter(({ name }) => name === undefined).map(({ value }) => value);
-    return [...named, ...this.#followPath(positional, [first], beside)];
+    const namedValues = args.filter(({ name }) => name === selector).map(({ value }) => value);
+    if (this.#hasNoOptionObjects) return namedValues;
+    const positionalValues = args.filter(({ name }) => name === undefined).map(({ value }) => value);
+    return [...namedValues, ...this.#followPath(positionalValues, [selector], siblingKey)];
   }
 
   #followPath(
     values: readonly Expression[],
     path: readonly string[],
-    beside?: RegExp,
+    siblingKey?: RegExp,
   ): readonly Expression[] {
     const [key, ...rest] = path;
     if (key === undefined) return values;
     const entries = values
       .flatMap((value) => this.#values.resolveElements(value).filter((element) => element.kind === 'mapping'))
-      .filter(({ entries }) => rest.length > 0 || beside === undefined || hasKey(entries, beside))
+      .filter(({ entries }) => rest.length > 0 || siblingKey === undefined || hasKey(entries, siblingKey))
       .flatMap(({ entries }) => entries);
     const next =
       key === '@keys'
         ? entries.flatMap(({ keyLiteral }) => (keyLiteral === undefined ? [] : [keyLiteral]))
         : entries.filter((entry) => key === '*' || entry.key === key).map(({ value }) => value);
-    return this.#followPath(next, rest, beside);
+    return this.#followPath(next, rest, siblingKey);
   }
 }
 

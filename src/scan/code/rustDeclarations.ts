@@ -75,18 +75,18 @@ function expandUse(node: SyntaxNode | undefined, prefix = ''): readonly UseImpor
   if (node === undefined) return [];
   // `topics::{self, ORDERS}`
   if (node.type === 'self' && prefix !== '') return [toUseImport(prefix.slice(0, -'::'.length))];
-  const path = (child: SyntaxNode | undefined) => `${prefix}${child?.text ?? ''}`;
+  const getFullPath = (child: SyntaxNode | undefined) => `${prefix}${child?.text ?? ''}`;
   switch (node.type) {
     case 'scoped_use_list':
-      return expandUse(field(node, 'list'), `${path(field(node, 'path'))}::`);
+      return expandUse(field(node, 'list'), `${getFullPath(field(node, 'path'))}::`);
     case 'use_list':
       return namedChildren(node).flatMap((child) => expandUse(child, prefix));
     case 'use_wildcard':
-      return [{ path: path(namedChildren(node)[0]).replace(/::$/, '') }];
+      return [{ path: getFullPath(namedChildren(node)[0]).replace(/::$/, '') }];
     case 'use_as_clause':
-      return [{ path: path(field(node, 'path')), local: field(node, 'alias')?.text ?? '' }];
+      return [{ path: getFullPath(field(node, 'path')), local: field(node, 'alias')?.text ?? '' }];
     default:
-      return [toUseImport(path(node))];
+      return [toUseImport(getFullPath(node))];
   }
 }
 
@@ -176,7 +176,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
 const patternSyntax = /^(?:&|mut |ref )+|^(?:\w+::)*[A-Z]\w*\((?=\w+\)$)|\)$/g;
 
 function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
-  const last = findTailExpression(field(node, 'body'));
+  const tailExpression = findTailExpression(field(node, 'body'));
   const returnValues = readReturnValues(node, 'return_expression', scopeFinder, read);
   const scope = scopeFinder.enclosingScope(node);
   const type = readType(field(node, 'return_type'));
@@ -186,7 +186,9 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
     name: name === 'fmt' ? 'to_string' : name,
     ...scope,
     type: type === 'Self' ? (scope.owner ?? type) : type,
-    value: createChoice(last === undefined ? returnValues : [read(last), ...returnValues]),
+    value: createChoice(
+      tailExpression === undefined ? returnValues : [read(tailExpression), ...returnValues],
+    ),
     isFunction: true,
   });
 }
@@ -221,13 +223,15 @@ function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expressio
   for (const tokens of findAttributeTokens(node)) {
     const isKey = (text: string | undefined) =>
       text !== undefined && /^(?:default(?:_value(?:_t)?)?|serialize|to_string)$/.test(text);
-    const key = tokens.findIndex((child, index) => isKey(child?.text) && tokens[index + 1]?.type === '=');
-    if (key === -1) continue;
-    const end = tokens.findIndex(
-      (child, index) => index > key && (child?.type === ',' || index === tokens.length - 1),
+    const keyIndex = tokens.findIndex(
+      (child, index) => isKey(child?.text) && tokens[index + 1]?.type === '=',
     );
-    const value = readExpressionEndingAt(tokens, end - 1, read);
-    if (tokens[key]?.text !== 'default' || value.kind !== 'text') return value;
+    if (keyIndex === -1) continue;
+    const endIndex = tokens.findIndex(
+      (child, index) => index > keyIndex && (child?.type === ',' || index === tokens.length - 1),
+    );
+    const value = readExpressionEndingAt(tokens, endIndex - 1, read);
+    if (tokens[keyIndex]?.text !== 'default' || value.kind !== 'text') return value;
     const offset = node.startIndex;
     return functionNamePattern.test(value.value)
       ? createChoice([createCall(createReference(value.value, offset), [], offset)])
@@ -274,7 +278,7 @@ function declareLazyStatics(node: SyntaxNode, collector: DeclarationCollector, r
   if (tokens === undefined || !/(?:^|::)lazy_static$/.test(textAt(node, 0))) return;
   for (const [index, token] of tokens.entries()) {
     const name = tokens[index + 1];
-    const end = tokens.findIndex((child, later) => later > index && child?.type === ';');
+    const end = tokens.findIndex((child, childIndex) => childIndex > index && child?.type === ';');
     if (token?.text !== 'ref' || name === undefined || end === -1) continue;
     collector.declare({
       name: name.text,

@@ -28,8 +28,8 @@ function createMacroCall(
   if (name !== 'format' && !isWrite) return createCall(createReference(name, offset), args, offset);
   const formatArgs = isWrite ? args.slice(1) : args;
   const template = formatArgs[0]?.value;
-  const captured = template?.kind === 'text' ? findCapturedArguments(template) : [];
-  return createCall(createReference('format', offset), [...formatArgs, ...captured], offset);
+  const capturedArguments = template?.kind === 'text' ? findCapturedArguments(template) : [];
+  return createCall(createReference('format', offset), [...formatArgs, ...capturedArguments], offset);
 }
 
 /** Returns the variables that a format string captures, such as `region` in `format!("orders-{region}")`. */
@@ -64,9 +64,13 @@ export function readExpressionEndingAt(
       if (previous?.type === '!') return createMacroCall(tokens[end - 2]?.text ?? '', token, offset, read);
       if (previous?.type === 'identifier' && token.text.startsWith('{'))
         return readStruct(previous.text, token, read);
-      const callee = skipTypeArguments(tokens, end - 1);
-      if (tokens[callee]?.type === 'identifier' && token.text.startsWith('('))
-        return createCall(readExpressionEndingAt(tokens, callee, read), readArguments(token, read), offset);
+      const calleeIndex = skipTypeArguments(tokens, end - 1);
+      if (tokens[calleeIndex]?.type === 'identifier' && token.text.startsWith('('))
+        return createCall(
+          readExpressionEndingAt(tokens, calleeIndex, read),
+          readArguments(token, read),
+          offset,
+        );
       const items = readArguments(token, read).map(({ value }) => value);
       return token.text.startsWith('[') ? { kind: 'sequence', items } : (items[0] ?? unknownValue);
     }
@@ -115,16 +119,16 @@ function readStruct(type: string, body: SyntaxNode, read: ReadExpression): Expre
 function readArguments(tokenTree: SyntaxNode, read: ReadExpression): readonly Argument[] {
   const tokens = tokenTree.children;
   const args: Argument[] = [];
-  let first = 1;
+  let itemStart = 1;
   for (let index = 1; index < tokens.length; index += 1) {
     const isEnd = index === tokens.length - 1 || tokens[index]?.type === ',';
     if (!isEnd) continue;
-    if (index > first) {
+    if (index > itemStart) {
       const value = readExpressionEndingAt(tokens, index - 1, read);
-      const name = /^[=:]$/.test(tokens[first + 1]?.type ?? '') ? tokens[first]?.text : undefined;
+      const name = /^[=:]$/.test(tokens[itemStart + 1]?.type ?? '') ? tokens[itemStart]?.text : undefined;
       args.push(name === undefined ? { value } : { name, value });
     }
-    first = index + 1;
+    itemStart = index + 1;
   }
   return args;
 }

@@ -123,8 +123,8 @@ function declarePattern(
       break;
     case 'tuple_pattern':
     case 'infix_pattern': {
-      const halves = namedChildren(pattern).filter(({ type: kind }) => kind !== 'operator_identifier');
-      for (const [index, child] of halves.entries())
+      const pairPatterns = namedChildren(pattern).filter(({ type: kind }) => kind !== 'operator_identifier');
+      for (const [index, child] of pairPatterns.entries())
         declarePattern(
           child,
           { scope, value: getPairPart(index), getPairPart: () => unknownValue },

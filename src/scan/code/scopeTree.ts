@@ -25,13 +25,13 @@ export class ScopeTree<T extends Range> {
   constructor(items: readonly T[]) {
     const scopes: Scope<T>[] = [];
     let scopeItems: T[] = [];
-    let last: Scope<T> | undefined;
+    let lastScope: Scope<T> | undefined;
     for (const item of [...items].sort((a, b) => a.from - b.from || b.to - a.to)) {
       const { from, to } = item;
-      if (last?.from !== from || last.to !== to) {
+      if (lastScope?.from !== from || lastScope.to !== to) {
         scopeItems = [];
-        last = { from, to, items: scopeItems, outer: findScopeReaching(last, to) };
-        scopes.push(last);
+        lastScope = { from, to, items: scopeItems, outer: findScopeReaching(lastScope, to) };
+        scopes.push(lastScope);
       }
       scopeItems.push(item);
     }
@@ -45,10 +45,10 @@ export class ScopeTree<T extends Range> {
 
   /** Returns true if a scope is inside the range or equals it. */
   hasWithin({ from, to }: Range): boolean {
-    const last = this.#scopes[this.#countStartingAtOrBefore(to - 1) - 1];
+    const lastScope = this.#scopes[this.#countStartingAtOrBefore(to - 1) - 1];
     // Scopes are nested or disjoint. If any scope is in the range, so is the last one that starts before its
     // end.
-    return last !== undefined && last.from >= from && last.to <= to;
+    return lastScope !== undefined && lastScope.from >= from && lastScope.to <= to;
   }
 
   #countStartingAtOrBefore(offset: number): number {

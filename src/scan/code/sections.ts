@@ -65,7 +65,9 @@ export function sectionToSetting({ prefix, keys }: ConfigSection): StringLiteral
 
 /** Returns the prefixes that Spring, Micronaut and Quarkus annotations declare, by class name. */
 export function findSettingsPrefixes(text: string): ReadonlyMap<string, string> {
-  const annotated =
+  const annotatedClassPattern =
     /@(?:ConfigurationProperties|ConfigMapping)\b(?:\([^"()]{0,80}"([^"]*)")?[^{;]{0,600}?\b(?:class|record|interface)\s+(\w+)/g;
-  return new Map(Array.from(text.matchAll(annotated), ([, prefix = '', name = '']) => [name, prefix]));
+  return new Map(
+    Array.from(text.matchAll(annotatedClassPattern), ([, prefix = '', name = '']) => [name, prefix]),
+  );
 }

@@ -29,15 +29,15 @@ export function resolveSettingLookup(call: Call, resolve: Resolve): readonly Str
 /** Resolves the default value in `getenv("X", "orders")` or `Environment.get("X").orElse("orders")`. */
 export function resolveDefault({ callee, arguments: args }: Call, resolve: Resolve): readonly Expression[] {
   const name = simpleName(callee) ?? '';
-  const isDefault = orElseCall.test(name);
-  if (!isDefault && !lookupWithDefaultCall.test(name)) return [];
-  const named = args.find((argument) => /^default/i.test(argument.name ?? ''));
-  if (named !== undefined) return resolve(named.value);
+  const isOrElseCall = orElseCall.test(name);
+  if (!isOrElseCall && !lookupWithDefaultCall.test(name)) return [];
+  const defaultArgument = args.find((argument) => /^default/i.test(argument.name ?? ''));
+  if (defaultArgument !== undefined) return resolve(defaultArgument.value);
   const positional = args.filter((argument) => argument.name === undefined);
-  const last = positional.at(-1);
-  return last === undefined || (!isDefault && !hasKeyArgument(positional, resolve))
+  const lastArgument = positional.at(-1);
+  return lastArgument === undefined || (!isOrElseCall && !hasKeyArgument(positional, resolve))
     ? []
-    : resolve(last.value);
+    : resolve(lastArgument.value);
 }
 
 /**

@@ -38,18 +38,18 @@ export function findSiblingConstants(
   isTopicAt: (start: number) => boolean,
 ): readonly StringLiteral[] {
   const topLevelClasses = source.match(/^(?:\w+ )*(?:class|object|interface) \w+/gm) ?? [];
-  const isOnlyTopics = topLevelClasses.length === 1 && topLevelClasses[0].endsWith('Topics');
+  const isTopicsFile = topLevelClasses.length === 1 && topLevelClasses[0].endsWith('Topics');
   return [...groupConstants([...declarations.values()].flat())].flatMap(([group, constants]) => {
-    const known = constants.filter(({ text }) => isTopicAt(text.start));
-    if (known.length === 0) return [];
+    const knownTopics = constants.filter(({ text }) => isTopicAt(text.start));
+    if (knownTopics.length === 0) return [];
     // The group, the class around it or each constant must have "topic" in its name.
-    const isNamedTopic = ({ name }: Constant): boolean =>
-      topicsGroup.test(group) || /topic/i.test(name) || (isOnlyTopics && group !== '');
-    if (!known.some(isNamedTopic)) return [];
+    const hasTopicInName = ({ name }: Constant): boolean =>
+      topicsGroup.test(group) || /topic/i.test(name) || (isTopicsFile && group !== '');
+    if (!knownTopics.some(hasTopicInName)) return [];
     // If all known names have a separator, a value without one is probably not a topic.
-    const needsSeparator = known.every(({ text }) => /[._-]/.test(text.value));
+    const needsSeparator = knownTopics.every(({ text }) => /[._-]/.test(text.value));
     return constants
-      .filter((constant) => isNamedTopic(constant) && !nonTopicName.test(constant.name))
+      .filter((constant) => hasTopicInName(constant) && !nonTopicName.test(constant.name))
       .map(({ text }) => text)
       .filter(({ value }) => validateTopicName(value) === undefined && /^[a-z].*[a-z\d]$/i.test(value))
       .filter(({ value }) => !needsSeparator || /[._-]/.test(value));

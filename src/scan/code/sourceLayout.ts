@@ -46,7 +46,8 @@ type OpenMethod = Omit<MethodBody, 'end' | 'statements'> & {
 /** A longer header is not recognised as a method header, so the body is kept. */
 const maxHeaderLength = 2_000;
 
-const tokens = /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)'|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|[{};]/g;
+const tokenPattern =
+  /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)'|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|[{};]/g;
 const javaMethod =
   /(?<![\w$.])([\w$.]+(?:<[^(){};=]*>)?(?:\[\])*)\s+([\w$]+)\s*\(([^=]*)\)\s*(?:throws[\w\s.,]+)?$/;
 const scalaMethod = /^def\s+([\w$]+)([[(][\s\S]*)?:\s*([^:()=]+?)\s*=\s*$/;
@@ -67,47 +68,51 @@ export function scanLayout(text: string, isJava: boolean): SourceLayout | undefi
   let depth = 0;
   let currentMethod: OpenMethod | undefined;
   /** The end of the last brace, semicolon or comment between declarations. */
-  let boundary = 0;
-  for (const { 0: token, index } of text.matchAll(tokens)) {
+  let previousTokenEnd = 0;
+  for (const { 0: token, index } of text.matchAll(tokenPattern)) {
     const end = index + token.length;
     if (token.length > 1 && (currentMethod !== undefined || !token.startsWith('/*'))) continue;
     if (token === '}') depth -= 1;
     if (currentMethod === undefined) {
-      const start = Math.max(boundary, index - maxHeaderLength);
-      const before = text.slice(start, index);
-      const header = token === '{' ? parseMethodHeader(before, start, isJava) : undefined;
+      const start = Math.max(previousTokenEnd, index - maxHeaderLength);
+      const precedingText = text.slice(start, index);
+      const header = token === '{' ? parseMethodHeader(precedingText, start, isJava) : undefined;
       if (header !== undefined) currentMethod = { ...header, start: end, statements: [], depth };
-      else for (const [, name = ''] of before.matchAll(callableWithString)) layout.otherCallables.push(name);
+      else
+        for (const [, name = ''] of precedingText.matchAll(callableWithString))
+          layout.otherCallables.push(name);
       if (token.length > 4) layout.comments.push({ start: index + 2, end: end - 2 });
-      const [, module, wildcard] = (isJava && token === ';' && javaImport.exec(before)) || [];
+      const [, module, wildcard] = (isJava && token === ';' && javaImport.exec(precedingText)) || [];
       if (module !== undefined)
         layout.imports.push({ start, end, module, local: wildcard ? undefined : module.split('.').at(-1) });
       else
-        for (const [, java, scala] of before.matchAll(stringField))
+        for (const [, java, scala] of precedingText.matchAll(stringField))
           layout.stringFields.push(java ?? scala ?? '');
     } else if (token === ';' && isJava) {
-      currentMethod.statements.push({ start: boundary, end });
+      currentMethod.statements.push({ start: previousTokenEnd, end });
     } else if (token === '}' && currentMethod.depth === depth) {
       layout.methods.push({ ...currentMethod, end: index });
       currentMethod = undefined;
     }
     if (token === '{') depth += 1;
-    boundary = end;
+    previousTokenEnd = end;
   }
   return depth === 0 ? layout : undefined;
 }
 
 /** Parses the text before an opening brace. `start` is the offset of that text. */
 function parseMethodHeader(
-  before: string,
+  precedingText: string,
   start: number,
   isJava: boolean,
 ): Omit<MethodBody, keyof OffsetRange | 'statements'> | undefined {
-  const java = isJava ? javaMethod.exec(before) : null;
-  const scala = isJava ? null : scalaMethod.exec(before.slice(Math.max(0, before.lastIndexOf('def '))));
+  const java = isJava ? javaMethod.exec(precedingText) : null;
+  const scala = isJava
+    ? null
+    : scalaMethod.exec(precedingText.slice(Math.max(0, precedingText.lastIndexOf('def '))));
   const [type = '', name, parameters = ''] = java?.slice(1) ?? [scala?.[3], scala?.[1], scala?.[2]];
   if (name === undefined || type === 'record') return undefined;
-  const isTest = isJava ? /^\s*@(?:Parameterized)?Test\b/.test(before) : false;
+  const isTest = isJava ? /^\s*@(?:Parameterized)?Test\b/.test(precedingText) : false;
   return {
     name,
     takesTopic: stringLikeType.test(parameters) || messageWord.test(parameters),

@@ -27,8 +27,8 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
   const match = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
   const [, key, fallback] = match ?? [];
   // With text around the placeholder, the name is known only at run time.
-  const isAlone = match !== null && (value.startsWith('#{') || match[0].length === value.length);
-  if (key === undefined || !isAlone) return { names };
+  const isWholeValue = match !== null && (value.startsWith('#{') || match[0].length === value.length);
+  if (key === undefined || !isWholeValue) return { names };
   topicProperties.push(key.trim());
   if (fallback !== undefined) {
     let offset = start + match[0].length - 1 - (fallback.length - 1);

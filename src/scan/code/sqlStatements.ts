@@ -32,7 +32,9 @@ function findNamesInString({ text, startIndex }: SyntaxNode): readonly StringLit
   const code = text.replace(/(?<=\s)(?:\/\/|#|--).*|\/\*[^*]*\*\//g, (comment) => ' '.repeat(comment.length));
   return findSqlTopics(code).flatMap(({ name, start, end }) => {
     const quoted = code.slice(code.lastIndexOf("'", start), code.indexOf("'", end) + 1);
-    const isWhole = /^'[\w.,; -]+'$/.test(quoted);
-    return isWhole ? [{ kind: 'text', value: name, start: startIndex + start, end: startIndex + end }] : [];
+    const isPlainLiteral = /^'[\w.,; -]+'$/.test(quoted);
+    return isPlainLiteral
+      ? [{ kind: 'text', value: name, start: startIndex + start, end: startIndex + end }]
+      : [];
   });
 }

@@ -70,16 +70,18 @@ export function hasFormatPlaceholder(text: string): boolean {
 
 /** Returns the parts of a format string, with each placeholder replaced by its argument. */
 export function fillTemplate(template: StringLiteral, args: readonly Argument[]): readonly Expression[] {
-  let next = 0;
+  let nextArgumentIndex = 0;
   return template.value.split(placeholder).map((part, index) => {
     if (index % 2 === 0) return { ...template, value: part };
     // The result of a placeholder with a width or format, such as `%04d`, is unknown.
-    const plain = /^\{(\w*)\}$|^%(?:\((\w+)\))?[a-z]$/i.exec(part);
-    const offset = next;
-    next += 1;
-    if (plain === null) return unknownValue;
-    const label = plain[1] ?? plain[2] ?? '';
-    const named = args.find(({ name }) => name !== undefined && name === label);
-    return (named ?? args[/^\d+$/.test(label) ? Number(label) : offset])?.value ?? unknownValue;
+    const plainPlaceholder = /^\{(\w*)\}$|^%(?:\((\w+)\))?[a-z]$/i.exec(part);
+    const argumentIndex = nextArgumentIndex;
+    nextArgumentIndex += 1;
+    if (plainPlaceholder === null) return unknownValue;
+    const label = plainPlaceholder[1] ?? plainPlaceholder[2] ?? '';
+    const namedArgument = args.find(({ name }) => name !== undefined && name === label);
+    return (
+      (namedArgument ?? args[/^\d+$/.test(label) ? Number(label) : argumentIndex])?.value ?? unknownValue
+    );
   });
 }

@@ -20,8 +20,8 @@ export class SymbolDeclarations {
   /** The declarations that are members of a class, enum or object. */
   readonly members: Declarations;
   #implementations: Declarations | undefined;
-  readonly #declared: ScopeTree<Declaration>;
-  readonly #assigned: ScopeTree<Declaration>;
+  readonly #declarationScopes: ScopeTree<Declaration>;
+  readonly #assignmentScopes: ScopeTree<Declaration>;
   readonly #functions: ScopeTree<Declaration>;
   readonly #membersByScope: ScopeTree<Declaration>;
   readonly #membersByOwner = new Map<string, Declaration[]>();
@@ -29,13 +29,15 @@ export class SymbolDeclarations {
   readonly #merged = new Map<DeclarationScope, Map<DeclarationScope, Declarations>>();
 
   constructor(declarations: Declarations) {
-    this.#declared = new ScopeTree(declarations.filter(({ isAssignment }) => isAssignment !== true));
-    const scoped = declarations.map((declaration) =>
+    this.#declarationScopes = new ScopeTree(declarations.filter(({ isAssignment }) => isAssignment !== true));
+    const scopedDeclarations = declarations.map((declaration) =>
       declaration.isAssignment === true ? this.#withDeclaredScope(declaration) : declaration,
     );
-    this.members = scoped.filter(({ owner }) => owner !== undefined);
-    this.#assigned = new ScopeTree(scoped.filter(({ isAssignment }) => isAssignment === true));
-    this.#functions = new ScopeTree(scoped.filter(({ isFunction }) => isFunction === true));
+    this.members = scopedDeclarations.filter(({ owner }) => owner !== undefined);
+    this.#assignmentScopes = new ScopeTree(
+      scopedDeclarations.filter(({ isAssignment }) => isAssignment === true),
+    );
+    this.#functions = new ScopeTree(scopedDeclarations.filter(({ isFunction }) => isFunction === true));
     this.#membersByScope = new ScopeTree(this.members);
     for (const member of this.members) {
       const existing = this.#membersByOwner.get(member.owner ?? '');
@@ -49,8 +51,8 @@ export class SymbolDeclarations {
    * `init { topic = "orders" }`.
    */
   #withDeclaredScope(assignment: Declaration): Declaration {
-    if (this.#declared.hasWithin(assignment)) return assignment;
-    const scope = this.#declared.findInnermost(assignment.from, assignment.to);
+    if (this.#declarationScopes.hasWithin(assignment)) return assignment;
+    const scope = this.#declarationScopes.findInnermost(assignment.from, assignment.to);
     if (scope === undefined) return assignment;
     const owner = scope.items.find((declaration) => declaration.owner !== undefined)?.owner;
     return { ...assignment, from: scope.from, to: scope.to, owner };
@@ -69,20 +71,24 @@ export class SymbolDeclarations {
    * the offset.
    */
   resolveAt(offset: number): Declarations {
-    const declared = this.#declared.findInnermost(offset);
-    const assigned = this.#assigned.findInnermost(offset);
+    const declarationScope = this.#declarationScopes.findInnermost(offset);
+    const assignmentScope = this.#assignmentScopes.findInnermost(offset);
     const manyAssignments =
-      assigned !== undefined && assigned.items.length > maxMergedAssignments
-        ? assigned.items
+      assignmentScope !== undefined && assignmentScope.items.length > maxMergedAssignments
+        ? assignmentScope.items
         : noDeclarations;
-    const last = manyAssignments[partitionPoint(manyAssignments, ({ end = 0 }) => end <= offset) - 1];
-    if (last !== undefined && offset < (last.blockEnd ?? 0)) return [last];
-    if (declared === undefined || assigned === undefined)
-      return (declared ?? assigned)?.items ?? noDeclarations;
-    const byAssignedScope = this.#merged.get(declared) ?? new Map<DeclarationScope, Declarations>();
-    this.#merged.set(declared, byAssignedScope);
-    const merged = byAssignedScope.get(assigned) ?? [...declared.items, ...withOuterDeclarations(assigned)];
-    byAssignedScope.set(assigned, merged);
+    const lastAssignment =
+      manyAssignments[partitionPoint(manyAssignments, ({ end = 0 }) => end <= offset) - 1];
+    if (lastAssignment !== undefined && offset < (lastAssignment.blockEnd ?? 0)) return [lastAssignment];
+    if (declarationScope === undefined || assignmentScope === undefined)
+      return (declarationScope ?? assignmentScope)?.items ?? noDeclarations;
+    const byAssignedScope = this.#merged.get(declarationScope) ?? new Map<DeclarationScope, Declarations>();
+    this.#merged.set(declarationScope, byAssignedScope);
+    const merged = byAssignedScope.get(assignmentScope) ?? [
+      ...declarationScope.items,
+      ...withOuterDeclarations(assignmentScope),
+    ];
+    byAssignedScope.set(assignmentScope, merged);
     return merged;
   }
 

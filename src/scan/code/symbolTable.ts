@@ -89,11 +89,11 @@ export class SymbolTable {
     const owner = simpleName(object.kind === 'call' && object.form === 'new' ? object.callee : object);
     if (symbol === undefined || symbol.members.length === 0 || owner === undefined) return noDeclarations;
     if (selfReference.test(owner)) {
-      const enclosing = symbol.getMembersAt(offset);
-      return enclosing.length > 0 ? enclosing : symbol.members;
+      const enclosingMembers = symbol.getMembersAt(offset);
+      return enclosingMembers.length > 0 ? enclosingMembers : symbol.members;
     }
-    const direct = symbol.getMembers(owner);
-    if (direct.length > 0) return direct;
+    const directMembers = symbol.getMembers(owner);
+    if (directMembers.length > 0) return directMembers;
     const [type, ...otherTypes] = new Set(this.#getTypes(object));
     const members = symbol.getMembers(type ?? '');
     return otherTypes.length === 0
@@ -122,9 +122,10 @@ export class SymbolTable {
   }
 
   /** Replaces abstract declarations with the concrete members of the same name in this file. */
-  getImplementations(declared: readonly Declaration[]): readonly Declaration[] {
-    const [first] = declared;
-    if (first === undefined || !declared.every(({ isAbstract }) => isAbstract === true)) return declared;
+  getImplementations(declarations: readonly Declaration[]): readonly Declaration[] {
+    const [first] = declarations;
+    if (first === undefined || !declarations.every(({ isAbstract }) => isAbstract === true))
+      return declarations;
     return this.#getSymbol(first.name)?.implementations ?? noDeclarations;
   }
 
@@ -241,8 +242,8 @@ export class SymbolTable {
   #indexInsertions(): ReadonlyMap<Declaration, readonly Call[]> {
     const insertions = new Map<Declaration, Call[]>();
     for (const call of this.insertions) {
-      const declared = call.callee.kind === 'member' ? this.getDeclarations(call.callee.object) : [];
-      for (const declaration of declared) addTo(insertions, declaration, call);
+      const declarations = call.callee.kind === 'member' ? this.getDeclarations(call.callee.object) : [];
+      for (const declaration of declarations) addTo(insertions, declaration, call);
     }
     return insertions;
   }

@@ -34,7 +34,7 @@ export function findPropertySites(file: OpenFile, property: PropertySink): reado
   const classes = scopes.classNames.filter(
     (type) => isOwner(type) || scopes.getSupertypes(type).some(isOwner),
   );
-  const declared = classes.flatMap((type) =>
+  const declarationSites = classes.flatMap((type) =>
     scopes.getProperty(type, key).map(({ name: member, isFunction = false, from, end = from }) => {
       const value = applyAccessPath(
         { kind: 'reference', name: type, offset: from },
@@ -46,13 +46,13 @@ export function findPropertySites(file: OpenFile, property: PropertySink): reado
       return createSite(value, end, type === owner ? 'nameOnly' : 'fallback');
     }),
   );
-  const inStructs = program.structs
+  const structSites = program.structs
     .filter(({ type = '' }) => isOwner(type))
     .flatMap(({ entries, offset }) => valuesWithKey(entries, key).map((value) => createSite(value, offset)));
-  const inCalls = program.calls.flatMap((call) =>
+  const callSites = program.calls.flatMap((call) =>
     findAssignedValues(call, key, property, file).map((value) => createSite(value, call.offset)),
   );
-  return [...declared, ...inStructs, ...inCalls];
+  return [...declarationSites, ...structSites, ...callSites];
 }
 
 function isOwnerType({ externalSymbols }: OpenFile, type: string, { owner, path }: PropertySink): boolean {
@@ -75,13 +75,13 @@ function findAssignedValues(
     if (name !== undefined) return [{ key: name, value }];
     return value.kind === 'mapping' ? value.entries : [];
   });
-  const named = valuesWithKey(entries, key);
+  const namedValues = valuesWithKey(entries, key);
   if (isConstructor) {
     if (!isOwnerType(file, expressionText(callee), property)) return [];
-    return named.length > 0 ? named : findPositionalArgument(call, key, property, file);
+    return namedValues.length > 0 ? namedValues : findPositionalArgument(call, key, property, file);
   }
   const isSetter = args.length === 1 && toSetterKey(method) === key;
-  const values = isSetter ? args.map(({ value }) => value) : named;
+  const values = isSetter ? args.map(({ value }) => value) : namedValues;
   if (values.length === 0 || callee.kind !== 'member' || /^(?:find|filter|get|count|delete)/i.test(method))
     return [];
   const isOnOwner =

@@ -7,21 +7,21 @@ import type { SymbolTable } from './symbolTable.ts';
 const maxDepth = 8;
 
 /** Queries about classes in other files. */
-interface OtherFiles {
+interface ExternalTypeLookup {
   getFieldTypes(expression: Expression): readonly string[];
   takesPayloadFirst(type: string, method: string): boolean;
 }
 
 export class TypeResolver {
-  readonly #otherFiles: OtherFiles | undefined;
+  readonly #externalTypes: ExternalTypeLookup | undefined;
   readonly #scopes: SymbolTable;
   /** The imported modules, by local name. */
   readonly #modules = new Map<string, string[]>();
   readonly #types = new Map<Expression, readonly string[]>();
   readonly #names = new Map<Expression, readonly string[]>();
 
-  constructor(program: Pick<Program, 'imports'>, scopes: SymbolTable, otherFiles?: OtherFiles) {
-    this.#otherFiles = otherFiles;
+  constructor(program: Pick<Program, 'imports'>, scopes: SymbolTable, externalTypes?: ExternalTypeLookup) {
+    this.#externalTypes = externalTypes;
     this.#scopes = scopes;
     for (const { local, module } of program.imports) {
       const existing = this.#modules.get(local ?? '');
@@ -63,9 +63,9 @@ export class TypeResolver {
       return expression.type === undefined ? [] : [simpleTypeName(expression.type)];
     if (expression.kind === 'choice')
       return expression.options.flatMap((option) => this.getTypes(option, depth + 1));
-    const declared = this.#scopes.getDeclarations(expression);
-    if (declared.length === 0) return this.#otherFiles?.getFieldTypes(expression) ?? [];
-    return declared.flatMap(({ type, value }) => {
+    const declarations = this.#scopes.getDeclarations(expression);
+    if (declarations.length === 0) return this.#externalTypes?.getFieldTypes(expression) ?? [];
+    return declarations.flatMap(({ type, value }) => {
       if (type !== undefined) return [simpleTypeName(type)];
       return value === undefined ? [] : this.getTypes(value, depth + 1);
     });
@@ -103,13 +103,13 @@ export class TypeResolver {
   isProjectFunction(callee: Expression): boolean {
     const declarations = this.#scopes.getFunctions(callee).filter(({ value }) => value !== undefined);
     const hasTopicParameter = ({ name }: Declaration) =>
-      this.#scopes.getParameters(name).some((option) => /topic/i.test(option.name));
+      this.#scopes.getParameters(name).some((parameter) => /topic/i.test(parameter.name));
     if (declarations.length > 0 || callee.kind !== 'member')
       return declarations.length > 0 && !declarations.some(hasTopicParameter);
     const types = this.getTypes(callee.object);
     // Without a type, the receiver may be the class of a static method.
     return (types.length > 0 ? types : [simpleName(callee.object) ?? '']).some((type) =>
-      this.#otherFiles?.takesPayloadFirst(type, callee.name),
+      this.#externalTypes?.takesPayloadFirst(type, callee.name),
     );
   }
 

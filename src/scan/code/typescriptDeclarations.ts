@@ -219,28 +219,29 @@ function declareParameters(
   const declaredName = getFunctionName(functionNode);
   const { owner } = scopeFinder.enclosingClass(functionNode);
   const isConstructor = declaredName === 'constructor';
-  for (const [index, specifier] of nodes.entries()) {
+  for (const [index, parameterNode] of nodes.entries()) {
     const isProperty =
-      findChild(specifier, 'accessibility_modifier') !== undefined || /^readonly\b/.test(specifier.text);
+      findChild(parameterNode, 'accessibility_modifier') !== undefined ||
+      /^readonly\b/.test(parameterNode.text);
     const functionName = isConstructor ? owner : declaredName;
     const declaration = {
       ...toScopeRange(functionNode),
       owner: isProperty ? (owner ?? '') : undefined,
-      type: inferNestClientType(specifier.text) ?? readTypeAnnotation(specifier),
+      type: inferNestClientType(parameterNode.text) ?? readTypeAnnotation(parameterNode),
       value: createOptionalChoice(
-        readOptional(specifier, 'value', read),
+        readOptional(parameterNode, 'value', read),
         getCallbackArgument(findEnclosingCall(functionNode, read), index),
       ),
       parameter: functionName === undefined ? undefined : { functionName, index },
     };
     // JavaScript's parameters are bare patterns.
-    const pattern = field(specifier, 'pattern') ?? specifier;
+    const pattern = field(parameterNode, 'pattern') ?? parameterNode;
     if (pattern.type !== 'object_pattern') {
       declarePattern(pattern, declaration, collector, read);
       continue;
     }
     // A destructured parameter gets a synthetic name that cannot occur in the source.
-    const value = createReference(`parameter ${specifier.startIndex}`, specifier.startIndex);
+    const value = createReference(`parameter ${parameterNode.startIndex}`, parameterNode.startIndex);
     collector.declare({ name: value.name, ...declaration });
     declarePattern(pattern, { ...toScopeRange(functionNode), value }, collector, read);
   }
@@ -275,14 +276,14 @@ function declarePattern(
       collector.declare({ name: pattern.text, ...declaration });
       break;
     case 'object_pattern':
-      for (const specifier of namedChildren(pattern)) {
-        const key = field(specifier, 'key') ?? field(specifier, 'left') ?? specifier;
-        declarePattern(field(specifier, 'value') ?? specifier, memberDeclaration(key.text), collector, read);
+      for (const child of namedChildren(pattern)) {
+        const key = field(child, 'key') ?? field(child, 'left') ?? child;
+        declarePattern(field(child, 'value') ?? child, memberDeclaration(key.text), collector, read);
       }
       break;
     case 'array_pattern':
-      for (const [index, specifier] of namedChildren(pattern).entries())
-        declarePattern(specifier, memberDeclaration(String(index)), collector, read);
+      for (const [index, child] of namedChildren(pattern).entries())
+        declarePattern(child, memberDeclaration(String(index)), collector, read);
       break;
     case 'assignment_pattern':
     case 'object_assignment_pattern': {
@@ -308,10 +309,11 @@ export function readTypeAnnotation(node: SyntaxNode): string | undefined {
 const kafkaTransport = /Transport\.KAFKA|@Inject\([^)]*kafka/i;
 const clientProxy = /\bClientProxy\b|@Client\(|^ClientProxyFactory\.create\(/;
 /** A longer text is a whole module, not the declaration of a client. */
-const maxClientLength = 1000;
+const maxClientDeclarationLength = 1000;
 
 /** NestJS has one client type for all brokers. A decorator or the factory's arguments identify Kafka. */
 function inferNestClientType(text: string): 'ClientKafka' | undefined {
-  const isKafka = text.length < maxClientLength && clientProxy.test(text) && kafkaTransport.test(text);
+  const isKafka =
+    text.length < maxClientDeclarationLength && clientProxy.test(text) && kafkaTransport.test(text);
   return isKafka ? 'ClientKafka' : undefined;
 }

@@ -58,7 +58,7 @@ export class ValueResolver {
   /** The functions that are being inlined. A recursive call has no value. */
   readonly #inlining = new Set<Declaration>();
   #inlinedCalls = 0;
-  #stored: Map<string, Expression[]> | undefined;
+  #storedValues: Map<string, Expression[]> | undefined;
 
   constructor(scopes: SymbolTable, budget: WorkBudget, externalSymbols?: ExternalSymbols) {
     this.#scopes = scopes;
@@ -113,25 +113,27 @@ export class ValueResolver {
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
     // If all other parts may be empty, such as an optional prefix, the result may be the value that a caller
     // passes for the remaining part.
-    const [required, ...otherRequired] = parts.filter(
+    const [requiredPart, ...otherRequired] = parts.filter(
       (_, index) => !texts[index]?.some(({ value }) => value === ''),
     );
-    const supplied =
-      required === undefined || otherRequired.length > 0 ? [] : this.resolve(required).filter(isSupplied);
-    return [...concatenateAll(texts, isLiteralPart, this.#budget), ...supplied];
+    const suppliedValues =
+      requiredPart === undefined || otherRequired.length > 0
+        ? []
+        : this.resolve(requiredPart).filter(isSupplied);
+    return [...concatenateAll(texts, isLiteralPart, this.#budget), ...suppliedValues];
   }
 
   /** Returns the values that the file puts into any map or configuration under a key. */
   resolveStored(key: string): ResolvedValues {
-    if (this.#stored === undefined) {
-      this.#stored = new Map();
+    if (this.#storedValues === undefined) {
+      this.#storedValues = new Map();
       for (const call of this.#scopes.insertions) {
         const [name] = this.resolveArgument(call, 0);
         const value = call.arguments[1]?.value;
-        if (name?.kind === 'text' && value !== undefined) addTo(this.#stored, name.value, value);
+        if (name?.kind === 'text' && value !== undefined) addTo(this.#storedValues, name.value, value);
       }
     }
-    return (this.#stored.get(key) ?? []).flatMap(this.resolve);
+    return (this.#storedValues.get(key) ?? []).flatMap(this.resolve);
   }
 
   /** Returns the members of an enum or of a class of constants. */
@@ -239,16 +241,16 @@ export class ValueResolver {
     const inserted = this.#scopes
       .getInsertions(declaration)
       .flatMap((call) => getInsertedValues(call, this.resolve));
-    const known = [...assigned.flatMap(this.resolve), ...inserted];
+    const knownValues = [...assigned.flatMap(this.resolve), ...inserted];
     const entries =
-      known.length > 0 || type === undefined ? [] : this.#scopes.getEnumEntries(simpleTypeName(type));
+      knownValues.length > 0 || type === undefined ? [] : this.#scopes.getEnumEntries(simpleTypeName(type));
     return [
-      ...known,
+      ...knownValues,
       // An enum value of unknown origin may be any entry of the enum.
       ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
       ...(parameter === undefined ? [] : [{ kind: 'parameter', declaration, access: [] } as const]),
-      ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#resolveType(type)),
-      ...sectionFromDeclaration(declaration, this.#scopes, known),
+      ...(entries.length > 0 || knownValues.some(isConcrete) ? [] : this.#resolveType(type)),
+      ...sectionFromDeclaration(declaration, this.#scopes, knownValues),
     ];
   }
 

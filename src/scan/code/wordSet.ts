@@ -8,8 +8,8 @@ export type WordSet = Int32Array;
 
 const fnvOffset = 0x811c9dc5 | 0;
 const fnvPrime = 0x01000193;
-const recentSize = 1024;
-const callMark = '(';
+const recentHashCount = 1024;
+const callSuffix = '(';
 /** A lookup table with 1 for each ASCII character that can be in an identifier. */
 const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
   Number(/[\w$]/.test(String.fromCharCode(code))),
@@ -20,7 +20,7 @@ const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
  * arguments.
  */
 export function toCalledWord(word: string): string {
-  return word + callMark;
+  return word + callSuffix;
 }
 
 export function hashWord(word: string): number {
@@ -32,10 +32,10 @@ export function hashWord(word: string): number {
 export function createWordSet(text: string): WordSet {
   const hashes: number[] = [];
   // This small cache drops most duplicates, so that fewer hashes must be sorted.
-  const recent = new Int32Array(recentSize);
+  const recentHashes = new Int32Array(recentHashCount);
   const add = (hash: number): void => {
-    if (recent[hash & (recentSize - 1)] === hash) return;
-    recent[hash & (recentSize - 1)] = hash;
+    if (recentHashes[hash & (recentHashCount - 1)] === hash) return;
+    recentHashes[hash & (recentHashCount - 1)] = hash;
     hashes.push(hash);
   };
   let hash = fnvOffset;
@@ -46,7 +46,7 @@ export function createWordSet(text: string): WordSet {
     } else if (hash !== fnvOffset) {
       add(hash);
       if (startsArguments(code === 32 ? text[index + 1] : text[index]))
-        add(mix(hash, callMark.charCodeAt(0)));
+        add(mix(hash, callSuffix.charCodeAt(0)));
       hash = fnvOffset;
     }
   }

@@ -15,7 +15,7 @@ import { findArgument } from './symbolTable.ts';
 import type { TypeResolver } from './typeResolver.ts';
 
 /** An untyped receiver with such a name is assumed to be the project's Kafka wrapper. */
-const messagingName = /kafka|producer|publisher|bus$|broker/i;
+const messagingReceiverName = /kafka|producer|publisher|bus$|broker/i;
 
 /** Returns undefined if no other file can call the function. */
 export function createWrapperSink(
@@ -117,7 +117,7 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
   const classes = resolveClasses(file, callee.object);
   if (classes.length > 0) return classes.some((instance) => hasMethod(instance, wrapper, file));
   const isUnknown = receiverTypes.length === 0 && !externalSymbols.isImported(receiverName);
-  return isUnknown && /topic/i.test(wrapper.parameter.name) && messagingName.test(receiverName);
+  return isUnknown && /topic/i.test(wrapper.parameter.name) && messagingReceiverName.test(receiverName);
 }
 
 function isOwnObject(receiver: Expression): boolean {

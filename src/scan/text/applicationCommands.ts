@@ -26,7 +26,7 @@ export function findApplicationTopics(
 ): readonly NameOccurrence[] {
   if (!/topic/i.test(text)) return [];
   const variables = new ShellVariables(outerVariables);
-  const passed = parseCommands(text, variables, start).flatMap((command) => {
+  const argumentTopics = parseCommands(text, variables, start).flatMap((command) => {
     // A line that starts with an option is a `case` pattern or a line of a help text.
     if (command[0]?.[0]?.text.startsWith('-') === true || !isApplication(command)) return [];
     const scripts = command.filter(
@@ -40,7 +40,7 @@ export function findApplicationTopics(
       ),
     ];
   });
-  return [...passed, ...findVariableTopics(variables), ...findPowerShellTopics(text, start)];
+  return [...argumentTopics, ...findVariableTopics(variables), ...findPowerShellTopics(text, start)];
 }
 
 /**
@@ -79,11 +79,11 @@ function isList(name: string, value: string): boolean {
 function findPowerShellTopics(text: string, start: number): readonly NameOccurrence[] {
   const assignment = /^[ \t]*(?:\[[\w[\]]{1,20}\] ?)?\$(?:env:)?(\w+)[ \t]*=[ \t]*(@?\([^()]*\)|["'].*)/gm;
   return [...text.matchAll(assignment)].flatMap(({ 0: matchedText, 1: name = '', 2: list = '', index }) => {
-    const item = list.includes('@{')
+    const itemPattern = list.includes('@{')
       ? /\b(?:name|topic)["']? *= *["']([^"'\s]+)(?=["'])/gi
       : /(?:^|[(,\n])[ \t]*["']([^"'\s]+)(?=["'][ \t]*(?:[,)#\r\n]|$))/g;
     const listStart = start + index + matchedText.length - list.length;
-    return [...list.matchAll(item)].flatMap(({ 0: match, 1: value = '', index: itemOffset }) =>
+    return [...list.matchAll(itemPattern)].flatMap(({ 0: match, 1: value = '', index: itemOffset }) =>
       isTopicKey(name)
         ? findNamesInVariable(
             name,
@@ -125,7 +125,7 @@ function isApplication(command: ShellCommand): boolean {
  * A marker for a topic in a template: `<TOPIC>`, `__TOPIC_NAME__`, `{{topic}}`, `\${KAFKA_TOPIC}`,
  * `TOPIC_PLACEHOLDER`.
  */
-const marker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
+const templateMarker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
 
 /** Finds the topics that `sed "s/<TOPIC>/orders/"` inserts into a template. */
 function findSedTopics(command: ShellCommand, variables: ShellVariables): readonly NameOccurrence[] {
@@ -133,7 +133,7 @@ function findSedTopics(command: ShellCommand, variables: ShellVariables): readon
   return command.flatMap(([word]) =>
     [...(word?.text ?? '').matchAll(/(?:^|;) ?s([/|#~])([^/|#~]{1,80})\1([^/|#~]{1,250})\1/g)].flatMap(
       ({ 0: matchedText, 2: pattern = '', 3: value = '', index }) => {
-        const [, enclosed, bare] = marker.exec(pattern) ?? [];
+        const [, enclosed, bare] = templateMarker.exec(pattern) ?? [];
         const key = (enclosed ?? bare ?? '').replace(/_?PLACEHOLDER_?/i, '');
         if (!isTopicKey(key) || mentionsOtherBroker(key)) return [];
         const variable = /^\$\{?(\w+)\}?$/.exec(value)?.[1];

@@ -79,8 +79,8 @@ class BlockReader {
   #readEntries(depth: number): ConfigEntry[] {
     const entries: ConfigEntry[] = [];
     while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\])}]$/)) {
-      const isFirst = this.#position === 0 || this.#isPunctuation(/^\n$/, -1);
-      if (depth === 0 && isFirst && this.#isPunctuation(/^\[$/)) break;
+      const isAtLineStart = this.#position === 0 || this.#isPunctuation(/^\n$/, -1);
+      if (depth === 0 && isAtLineStart && this.#isPunctuation(/^\[$/)) break;
       const entry = this.#readEntry(depth);
       if (entry !== undefined) entries.push(entry);
     }
@@ -95,10 +95,10 @@ class BlockReader {
     if (/^(?:if|else|elsif)$/.test(first.raw)) {
       while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\n{]$/)) this.#position += 1;
     }
-    let labels = 0;
-    while (labels < maxLabels && (this.#tokens[this.#position + labels]?.kind ?? 'mark') !== 'mark')
-      labels += 1;
-    if (this.#isPunctuation(/^\{$/, labels)) this.#position += labels;
+    let labelCount = 0;
+    while (labelCount < maxLabels && (this.#tokens[this.#position + labelCount]?.kind ?? 'mark') !== 'mark')
+      labelCount += 1;
+    if (this.#isPunctuation(/^\{$/, labelCount)) this.#position += labelCount;
     else if (this.#isPunctuation(/^(?:=>?|\+=|:)$/)) this.#position += 1;
     else if (!this.#isPunctuation(/^\($/)) return undefined;
     const value = this.#readValue(depth + 1);

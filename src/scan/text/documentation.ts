@@ -39,9 +39,9 @@ const languages: readonly (readonly [language: RegExp, find: NameFinder])[] = [
 ];
 
 /** The lookahead matches the fence atomically, so a long run of backticks causes no backtracking. */
-const fence =
+const fencedBlock =
   /^[ \t>]*(?=(`{3,}|~{3,}))\1[ \t]*\{?\.?([\w-]*)[^\n]*\n([\s\S]*?)(?:^[ \t>]*\1[ \t]*$|(?![\s\S]))/gm;
-const sourceBlock = /^\[source,[ \t]*([\w-]+)[^\]\n]*\]\n(-{4,})\n([\s\S]*?)(?:\n\2[ \t]*$|(?![\s\S]))/gm;
+const asciiDocBlock = /^\[source,[ \t]*([\w-]+)[^\]\n]*\]\n(-{4,})\n([\s\S]*?)(?:\n\2[ \t]*$|(?![\s\S]))/gm;
 
 /** The file extension for each language tag of a code block. */
 const extensionsByLanguage: Readonly<Record<string, string>> = {
@@ -72,7 +72,7 @@ const extensionsByLanguage: Readonly<Record<string, string>> = {
 };
 
 export function findInDocumentation({ text }: RecogniserInput): RecogniserResult {
-  const blocks = [...findCodeBlocks(text, fence, 2), ...findCodeBlocks(text, sourceBlock, 1)];
+  const blocks = [...findCodeBlocks(text, fencedBlock, 2), ...findCodeBlocks(text, asciiDocBlock, 1)];
   const names = [...blocks.flatMap(findNamesInBlock), ...findNamesInInlineCode(text)];
   return {
     names: deduplicateNames(names).map((name) => ({ ...name, mention: true })),
@@ -92,8 +92,8 @@ interface CodeBlock {
 function findCodeBlocks(text: string, pattern: RegExp, languageGroup: 1 | 2): readonly CodeBlock[] {
   return [...text.matchAll(pattern)].map((match) => {
     const body = match[3] ?? '';
-    const firstLine = languageGroup === 1 ? match[0].indexOf('\n') + 1 : 0;
-    const start = match.index + match[0].indexOf('\n', firstLine) + 1;
+    const headerOffset = languageGroup === 1 ? match[0].indexOf('\n') + 1 : 0;
+    const start = match.index + match[0].indexOf('\n', headerOffset) + 1;
     return { language: match[languageGroup] ?? '', body, start };
   });
 }

@@ -26,11 +26,11 @@ export function findEmbeddedScriptTopics(
   key = '',
 ): readonly NameOccurrence[] {
   if (node.kind === 'map') {
-    const nested = node.entries.flatMap(({ key: name, value }) =>
+    const nestedTopics = node.entries.flatMap(({ key: name, value }) =>
       // The keys below `scripts` in a package.json are the names of the scripts.
       findEmbeddedScriptTopics(value, aboutKafka, key === 'scripts' ? 'script' : name),
     );
-    return [...nested, ...findEntrypointTopics(node)];
+    return [...nestedTopics, ...findEntrypointTopics(node)];
   }
   const isScript = scriptKeys.test(key);
   if (node.kind === 'text')
@@ -55,18 +55,20 @@ export function findEmbeddedScriptTopics(
  * `KAFKA_TOPIC=orders node index.js`.
  */
 function findNamesInString(text: string, isKafkaScript: boolean): readonly NameOccurrence[] {
-  const options = text.includes('=') ? findSettingOptionTopics(text) : [];
-  const statements = /\bCREATE\s/i.test(text) ? findSqlTopics(text) : [];
-  const commands = mentionsKafkaTool(text) ? findShellTopics(text) : [];
+  const optionTopics = text.includes('=') ? findSettingOptionTopics(text) : [];
+  const sqlTopics = /\bCREATE\s/i.test(text) ? findSqlTopics(text) : [];
+  const commandTopics = mentionsKafkaTool(text) ? findShellTopics(text) : [];
   // The arguments for an image's entry point have no program name, so add a placeholder.
   const program = text.startsWith('-') ? 'run ' : '';
-  const applications = isKafkaScript ? findApplicationTopics(program + text, undefined, -program.length) : [];
+  const applicationTopics = isKafkaScript
+    ? findApplicationTopics(program + text, undefined, -program.length)
+    : [];
   return [
-    ...commands,
-    ...applications,
+    ...commandTopics,
+    ...applicationTopics,
     ...findAssignedTopics(text, isKafkaScript),
-    ...options,
-    ...statements,
+    ...optionTopics,
+    ...sqlTopics,
     ...findInlineConnectorTopics(text),
   ];
 }

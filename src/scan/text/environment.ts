@@ -52,7 +52,7 @@ const nonTopicPrefix = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REG
  */
 export function findNamesInVariable(
   rawKey: string,
-  piece: TextSpan,
+  span: TextSpan,
   isKafka: boolean,
 ): readonly NameOccurrence[] {
   if (!/topic|destination|dl[qt]|dead/i.test(rawKey)) return [];
@@ -61,28 +61,28 @@ export function findNamesInVariable(
   const isKafkaVariable = mentionsKafka(key)
     ? !usesOtherBroker(rawKey)
     : isKafka && !mentionsOtherBroker(key) && !mentionsOtherBroker(rawKey);
-  if (!isKafkaVariable || isCommandOrFile(piece.value)) return [];
-  if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return parseNames(piece);
-  if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return parseNames(piece);
+  if (!isKafkaVariable || isCommandOrFile(span.value)) return [];
+  if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return parseNames(span);
+  if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', span.value)) return parseNames(span);
   // Docker images use the format `name:partitions:replicas:cleanup`.
   if (/(?:^|_)CREATE_TOPICS?$|_TOPICS_CREATE$/.test(key)) {
-    return parseNames(piece).length === 1
-      ? parseNames(piece)
-      : splitSpan(piece, /[,\s]+/).flatMap(({ value, start }) =>
+    return parseNames(span).length === 1
+      ? parseNames(span)
+      : splitSpan(span, /[,\s]+/).flatMap(({ value, start }) =>
           parseNames({ value: value.split(':')[0] ?? '', start }),
         );
   }
   // `KAFKA_TOPICS_ORDERS_TOPICNAME` is Spring's spelling of `kafka.topics.orders.topic-name`.
   const [matchedText, prefix = '', suffix = ''] =
     /^(?:(.*)_)?(?:DEFAULT)?TOPIC(?:S|NAMES?)?\d*(?:_(.*))?$/.exec(key) ?? [];
-  if (matchedText === undefined || isTuningSetting(suffix, piece.value)) return [];
+  if (matchedText === undefined || isTuningSetting(suffix, span.value)) return [];
   const nonTopicWord = nonTopicPrefix.exec(prefix)?.[0];
   // In `CREATE_ORDER_TOPIC=create-order`, the verb is part of the topic's name.
-  const isSubject =
+  const isPartOfName =
     /CREATE|DELETE|MODEL/.test(nonTopicWord ?? '') &&
-    repeatsKey(nonTopicWord ?? '', piece.value) &&
+    repeatsKey(nonTopicWord ?? '', span.value) &&
     suffix === '';
-  return nonTopicWord === undefined || isSubject ? parseNames(piece, /[,;\s]+/) : [];
+  return nonTopicWord === undefined || isPartOfName ? parseNames(span, /[,;\s]+/) : [];
 }
 
 /**
@@ -141,8 +141,8 @@ export function findEnvironmentListTopics(
   const pairs = node.items.flatMap(parseAssignment);
   const isKafka =
     aboutKafka || pairs.some(({ key, text }) => mentionsKafka(key) || hasBrokerAddress(text.value));
-  const findNames = (key: string, piece: TextSpan): readonly NameOccurrence[] =>
-    topicKeys.hasVariable(key) ? parseNames(piece) : findNamesInVariable(key, piece, isKafka);
+  const findNames = (key: string, span: TextSpan): readonly NameOccurrence[] =>
+    topicKeys.hasVariable(key) ? parseNames(span) : findNamesInVariable(key, span, isKafka);
   return [
     ...pairs.flatMap(({ key, text, valueOffset }) =>
       mapToSource(text, findNames(key, { value: text.value.slice(valueOffset), start: valueOffset })),

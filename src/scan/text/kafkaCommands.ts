@@ -12,13 +12,13 @@ import {
   type WordValues,
 } from './shellWords.ts';
 
-interface Tool {
+interface KafkaTool {
   /** The program's name, without its folder. */
   readonly program: RegExp;
   readonly topics: (words: ShellCommand) => readonly WordValues[];
 }
 
-const tools: readonly Tool[] = [
+const tools: readonly KafkaTool[] = [
   {
     program: /^kafka-(?!configs)[a-z-]+(?:\.sh|\.bat)?$/,
     topics: (words) => [
@@ -157,9 +157,9 @@ const installer = /^(?:apt-get|Write-\w+)$/;
 /** Returns the words of a command that are topics. */
 function findTopicArguments(words: ShellCommand): readonly WordValues[] {
   // The program may be a variable that holds the start of a command: `$KAFKA_TOPICS --create`.
-  const program = words.findIndex(([word]) => !keyword.test(word?.text ?? ''));
+  const programIndex = words.findIndex(([word]) => !keyword.test(word?.text ?? ''));
   const command = words.flatMap((values, index) =>
-    index === program && values[0] !== undefined && /\s/.test(values[0].text)
+    index === programIndex && values[0] !== undefined && /\s/.test(values[0].text)
       ? splitWord(values[0]).map((word) => [word])
       : [values],
   );
@@ -176,7 +176,7 @@ export function mentionsKafkaTool(text: string): boolean {
   );
 }
 
-function findTool(word: ShellWord | undefined): Tool | undefined {
+function findTool(word: ShellWord | undefined): KafkaTool | undefined {
   const program = word?.text.split(/[/\\]/).at(-1) ?? '';
   return tools.find((tool) => tool.program.test(program));
 }
@@ -208,14 +208,16 @@ export function findOptionValues(words: ShellCommand, option: Pick<RegExp, 'test
 }
 
 /** Returns the positional arguments after a sequence of subcommands, without options and their values. */
-function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): readonly WordValues[] {
+function findArgumentsAfter(words: ShellCommand, ...subcommands: readonly RegExp[]): readonly WordValues[] {
   let position = 0;
-  for (const step of path) {
-    const matchIndex = words.findIndex(([word], index) => index >= position && step.test(word?.text ?? ''));
+  for (const subcommand of subcommands) {
+    const matchIndex = words.findIndex(
+      ([word], index) => index >= position && subcommand.test(word?.text ?? ''),
+    );
     if (matchIndex === -1) return [];
     position = matchIndex + 1;
   }
-  const rest: WordValues[] = [];
+  const positionalArguments: WordValues[] = [];
   for (let index = position; index < words.length; index += 1) {
     const text = words[index]?.[0]?.text ?? '';
     if (/^[<>]/.test(text)) break;
@@ -223,9 +225,9 @@ function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): re
     if (text.startsWith('-'))
       index +=
         text.includes('=') || /^--?(?:if-not-exists|f|v|q|d|D|regex|quiet|help|verbose)$/.test(text) ? 0 : 1;
-    else rest.push(words[index] ?? []);
+    else positionalArguments.push(words[index] ?? []);
   }
-  return rest;
+  return positionalArguments;
 }
 
 /**
@@ -233,8 +235,10 @@ function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): re
  * `/v3/clusters/…/topics/orders/records`.
  */
 function findRestProxyTopics(words: ShellCommand): readonly WordValues[] {
-  const isRest = words.some(([word]) => /application\/vnd\.kafka|\/v3\/clusters\//.test(word?.text ?? ''));
-  return !isRest
+  const isRestProxyCall = words.some(([word]) =>
+    /application\/vnd\.kafka|\/v3\/clusters\//.test(word?.text ?? ''),
+  );
+  return !isRestProxyCall
     ? []
     : words.flatMap(([word]) => {
         const [url = '', topic] = /^\S+\/topics\/([\w.-]+)/.exec(word?.text ?? '') ?? [];

@@ -7,7 +7,7 @@ const placeholder = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
 
 export class KeyReferences {
   readonly #settings: readonly ConfigSetting[];
-  readonly #followed = new Set<string>();
+  readonly #followedKeys = new Set<string>();
   #byKey: Map<string, ConfigText[]> | undefined;
 
   constructor(settings: readonly ConfigSetting[]) {
@@ -23,8 +23,8 @@ export class KeyReferences {
     for (const { value } of texts)
       for (const part of value.split(',')) {
         const key = placeholder.exec(part)?.[1];
-        if (key === undefined || this.#followed.has(`${role} ${key}`)) continue;
-        this.#followed.add(`${role} ${key}`);
+        if (key === undefined || this.#followedKeys.has(`${role} ${key}`)) continue;
+        this.#followedKeys.add(`${role} ${key}`);
         for (const target of this.#getValues(key)) texts.push(target);
       }
     return texts.flatMap((target) => findNamesInScalar(target));

@@ -19,8 +19,8 @@ const placeholder = new RegExp(
 
 /** Returns the names in a value. By default, they are separated by commas or semicolons. */
 export function parseNames(span: TextSpan, separator: RegExp = /[,;]/): readonly NameOccurrence[] {
-  return splitSpan(withoutBrackets(withDefault(span)), separator).flatMap((item) =>
-    toOccurrence(withDefault(item)),
+  return splitSpan(withoutBrackets(resolveToDefault(span)), separator).flatMap((item) =>
+    toOccurrence(resolveToDefault(item)),
   );
 }
 
@@ -57,11 +57,11 @@ function withoutBrackets(span: TextSpan): TextSpan {
 const outerPlaceholder = /^\$\{[\w.-]+:[-=]?(?=\$\{[^}]*\}+\}$)/;
 const maxPlaceholderDepth = 4;
 
-function withDefault(span: TextSpan, depth = 1): TextSpan {
+function resolveToDefault(span: TextSpan, depth = 1): TextSpan {
   const trimmed = trim(span);
   const outer = depth < maxPlaceholderDepth ? outerPlaceholder.exec(trimmed.value)?.[0] : undefined;
   if (outer !== undefined)
-    return withDefault(
+    return resolveToDefault(
       { value: trimmed.value.slice(outer.length, -1), start: trimmed.start + outer.length },
       depth + 1,
     );

@@ -35,21 +35,21 @@ export function parseIniTree(text: string): ConfigMap {
     ','.padEnd(lineEnd.length),
   );
   const headers = [...source.matchAll(/^[ \t]*\[([^\]\n]+)\][ \t]*\r?$/gm)];
-  const top = parseIniSection(source.slice(0, headers[0]?.index));
+  const topLevelSection = parseIniSection(source.slice(0, headers[0]?.index));
   const sections = headers.map(({ 0: matchedText, 1: key = '', index }, position): ConfigEntry => {
     const bodyStart = index + matchedText.length;
     const value = parseIniSection(source.slice(bodyStart, headers[position + 1]?.index), bodyStart);
     return { key, keyStart: index + matchedText.indexOf(key), value };
   });
-  return { kind: 'map', entries: [...top.entries, ...sections] };
+  return { kind: 'map', entries: [...topLevelSection.entries, ...sections] };
 }
 
 /** Parses `KEY=value` and `export KEY="value"`. An unquoted value may be followed by a comment. */
 export function parseEnvironmentTree(text: string): ConfigNode {
   const entries: ConfigEntry[] = [];
-  const line =
+  const linePattern =
     /^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.]*)[ \t]*=[ \t]*("[^"\n]*"|'[^'\n]*'|[^\n#]*(?:(?<=\S)#[^\n#]*)*)/gm;
-  for (const match of text.matchAll(line)) {
+  for (const match of text.matchAll(linePattern)) {
     const [matchedText, key = '', raw = ''] = match;
     const isQuoted = /^["']/.test(raw);
     const start = match.index + matchedText.length - raw.length + (isQuoted ? 1 : 0);

@@ -68,19 +68,19 @@ export function findSettingTopics(
   const siblings = new SiblingKeys(settings);
   const bindings = new StreamBindings(settings);
   const topicKeys = TopicKeyIndex.of(topicProperties);
-  const words = flattenToText(tree);
-  const hasOtherBroker = usesOtherBroker(words);
+  const treeText = flattenToText(tree);
+  const hasOtherBroker = usesOtherBroker(treeText);
   // If a program passes a key to Kafka, its sibling keys with "topic" in their name hold Kafka topics too.
   const kafkaSections = new Set(
     settings.filter(({ path }) => topicKeys.has(path.join('.'))).map(({ path }) => getSection(path)),
   );
-  const hasStrongEvidence = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(words);
+  const hasStrongEvidence = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(treeText);
   const aboutKafka =
     !mayBeDocument && !hasOtherBroker && (hasStrongEvidence || mentionsKafka(flattenWithoutProse(tree)));
   const isKafkaConfig = aboutKafka && (hasStrongEvidence || configuresKafka(tree));
-  const isMixed = mentionsOtherBroker(words);
+  const hasAnyOtherBroker = mentionsOtherBroker(treeText);
   const isOtherBrokerConfig =
-    (hasOtherBroker || /rabbit|amqp/i.test(words)) && !mentionsKafka(words) && !hasStrongEvidence;
+    (hasOtherBroker || /rabbit|amqp/i.test(treeText)) && !mentionsKafka(treeText) && !hasStrongEvidence;
   const references = new KeyReferences(settings);
   const names = settings.flatMap((setting) => {
     const path = setting.path.join('.').replace(/^%[\w,]+\./, '');
@@ -95,7 +95,8 @@ export function findSettingTopics(
     // If the file also uses Redis or RabbitMQ, file-wide evidence is enough only for a value that looks like
     // a topic name.
     const isLikelyKafka =
-      isKafkaConfig && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
+      isKafkaConfig &&
+      (!hasAnyOtherBroker || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
     if (
       !isUsedByProgram &&
       (isOtherBrokerConfig || !isTopicSetting(path, setting, siblings, isLikelyKafka, isNearKafka))
@@ -147,32 +148,35 @@ function isTopicSetting(
   const { value } = setting.text;
   const isLogger = /^(?:logging|log4j\d?|loggers?)$/i.test(keys[0] ?? '') && keys[1] !== 'appender';
   if (isLogger || keys.includes('transforms')) return false;
-  const scope = broker ?? findNearestBroker(keys.slice(0, -1), setting);
-  if (scope === 'other' || (scope === undefined && mentionsOtherBroker(key) && !mentionsKafka(key)))
+  const scopeBroker = broker ?? findNearestBroker(keys.slice(0, -1), setting);
+  if (
+    scopeBroker === 'other' ||
+    (scopeBroker === undefined && mentionsOtherBroker(key) && !mentionsKafka(key))
+  )
     return false;
-  const inKafka = scope === 'kafka' || isNearKafka || mentionsKafka(key);
+  const isInKafkaScope = scopeBroker === 'kafka' || isNearKafka || mentionsKafka(key);
   if (isTopicKey(key) || isTopicPrefixKey(key.replace(/^transforms/i, ''), value))
-    return inKafka || (aboutKafka && keys.length <= 4 && !unrelatedSection.test(parentKey));
-  if (inKafka && isDeadLetterKey(key, value)) return true;
+    return isInKafkaScope || (aboutKafka && keys.length <= 4 && !unrelatedSection.test(parentKey));
+  if (isInKafkaScope && isDeadLetterKey(key, value)) return true;
   if (
     isNameKey(key) &&
-    (isTopicKey(keys.at(-3) ?? '') || (inKafka && isTopicPrefixKey(parentKey, parentKey)))
+    (isTopicKey(keys.at(-3) ?? '') || (isInKafkaScope && isTopicPrefixKey(parentKey, parentKey)))
   )
-    return inKafka || aboutKafka;
+    return isInKafkaScope || aboutKafka;
   if (isTuningSetting(key, value) || setting.parent?.isWorkload === true) return false;
   // In `kafka.topics.order.created`, `order` is a group of topics, unless its other keys describe a single
   // topic.
   const isGroup =
-    /^topics?$/i.test(keys.at(-3) ?? '') && !isTuningKey(parentKey) && !siblings.isDescribed(path);
+    /^topics?$/i.test(keys.at(-3) ?? '') && !isTuningKey(parentKey) && !siblings.isInTopicDefinition(path);
   if (isGroup && !isTopicKey(parentKey))
-    return inKafka
+    return isInKafkaScope
       ? isCompound(value)
       : aboutKafka && isCompound(value) && repeatsKey(`${parentKey}-${key}`, value);
   if (!isTopicKey(parentKey.replace(/[-_]?map(?:pings?)?$/i, ''))) return false;
-  if (inKafka || !aboutKafka) return inKafka;
-  const isNamed = (/topics$/i.test(parentKey) && isCompound(value)) || repeatsKey(key, value);
+  if (isInKafkaScope || !aboutKafka) return isInKafkaScope;
+  const looksLikeName = (/topics$/i.test(parentKey) && isCompound(value)) || repeatsKey(key, value);
   const isTopLevelList = keys.length === 2 && /^topics$/i.test(parentKey);
-  return isNamed || isTopLevelList || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
+  return looksLikeName || isTopLevelList || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 
 /** Sections of a Kafka configuration in which "topic" means something else. */
@@ -186,8 +190,8 @@ function findNearestBroker(
   if (parent?.broker !== undefined) return parent.broker;
   for (const [index, key] of [...parentKeys.entries()].reverse()) {
     // In `kafka.topics.fcm.name`, the word after "topics" identifies a topic and not a broker.
-    const isSubject = isTopicKey(parentKeys[index - 1] ?? '') && !usesOtherBroker(key);
-    if (mentionsOtherBroker(key) && !isSubject) return 'other';
+    const isTopicLabel = isTopicKey(parentKeys[index - 1] ?? '') && !usesOtherBroker(key);
+    if (mentionsOtherBroker(key) && !isTopicLabel) return 'other';
     if (mentionsKafka(key)) return 'kafka';
   }
   return parentKeys.length > 0 && parent?.isAboutKafka === true ? 'kafka' : undefined;

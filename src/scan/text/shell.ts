@@ -74,11 +74,11 @@ export function findInMakefile({ text }: RecogniserInput): RecogniserResult {
   const script = text
     .replace(/\$\((\w+)\)/g, (_, name: string) => `\${${name}}`)
     .replace(/^\t[@-]?/gm, (start) => ' '.repeat(start.length));
-  const applications = isAboutKafka(text) ? findApplicationTopics(script, variables) : [];
+  const applicationTopics = isAboutKafka(text) ? findApplicationTopics(script, variables) : [];
   return {
     names: deduplicateNames([
       ...findShellTopics(script, variables),
-      ...applications,
+      ...applicationTopics,
       ...findAssignedTopics(text, false),
       ...findInlineConnectorTopics(text),
     ]),

@@ -7,8 +7,8 @@ import { parseCommands, type ShellCommand, ShellVariables, type WordValues } fro
  * Marks a positional parameter while a function body is analysed. No shell word starts with this character.
  */
 const parameterMarker = '\0';
-const positional = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];
-const definition =
+const positionalParameters = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];
+const functionDefinition =
   /(?:^|\n)[ \t]*(?:function[ \t]+([\w-]+)[ \t]*(?:\(\))?|([\w-]+)[ \t]*\(\))\s*\{([\s\S]{0,4000}?)(?:\n\}|;[ \t]*\}[ \t]*(?=\n|$))/g;
 
 /**
@@ -22,9 +22,9 @@ export function findFunctionTopicArguments(
   findTopicArguments: (command: ShellCommand) => readonly WordValues[],
 ): readonly WordValues[] {
   const topicParameters = new Map<string, readonly string[]>();
-  for (const [, keywordName, plainName, body = ''] of text.matchAll(definition)) {
+  for (const [, keywordName, plainName, body = ''] of text.matchAll(functionDefinition)) {
     const functionVariables = new ShellVariables(variables);
-    for (const name of positional)
+    for (const name of positionalParameters)
       functionVariables.add(name, [{ text: parameterMarker + name, start: 0, isUnknown: false }]);
     const topics = parseCommands(body, functionVariables).flatMap((command) => [
       ...findTopicArguments(command),

@@ -24,20 +24,20 @@ const maxValues = 200;
  * variables.
  */
 export class ShellVariables {
-  readonly #own = new Map<string, readonly ShellWord[]>();
-  readonly #outer: ShellVariables | undefined;
+  readonly #ownVariables = new Map<string, readonly ShellWord[]>();
+  readonly #outerVariables: ShellVariables | undefined;
 
   constructor(outer?: ShellVariables) {
-    this.#outer = outer;
+    this.#outerVariables = outer;
   }
 
   get(name: string): readonly ShellWord[] {
-    return this.#own.get(name) ?? this.#outer?.get(name) ?? [];
+    return this.#ownVariables.get(name) ?? this.#outerVariables?.get(name) ?? [];
   }
 
   /** Returns the variables that this script sets itself. */
   ownEntries(): readonly (readonly [name: string, values: readonly ShellWord[]])[] {
-    return [...this.#own];
+    return [...this.#ownVariables];
   }
 
   /** Adds values without duplicates, because `X="${X:-3}"` assigns X its own values again. */
@@ -46,15 +46,15 @@ export class ShellVariables {
     const merged = new Map(
       [...this.get(name), ...values].map((word) => [`${word.start} ${word.text}`, word]),
     );
-    this.#own.set(name, [...merged.values()].slice(0, maxValues));
+    this.#ownVariables.set(name, [...merged.values()].slice(0, maxValues));
   }
 }
 
 /** Parses a script that starts at the offset `start`, and adds its assignments to `variables`. */
 export function parseCommands(text: string, variables: ShellVariables, start = 0): readonly ShellCommand[] {
   const commands: ShellCommand[] = [];
-  for (const raw of tokeniseCommands(text, start)) {
-    const words = raw.filter((word) => !applyAssignment(word, variables));
+  for (const rawWords of tokeniseCommands(text, start)) {
+    const words = rawWords.filter((word) => !applyAssignment(word, variables));
     const statement = /^(?:do|then|else)$/.test(words[0]?.text ?? '') ? words.slice(1) : words;
     const [keyword, name, inKeyword, ...values] = statement;
     if (keyword?.text === 'for' && inKeyword?.text === 'in' && name !== undefined) {
@@ -71,9 +71,11 @@ export function parseCommands(text: string, variables: ShellVariables, start = 0
  * `IFS=: read name partitions <<< "$entry"`, only the first variable is tracked.
  */
 function applyRead(words: readonly ShellWord[], variables: ShellVariables): void {
-  const list = words.findIndex((word) => word.text === '<<<');
-  const input = words[list + 1];
-  const [first, second] = words.slice(0, Math.max(list, 0)).filter(({ text }) => !text.startsWith('-'));
+  const operatorIndex = words.findIndex((word) => word.text === '<<<');
+  const input = words[operatorIndex + 1];
+  const [first, second] = words
+    .slice(0, Math.max(operatorIndex, 0))
+    .filter(({ text }) => !text.startsWith('-'));
   if (first === undefined || input === undefined) return;
   const values = expandWord(input, variables);
   variables.add(

@@ -15,16 +15,16 @@ export class SiblingKeys {
   /** The broker of all settings below a path. */
   readonly #brokers = new Map<string, Broker>();
   /** The broker of the direct children of a path. */
-  readonly #types = new Map<string, Broker>();
-  readonly #patterns = new Set<string>();
-  readonly #described = new Set<string>();
+  readonly #brokersByTypeKey = new Map<string, Broker>();
+  readonly #patternPaths = new Set<string>();
+  readonly #topicDefinitionPaths = new Set<string>();
 
   constructor(settings: readonly ConfigSetting[]) {
     for (const setting of settings) {
       const { path, text, parent } = setting;
       const key = path.at(-1) ?? '';
       if (/^topics?$/i.test(path.at(-3) ?? '') && (isNameKey(key) || isTuningSetting(key, text.value))) {
-        this.#described.add(getParentPath(path));
+        this.#topicDefinitionPaths.add(getParentPath(path));
       }
       if (!/^(?:connector|binder|pattern|type)$/i.test(key)) continue;
       const broker = detectBroker(text.value);
@@ -32,14 +32,17 @@ export class SiblingKeys {
         this.#brokers.set(getParentPath(path), broker);
       // Skip a map that declares its own broker, because the other maps in its list have the same path.
       if (key === 'type' && broker !== undefined && parent?.broker === undefined) {
-        this.#types.set(getParentPath(path), broker);
+        this.#brokersByTypeKey.set(getParentPath(path), broker);
       }
-      if (key === 'pattern' && text.value === 'true') this.#patterns.add(getParentPath(path));
+      if (key === 'pattern' && text.value === 'true') this.#patternPaths.add(getParentPath(path));
     }
   }
 
   getBroker(path: string): Broker | undefined {
-    const type = this.#types.size === 0 ? undefined : this.#types.get(getParentPath(path.split('.')));
+    const type =
+      this.#brokersByTypeKey.size === 0
+        ? undefined
+        : this.#brokersByTypeKey.get(getParentPath(path.split('.')));
     if (type !== undefined) return type;
     const keys = this.#brokers.size === 0 ? [] : path.split('.').slice(0, maxPathDepth);
     for (let length = keys.length - 1; length > 0; length -= 1) {
@@ -50,12 +53,14 @@ export class SiblingKeys {
   }
 
   /** Returns true if a sibling key has the name or a setting of a topic. */
-  isDescribed(path: string): boolean {
-    return this.#described.size > 0 && this.#described.has(getParentPath(path.split('.')));
+  isInTopicDefinition(path: string): boolean {
+    return (
+      this.#topicDefinitionPaths.size > 0 && this.#topicDefinitionPaths.has(getParentPath(path.split('.')))
+    );
   }
 
   isPattern(path: string): boolean {
-    return this.#patterns.size > 0 && this.#patterns.has(getParentPath(path.split('.')));
+    return this.#patternPaths.size > 0 && this.#patternPaths.has(getParentPath(path.split('.')));
   }
 }
 

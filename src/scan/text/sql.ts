@@ -15,7 +15,7 @@ export function findSqlTopics(text: string): readonly NameOccurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
   const code = text.replace(/^[ \t]*--[ \t].*/gm, (comment) => ' '.repeat(comment.length));
   return splitStatements(code).flatMap(({ statement, start }) => [
-    ...findTopicValues(statement).flatMap((piece) => parseNames({ ...piece, start: piece.start + start })),
+    ...findTopicValues(statement).flatMap((span) => parseNames({ ...span, start: span.start + start })),
     ...findInlineConnectorTopics(statement).map((name) => shiftOccurrence(name, start)),
   ]);
 }
@@ -54,9 +54,9 @@ const topicPatterns: readonly TopicPattern[] = [
 
 function findTopicValues(statement: string): readonly TopicValue[] {
   // `connector.class` indicates a Kafka Connect connector, whose topics are always Kafka topics.
-  const [, isConnect, connector] = /['"]?connector(\.class)?['"]?\s*=\s*'([^']*)'/i.exec(statement) ?? [];
+  const [, classSuffix, connector] = /['"]?connector(\.class)?['"]?\s*=\s*'([^']*)'/i.exec(statement) ?? [];
   const isKafkaConnector =
-    connector === undefined || isConnect !== undefined || /kafka|redpanda/i.test(connector);
+    connector === undefined || classSuffix !== undefined || /kafka|redpanda/i.test(connector);
   return topicPatterns
     .filter(({ needsConnector }) => isKafkaConnector && (!needsConnector || connector !== undefined))
     .flatMap(({ pattern }) =>

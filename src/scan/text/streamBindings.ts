@@ -25,7 +25,7 @@ export class StreamBindings {
   readonly #sections = new Map<string, Set<string>>();
   readonly #roles = new Map<string, Set<TopicRole>>();
   /** The generated name of a function's binding, by its alias. */
-  readonly #aliased = new Map<string, string>();
+  readonly #namesByAlias = new Map<string, string>();
   #defaultBinder: string | undefined;
   /** The binding prefixes of the functions that are bound. Undefined if the file does not list them. */
   #functions: Set<string> | undefined;
@@ -51,7 +51,7 @@ export class StreamBindings {
   getRole(path: string): TopicRole | undefined {
     const name = destination.exec(path)?.[1];
     if (name === undefined) return undefined;
-    const [, functionName, direction] = functionBinding.exec(this.#aliased.get(name) ?? name) ?? [];
+    const [, functionName, direction] = functionBinding.exec(this.#namesByAlias.get(name) ?? name) ?? [];
     // StreamBridge sends to any output binding, but an input binding needs a bound function.
     if (direction === 'out') return 'writes';
     if (functionName !== undefined) return this.#isBound(functionName) ? 'reads' : undefined;
@@ -67,7 +67,7 @@ export class StreamBindings {
     const alias = /^spring\.cloud\.stream\.function\.bindings\.(.+)$/.exec(path)?.[1];
     const binder = /^spring\.cloud\.stream\.binders\.([^.]+)\.type$/.exec(path)?.[1];
     const listDirection = /^spring\.cloud\.stream\.(in|out)put-?bindings$/i.exec(path)?.[1];
-    if (alias !== undefined) this.#aliased.set(value, alias);
+    if (alias !== undefined) this.#namesByAlias.set(value, alias);
     else if (binder !== undefined) this.#binderTypes.set(binder, value);
     else if (listDirection !== undefined)
       for (const name of value.split(';'))
@@ -102,15 +102,15 @@ function isOtherBinder(type: string): boolean {
 /** Applies the naming convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
 function inferRoleFromName(name: string): TopicRole | undefined {
   const words = splitKeyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
-  const last =
+  const lastWord =
     phrasalVerb.test(words.at(-2) ?? '') && /^(?:in|out)$/.test(words.at(-1) ?? '') ? '' : words.at(-1);
-  const reads =
-    /^(?:in|input\d*|inbound|consumer)$/.test(last ?? '') || /^(?:input|inbound)$/.test(words[0] ?? '');
-  const writes =
-    /^(?:out|output\d*|outbound|producer|publisher)$/.test(last ?? '') ||
+  const isInput =
+    /^(?:in|input\d*|inbound|consumer)$/.test(lastWord ?? '') || /^(?:input|inbound)$/.test(words[0] ?? '');
+  const isOutput =
+    /^(?:out|output\d*|outbound|producer|publisher)$/.test(lastWord ?? '') ||
     /^(?:output|outbound)$/.test(words[0] ?? '');
-  if (reads === writes) return undefined;
-  return reads ? 'reads' : 'writes';
+  if (isInput === isOutput) return undefined;
+  return isInput ? 'reads' : 'writes';
 }
 
 function addTo<T>(sets: Map<string, Set<T>>, key: string, value: T): void {

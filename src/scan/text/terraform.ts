@@ -80,8 +80,8 @@ function findResourceTopics(
 
 /** Finds the source topic of an Amazon EventBridge pipe, which is in a nested block. */
 function findPipeTopics({ body, start }: TerraformBlock, values: TerraformValues): readonly NameOccurrence[] {
-  const source = /\b(?:managed_streaming|self_managed)_kafka_parameters\s*\{/g;
-  return [...body.matchAll(source)].flatMap(({ 0: opening, index }) => {
+  const sourcePattern = /\b(?:managed_streaming|self_managed)_kafka_parameters\s*\{/g;
+  return [...body.matchAll(sourcePattern)].flatMap(({ 0: opening, index }) => {
     const offset = index + opening.length;
     return parseAttributes(readBody(body, offset), start + offset)
       .filter(({ name }) => name === 'topic_name')
@@ -121,12 +121,12 @@ interface Attribute {
 /** Returns the attributes of a block, without those of nested blocks. */
 function parseAttributes(body: string, start: number): readonly Attribute[] {
   const attributes: Attribute[] = [];
-  const line = /(?:^|\n)[ \t]*(?:"([\w.-]+)"|([\w-]+))[ \t]*=[ \t]*/g;
-  let scannedTo = 0;
+  const linePattern = /(?:^|\n)[ \t]*(?:"([\w.-]+)"|([\w-]+))[ \t]*=[ \t]*/g;
+  let scannedOffset = 0;
   let depth = 0;
-  for (const match of body.matchAll(line)) {
-    depth += depthChange(body.slice(scannedTo, match.index));
-    scannedTo = match.index;
+  for (const match of body.matchAll(linePattern)) {
+    depth += depthChange(body.slice(scannedOffset, match.index));
+    scannedOffset = match.index;
     if (depth > 0) continue;
     const offset = match.index + match[0].length;
     attributes.push({
@@ -222,10 +222,10 @@ function findVariableTopics(
 function findEnvironmentTopics({ body, start, labels }: TerraformBlock): readonly NameOccurrence[] {
   if (labels[0] !== 'resource' && labels[0] !== 'module') return [];
   const isKafka = mentionsKafka(body);
-  const map = /^[ \t]*"?([A-Z][A-Z0-9_]*_?TOPICS?[A-Z0-9_]*)"?[ \t]*[=:][ \t]*("[^"\n]*")/gm;
-  const pair = /name\s*[=:]\s*"([A-Z][A-Z0-9_]*)"\s*,?\s*value\s*[=:]\s*("[^"\n]*")/g;
+  const mapEntryPattern = /^[ \t]*"?([A-Z][A-Z0-9_]*_?TOPICS?[A-Z0-9_]*)"?[ \t]*[=:][ \t]*("[^"\n]*")/gm;
+  const nameValuePattern = /name\s*[=:]\s*"([A-Z][A-Z0-9_]*)"\s*,?\s*value\s*[=:]\s*("[^"\n]*")/g;
   const connectorTopics = findInlineConnectorTopics(body).map((name) => shiftOccurrence(name, start));
-  const variables = [map, pair].flatMap((pattern) =>
+  const variables = [mapEntryPattern, nameValuePattern].flatMap((pattern) =>
     [...body.matchAll(pattern)].flatMap(({ 0: matchedText, 1: key = '', 2: value = '', index }) =>
       findNamesInVariable(key, { value, start: start + index + matchedText.length - value.length }, isKafka),
     ),

@@ -34,11 +34,11 @@ export class TerraformValues {
     }
     const call = /^(\w*)[([{]/.exec(value);
     if (call !== null && isClosedAtEnd(value)) {
-      const opening = call[0].length;
+      const openingLength = call[0].length;
       if (/^[[{]\s*for\s/.test(value))
         return this.#evaluateFor(sliceInner(1), value.startsWith('{'), bindings, depth);
       if (value.startsWith('{')) return { kind: 'map', entries: parseEntries(sliceInner(1), read) };
-      const parts = splitTopLevel(sliceInner(opening), /,/).flatMap((part) => read(part) ?? []);
+      const parts = splitTopLevel(sliceInner(openingLength), /,/).flatMap((part) => read(part) ?? []);
       return value.startsWith('[') ? createList(parts) : evaluateCall(call[1] ?? '', parts);
     }
     const [, ...branches] =
@@ -84,10 +84,10 @@ export class TerraformValues {
     if (collection === undefined || resultExpression === undefined) return undefined;
     const [key, item] = isMap ? splitTopLevel(resultExpression, /=>/) : [undefined, resultExpression];
     const entries = listPairs(collection).flatMap((pair): ConfigEntry[] => {
-      const inner = new Map([...bindings, [second ?? first, pair.value]]);
-      if (second !== undefined) inner.set(first, pair.key);
-      const result = item === undefined ? undefined : this.evaluate(item, inner, depth + 1);
-      const name = key === undefined ? pair.key : this.evaluate(key, inner, depth + 1);
+      const loopBindings = new Map([...bindings, [second ?? first, pair.value]]);
+      if (second !== undefined) loopBindings.set(first, pair.key);
+      const result = item === undefined ? undefined : this.evaluate(item, loopBindings, depth + 1);
+      const name = key === undefined ? pair.key : this.evaluate(key, loopBindings, depth + 1);
       if (result === undefined || name?.kind !== 'text') return [];
       return [{ key: name.value, keyStart: name.start, value: result }];
     });

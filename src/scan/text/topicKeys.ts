@@ -14,12 +14,15 @@ const actionKey =
 /** Returns true for `topic-orders: shop.orders`, where "topic" comes first in the key. */
 export function isTopicPrefixKey(key: string, value: string): boolean {
   const words = splitKeyWords(key);
-  const subject = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
+  const remainingWords = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
   if (!/^(?:kafka )?topics? /.test(words.join(' '))) return false;
   // Debezium's router, in an application that registers the connector itself.
-  if (subject.join() === 'replacement') return true;
-  const rest = subject.join('-');
-  return !isTuningSetting(rest, value) && (directionWord.test(rest) || repeatsKey(rest, value));
+  if (remainingWords.join() === 'replacement') return true;
+  const remainingKey = remainingWords.join('-');
+  return (
+    !isTuningSetting(remainingKey, value) &&
+    (directionWord.test(remainingKey) || repeatsKey(remainingKey, value))
+  );
 }
 
 const directionWord =

@@ -28,9 +28,12 @@ export function findStructuredTopics(
   return [
     ...(aboutKafka ? findAclTopic(node) : []),
     ...node.entries.flatMap(({ key, keyStart, value }) => {
-      const flat = /^(.*topic-partitions)\.(.+)$/.exec(key);
-      if (flat?.[2] !== undefined)
-        return toOccurrence({ value: flat[2], start: keyStart + key.length - flat[2].length });
+      const flatKeyMatch = /^(.*topic-partitions)\.(.+)$/.exec(key);
+      if (flatKeyMatch?.[2] !== undefined)
+        return toOccurrence({
+          value: flatKeyMatch[2],
+          start: keyStart + key.length - flatKeyMatch[2].length,
+        });
       return isKeyATopicName(key, value, path, aboutKafka)
         ? toOccurrence({ value: key, start: keyStart })
         : findStructuredTopics(value, aboutKafka, [...path, key]);

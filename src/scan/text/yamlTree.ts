@@ -17,14 +17,14 @@ export function parseYamlTrees(text: string): readonly ConfigNode[] {
   const documents = parseAllDocuments(source, { logLevel: 'silent', uniqueKeys: false, strict: false });
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document) => {
-    const anchored = new Map<string, ConfigNode>();
+    const scalarsByAnchor = new Map<string, ConfigNode>();
     const read = (node: Node | null | undefined, depth: number): ConfigNode | undefined => {
       if (node === null || node === undefined || depth > maxDepth) return undefined;
-      if (isAlias(node)) return anchored.get(node.source);
+      if (isAlias(node)) return scalarsByAnchor.get(node.source);
       if (isScalar(node)) {
         const value = readScalar(node, source);
         if (node.anchor !== undefined && value?.kind === 'text' && value.value.length <= maxAliasLength)
-          anchored.set(node.anchor, value);
+          scalarsByAnchor.set(node.anchor, value);
         return value;
       }
       if (isSeq(node)) {
@@ -75,22 +75,22 @@ function getContentStart(node: Scalar): number {
 
 /** Reads a block scalar without its indentation. The lines of a folded scalar are joined, as in YAML. */
 function readBlockScalar(source: string, from: number, to: number, isFolded: boolean): ConfigNode {
-  const first = source.indexOf('\n', from) + 1;
-  const raw = first === 0 || first > to ? [] : source.slice(first, to).split('\n');
-  const indent = getCommonIndent(raw);
+  const contentStart = source.indexOf('\n', from) + 1;
+  const lines = contentStart === 0 || contentStart > to ? [] : source.slice(contentStart, to).split('\n');
+  const indent = getCommonIndent(lines);
   const offsetMappings: OffsetMapping[] = [];
   let value = '';
-  let lineStart = first;
-  for (const line of raw) {
-    const removed = Math.min(indent, line.length);
-    offsetMappings.push({ from: value.length, source: lineStart + removed });
+  let lineStart = contentStart;
+  for (const line of lines) {
+    const indentLength = Math.min(indent, line.length);
+    offsetMappings.push({ from: value.length, source: lineStart + indentLength });
     // Do not fold a comment line. It would comment out the rest of the script, which its author did not
     // intend.
     const isJoined = isFolded && !/^\s*#/.test(line);
-    value += `${line.slice(removed).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
+    value += `${line.slice(indentLength).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
     lineStart += line.length + 1;
   }
-  return { kind: 'text', value, start: first + indent, offsetMappings };
+  return { kind: 'text', value, start: contentStart + indent, offsetMappings };
 }
 
 /** Returns the smallest indentation of the non-blank lines, or 0 if there are none. */

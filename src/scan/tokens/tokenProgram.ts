@@ -100,9 +100,9 @@ class TokenReader {
     if (first === undefined || first.kind === 'sign') return [unknownValue, index + 1];
     let value = this.#readToken(first);
     // Elixir's pipe operator supplies the first argument.
-    const piped = tokens[from - 1]?.text === '|>' ? [{ value: unknownValue }] : [];
+    const pipedArguments = tokens[from - 1]?.text === '|>' ? [{ value: unknownValue }] : [];
     const form = tokens[from - 1]?.text === '@' ? 'annotation' : 'call';
-    let next: Call['form'] = isNew ? 'new' : form;
+    let nextCallForm: Call['form'] = isNew ? 'new' : form;
     for (index += 1; index < from + maxChainTokens; index += 1) {
       const token = tokens[index];
       if (this.#isMember(tokens, index)) {
@@ -110,10 +110,10 @@ class TokenReader {
         value = createMember(value, tokens[index]?.text ?? '', first.start);
       } else if (token?.text === '(' && !token.startsLine) {
         value = this.#recordCall(
-          createCall(value, [...piped, ...this.read(token.children)], first.start, next),
+          createCall(value, [...pipedArguments, ...this.read(token.children)], first.start, nextCallForm),
           token,
         );
-        next = 'call';
+        nextCallForm = 'call';
       } else break;
     }
     return this.#readTypedVariable(value, tokens, index) ?? [value, index];
@@ -181,8 +181,8 @@ function endsValue(next: Token | undefined): boolean {
  * quotes.
  */
 function readLiteral(raw: string, offset: number): Expression {
-  const [, typeExpression = '', quote, value = ''] = /^(<*(["']))(.*)\2/.exec(raw) ?? [];
+  const [, openingQuote = '', quote, value = ''] = /^(<*(["']))(.*)\2/.exec(raw) ?? [];
   if (value.includes('\\') || (quote === '"' && /\$|#\{/.test(value))) return unknownValue;
-  const start = offset + typeExpression.length;
+  const start = offset + openingQuote.length;
   return { kind: 'text', value, start, end: start + value.length };
 }

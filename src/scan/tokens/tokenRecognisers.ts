@@ -26,7 +26,7 @@ function anyOf(...patterns: readonly RegExp[]): RegExp {
 }
 
 // An unterminated token extends to the end of the line or file, so that the text is scanned only once.
-const quoted = /"(?:\\.|[^"\\\n])*"?/;
+const doubleQuoted = /"(?:\\.|[^"\\\n])*"?/;
 const singleQuoted = /'(?:\\.|[^'\\\n])*'?/;
 const multilineString = /"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)/;
 const character = /'(?:\\.|[^'\\\n])'/;
@@ -43,7 +43,7 @@ const languages: readonly TokenLanguage[] = [
     imports: /#include[ \t]*["<][\w./-]+|\brd_kafka_|kafka::/gi,
     skipped: anyOf(comment, typeArguments, /#[ \t]*(?:if|el|endif|include|pragma).*/),
     opaque: anyOf(character, /R"\w*\([\s\S]*?(?:\)\w*"|$)/),
-    text: quoted,
+    text: doubleQuoted,
     word: /#?\w+/,
     member: /^(?:\.|->|::)$/,
     constant: /^#define /,
@@ -54,7 +54,7 @@ const languages: readonly TokenLanguage[] = [
     paths: /\.exs?$/,
     skipped: /#.*/,
     opaque: anyOf(multilineString, singleQuoted, /\?\\?\S/),
-    text: quoted,
+    text: doubleQuoted,
     word: /[:@]?\w+[?!]?/,
     member: /^\.$/,
     constant: / @\w+$/,
@@ -63,7 +63,7 @@ const languages: readonly TokenLanguage[] = [
     ...erlang,
     paths: /\.[eh]rl$/,
     skipped: /%.*|\?/,
-    opaque: anyOf(multilineString, quoted, singleQuoted, /\$\\?./),
+    opaque: anyOf(multilineString, doubleQuoted, singleQuoted, /\$\\?./),
     text: /<<"[^"\n]*"(?:\/utf8)?>>/,
     word: /\w+/,
     member: /^:$/,
@@ -77,7 +77,7 @@ const languages: readonly TokenLanguage[] = [
     imports: /(?<=^import (?:static )?)[\w.]+\.(?:(\w+)|\*)/gm,
     skipped: anyOf(comment, typeArguments),
     opaque: multilineString,
-    text: anyOf(quoted, singleQuoted),
+    text: anyOf(doubleQuoted, singleQuoted),
     word: /\w+/,
     member: /^\.$/,
     type: /^[A-Z]\w*[a-z]$/,
@@ -91,7 +91,7 @@ const languages: readonly TokenLanguage[] = [
     imports: /(?<=\bopen )[\w.]+/g,
     skipped: anyOf(/\/\/.*|\(\*(?!\))[\s\S]*?(?:\*\)|$)/, typeArguments),
     opaque: anyOf(multilineString, character),
-    text: quoted,
+    text: doubleQuoted,
     word: /\w+/,
     member: /^\.$/,
   },
