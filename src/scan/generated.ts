@@ -16,7 +16,9 @@ const bundlerWord = /__webpack_require__|__commonJS|\/\*{6}\/|parcelRequire|func
 /** The comment that compilers append to their output. An inline source map makes this line very long. */
 const sourceMapComment = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
 
-/** Handwritten lines are longer than this only because of strings, such as an image or quoted JSON. */
+/**
+ * The maximum length of a handwritten line without its strings, which may contain an image or quoted JSON.
+ */
 const maxLineLength = 1_000;
 
 export function isGenerated(text: string): boolean {

@@ -13,7 +13,8 @@ export interface NameOccurrence {
   readonly name: string;
   /**
    * The offset of the name without quotes, in UTF-16 code units. `end` is exclusive. If the name is
-   * concatenated or has escapes, the range differs from the name, and a fix must not replace it.
+   * concatenated or has escapes, the text in this range differs from the name, and a quick fix must not
+   * replace it.
    */
   readonly start: number;
   readonly end: number;

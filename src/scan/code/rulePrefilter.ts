@@ -1,6 +1,7 @@
 /**
- * Uses a text search to decide which rules can apply to a file. Searching costs a hundredth of parsing, and
- * in a repository of Kafka tools every file mentions Kafka, but few name a topic.
+ * Uses a text search to decide which rules can apply to a file. A search is a hundred times faster than
+ * parsing. A search for "Kafka" alone is not enough, because in a repository of Kafka tools every file
+ * mentions it, but few name a topic.
  */
 import type { LibraryRule } from './rules.ts';
 

@@ -41,8 +41,8 @@ export interface TopicCallSite extends UsePurpose {
   /** The sink that the call passes the topic to. See `sinkId`. */
   readonly supplies?: string;
   /**
-   * `nameOnly` uses are not on the topic map. `fallback` uses are on it only if the topic has no other use
-   * with the same role.
+   * Unset for a normal use. A `nameOnly` use is never shown on the topic map. A `fallback` use is shown only
+   * if the topic has no other use with the same role.
    */
   readonly certainty?: 'fallback' | 'nameOnly' | undefined;
 }
@@ -64,8 +64,8 @@ export interface LibraryRule {
   /** The unqualified name of the function, constructor or annotation, or the type of the struct. */
   readonly name: RegExp;
   /**
-   * The receiver's type, or its name if the type is unknown. A rule without this matches any receiver or
-   * none.
+   * Matches the receiver's type, or its name if the type is unknown. A rule without `on` matches calls with
+   * any receiver, or with none.
    */
   readonly on?: RegExp;
   /** With `on`, also matches a call without a receiver, as in a subclass of a library class. */
@@ -105,7 +105,10 @@ export interface LibraryRule {
    * files that import no Kafka library.
    */
   readonly impliesKafka?: true;
-  /** For a common call name, additional text that a file must contain to be worth parsing. */
+  /**
+   * Additional text that a file must contain to be worth parsing. It is set for rules whose call name is
+   * common.
+   */
   readonly hint?: RegExp;
   /** The role, if it cannot be inferred from the call's name. */
   readonly role?: TopicRole;
@@ -194,7 +197,10 @@ export function findTopicSites(
   });
 }
 
-/** A file has far fewer distinct names than calls, so each rule is tested against the names. */
+/**
+ * Groups the calls by name. A file has far fewer distinct names than calls, so testing each rule against the
+ * names is faster.
+ */
 function groupByName(calls: readonly Call[], types: TypeResolver): ReadonlyMap<string, readonly Call[]> {
   const byName = new Map<string, Call[]>();
   for (const call of calls) {

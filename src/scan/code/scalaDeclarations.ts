@@ -96,11 +96,11 @@ interface PatternBinding {
   readonly scope: ScopeRange;
   readonly type?: string | undefined;
   readonly value: Expression | undefined;
-  /** Returns the value of one half of a pair. */
+  /** Returns the first (0) or second (1) value of a pair. */
   readonly getPairPart: (index: number) => Expression | undefined;
 }
 
-/** Declares the variables of a pattern, which is a name or the halves of a pair. */
+/** Declares the variables of a pattern, which is a name or a pair of patterns. */
 function declarePattern(
   pattern: SyntaxNode | undefined,
   binding: PatternBinding,
@@ -178,8 +178,8 @@ function declareEnumEntry(node: SyntaxNode, collector: DeclarationCollector, rea
 }
 
 /**
- * Declares the parameters of a lambda, with the values that the enclosing call passes to them. In braces, the
- * rest of the block is its body.
+ * Declares the parameters of a lambda, with the values that the enclosing call passes to them. If the lambda
+ * is in braces, its body is the rest of that block.
  */
 function declareLambdaParameters(
   node: SyntaxNode,

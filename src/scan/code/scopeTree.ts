@@ -46,8 +46,8 @@ export class ScopeTree<T extends Range> {
   /** Returns true if a scope is inside the range or equals it. */
   hasWithin({ from, to }: Range): boolean {
     const lastScope = this.#scopes[this.#countStartingAtOrBefore(to - 1) - 1];
-    // Scopes are nested or disjoint. If any scope is in the range, so is the last one that starts before its
-    // end.
+    // Scopes are nested or disjoint, so it is enough to test the last scope that starts before the end of the
+    // range.
     return lastScope !== undefined && lastScope.from >= from && lastScope.to <= to;
   }
 

@@ -11,8 +11,8 @@ type DeclarationScope = Scope<Declaration>;
 
 const noDeclarations: Declarations = [];
 /**
- * Above this number of assignments, a use resolves only to the last assignment before it, if that one has
- * certainly run.
+ * If a scope has more assignments than this, a reference resolves only to the last assignment before it,
+ * provided that this assignment has certainly run.
  */
 const maxMergedAssignments = 16;
 

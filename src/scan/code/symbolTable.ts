@@ -151,7 +151,7 @@ export class SymbolTable {
   }
 
   /**
-   * Returns true if the file has functions with this name, and the result of none of them can depend on its
+   * Returns true if the file has functions with this name, and all of their results are independent of their
    * arguments.
    */
   ignoresArguments(name: string): boolean {

@@ -111,8 +111,8 @@ export class ValueResolver {
   join(parts: readonly Expression[]): ResolvedValues {
     const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
-    // If all other parts may be empty, such as an optional prefix, the result may be the value that a caller
-    // passes for the remaining part.
+    // If all parts but one may be empty, such as an optional prefix, the result may equal that one part. Keep
+    // the value that a caller or another file supplies for it.
     const [requiredPart, ...otherRequired] = parts.filter(
       (_, index) => !texts[index]?.some(({ value }) => value === ''),
     );

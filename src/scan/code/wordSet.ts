@@ -16,8 +16,7 @@ const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
 );
 
 /**
- * Returns the variant of a word that the set also contains if the word is followed by arguments or type
- * arguments.
+ * Returns the form under which the set also stores a word that is followed by arguments or type arguments.
  */
 export function toCalledWord(word: string): string {
   return word + callSuffix;

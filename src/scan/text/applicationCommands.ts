@@ -1,6 +1,6 @@
 /**
- * Finds the topics that a script passes to programs other than Kafka's tools. The caller must have evidence
- * that the script is about Kafka, because the commands themselves contain none.
+ * Finds the topics that a script passes to programs other than Kafka's tools. The caller must already know
+ * that the script is about Kafka, because these commands do not show it.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker } from './brokerKeywords.ts';

@@ -92,8 +92,8 @@ function findInConfig(
     TopicKeyIndex.of(topicProperties).mayBeSetIn(text);
   if (!mayContainNames || translationFile.test(path)) return { names: [] };
   const trees = [parse(text)].flat();
-  // The documents of a Spring file are profiles of one configuration, and only one of them may have the
-  // brokers.
+  // The YAML documents of a Spring file are profiles of one configuration, so the broker addresses in one
+  // document count for all of them.
   const hasKafkaProfile =
     trees.length > 1 && springFile.test(path) && isAboutKafka(trees.map(flattenWithoutProse).join('\n'));
   const context = { isKafkaFile: isKafkaFile || hasKafkaProfile };

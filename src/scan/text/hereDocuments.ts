@@ -10,8 +10,8 @@ const opening = /<<-?[ \t]*(["']?)(\w+)\1/g;
 
 export function findHereDocuments(text: string): readonly HereDocument[] {
   const lines = splitLines(text);
-  // This map shows in constant time that a delimiter never follows. `1 << n` looks like an opening, and may
-  // be on every line.
+  // This map shows in constant time whether a closing delimiter follows. That matters because `1 << n` looks
+  // like an opening, and may be on every line.
   const lastLineIndex = new Map(lines.map(({ value }, index) => [value.trim(), index]));
   const documents: HereDocument[] = [];
   for (let index = 0; index < lines.length; index += 1) {
@@ -28,8 +28,8 @@ export function findHereDocuments(text: string): readonly HereDocument[] {
 }
 
 /**
- * Replaces text that the script only prints with a plain `cat <<EOF`, such as its usage, with spaces. Offsets
- * do not change.
+ * Replaces the body of each plain `cat <<EOF` with spaces, because the script only prints that text (for
+ * example, its usage). Offsets do not change.
  */
 export function blankPrintedText(text: string): string {
   let result = '';

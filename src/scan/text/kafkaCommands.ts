@@ -121,8 +121,8 @@ function withoutEscapedQuotes(script: string): string {
 /** Shell keywords and prefixes that can precede a command. */
 const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
 /**
- * Programs that run other programs. Any other first word of only letters starts a sentence or is a search
- * command.
+ * Programs that run other programs. If a command starts with any other word that has only letters, it is a
+ * sentence or a search command.
  */
 const launcher = equalsAny({
   privileges: /sudo|doas|su|gosu/,

@@ -32,7 +32,8 @@ export function toOccurrence({ value, start }: TextSpan): readonly NameOccurrenc
 /** Keeps one occurrence per offset, in source order. */
 export function deduplicateNames(names: readonly NameOccurrence[]): readonly NameOccurrence[] {
   const byStart = new Map<number, NameOccurrence>();
-  // An occurrence has one role. If a setting is both read and written, the map shows the publisher.
+  // An occurrence has only one role. If a setting is both read and written, `writes` wins, so that the topic
+  // map shows the producer.
   for (const name of names) {
     const existingRole = byStart.get(name.start)?.role;
     if (existingRole === undefined || name.role === 'writes') byStart.set(name.start, name);

@@ -156,8 +156,8 @@ export function splitWord(word: ShellWord): readonly ShellWord[] {
 }
 
 /**
- * Tokenises a script in linear time. Expansions have a maximum length, because each unterminated one is
- * scanned up to that length.
+ * The tokens of a script. Expansions have a maximum length, so that unterminated ones cannot make the scan
+ * slower than linear.
  */
 const tokenPattern = containsAny(
   {

@@ -84,8 +84,8 @@ const eventWord = /^(?:create|reset|count|min|max|delay|timeout|config|policy|de
 const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
 
 /**
- * Like `isTuningKey`, but also considers the value. Words such as "reset" and "max" can also identify a
- * topic, and then the name repeats them: `password-reset: user.password-reset`.
+ * Like `isTuningKey`, but also considers the value. A key with a word such as "reset" or "max" may also name
+ * a topic. Its value then repeats the key's words: `password-reset: user.password-reset`.
  */
 export function isTuningSetting(key: string, value: string): boolean {
   if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;

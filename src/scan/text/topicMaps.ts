@@ -1,6 +1,6 @@
 /**
- * Finds topics that only several keys together identify: in ACLs, in lists with partition counts, and as the
- * keys of a map.
+ * Finds topics that can be identified only from several keys together: in ACLs, in lists with partition
+ * counts, and as the keys of a map.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsKafka } from './brokerKeywords.ts';
@@ -97,8 +97,8 @@ function isKeyATopicName(
   const isKafka = aboutKafka || path.some(mentionsKafka);
   if (/topic-?partitions$/i.test(parentKey)) return isKafka;
   const keys = value.kind === 'map' ? value.entries.map(({ key }) => key) : [];
-  // Accept top-level topics with partitions even without evidence for Kafka, because other partitioned
-  // brokers are usually named.
+  // Accept a top-level `topics` map with partitions even without evidence for Kafka. A file for another
+  // broker with partitions usually mentions that broker.
   if (!isKafka && (path.length > 1 || !keys.includes('partitions'))) return false;
   return /topics$/i.test(parentKey) && keys.some(isSizeKey) && !keys.some(isNameKey);
 }
