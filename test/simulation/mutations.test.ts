@@ -15,14 +15,14 @@ const root = join(import.meta.dirname, '..', '..', 'src');
 const caught = new Map(readCaught().map((entry) => [entry.name, entry]));
 /** Mutations that most seeds catch quickly, so that the test does not depend on one particular history. */
 const replayed = [
-  'acknowledges before the in-sync replicas have the records',
-  'shows consumers what is not committed',
-  'leader never tells a follower where their logs part',
-  'coordinator answers before its records are committed',
-  'shows readers of committed messages what open transactions have written',
-  'a producer that was fenced may write in the transaction of the next',
-  'keeps the offsets of aborted transactions',
-  'gives a partition to a member before another has given it up',
+  'leader acknowledges before the in-sync replicas have the records',
+  'consumers can read beyond the high watermark',
+  'leader never reports a diverging epoch to a follower',
+  'coordinator responds before its records are committed',
+  'read_committed consumers see open transactions',
+  "fenced producer can write in its successor's transaction",
+  'coordinator applies the offsets of aborted transactions',
+  'coordinator assigns a partition before its previous owner has revoked it',
 ];
 /** The catching seed can change whenever the histories change. */
 const seedsToTry = 12;

@@ -127,8 +127,8 @@ class QuorumSimulator {
       snapshots: new SnapshotStore(),
       saved: undefined,
       node: undefined,
-      life: this.#checker.onStart(id),
-      led: -1,
+      incarnation: this.#checker.onStart(id),
+      lastLedEpoch: -1,
     }));
   }
 

@@ -149,7 +149,7 @@ export class SimulatedDisk {
   #add(path: string, apply: ApplyOperation, size: number): void {
     this.#runDueSyncs();
     const [orderingKey = ''] = path.split('/');
-    const operation = { lane: orderingKey, at: this.#options.now(), size, perform: apply };
+    const operation = { orderingKey, at: this.#options.now(), size, apply };
     if (isSyncedImmediately(orderingKey)) apply(this.#synced, operation.at);
     else this.#unsynced.push(operation);
   }

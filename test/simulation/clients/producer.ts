@@ -121,7 +121,7 @@ export class Producer {
       recovering: false,
       waiting: false,
       failures: 0,
-      known: false,
+      hasAcknowledgedBatch: false,
       acknowledged: [],
     }));
   }

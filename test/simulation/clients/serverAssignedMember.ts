@@ -118,7 +118,7 @@ export class ServerAssignedMember {
       this.crash();
       return;
     }
-    const last = { ...this.#heartbeatState, memberEpoch, isWhole: false };
+    const last = { ...this.#heartbeatState, memberEpoch, isFull: false };
     this.#heartbeats.send(this.#client, this.#coordinator, last, () => this.crash());
   }
 

@@ -218,7 +218,7 @@ export class ShareMember {
         lastOffset: Number(lastOffset),
         isAccepted: randomInt(this.#host, 8) > 0,
         from: this.#host.timers.now,
-        keptUntil: sentAtMs + acquisitionLockTimeoutMs,
+        lockedUntilMs: sentAtMs + acquisitionLockTimeoutMs,
         leaderEpoch,
       }),
     );

@@ -80,7 +80,7 @@ export class TransactionWorkload {
         checker: new TransactionChecker(inspector, host.transactions, name, partitions),
       },
       current: undefined,
-      old: [],
+      zombies: [],
     }));
   }
 

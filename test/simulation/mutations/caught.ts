@@ -29,6 +29,6 @@ export function readCaught(): readonly CaughtMutation[] {
   return [...text.matchAll(/^(\S.*)\n {2}seed (\d+): (.*)$/gm)].map(([, name = '', seed, failure = '']) => ({
     name,
     seed: Number(seed),
-    how: failure,
+    failure,
   }));
 }

@@ -5,13 +5,13 @@ import type { Mutation } from './installMutation.ts';
 
 export const consumerGroupMutations: readonly Mutation[] = [
   {
-    name: 'gives a partition to a member before another has given it up',
+    name: 'coordinator assigns a partition before its previous owner has revoked it',
     file: 'broker/group/consumer/reconcile.ts',
     find: 'const free = missing.filter(isFree);',
     replace: 'const free = missing;',
   },
   {
-    name: 'a member of the new protocol that is silent keeps its partitions',
+    name: 'member of a KIP-848 group keeps its partitions after its session expires',
     file: 'broker/group/memberTimers.ts',
     find: "this.fence(shard, groupId, memberId, 'sessionTimeout'),",
     replace: '{},',
@@ -20,19 +20,19 @@ export const consumerGroupMutations: readonly Mutation[] = [
 
 export const streamsGroupMutations: readonly Mutation[] = [
   {
-    name: 'gives a task of Kafka Streams to a thread before another has returned it',
+    name: 'coordinator assigns a streams task before its previous owner has revoked it',
     file: 'broker/group/streams/reconcile.ts',
-    find: 'const free = missing.filter((task) => mayProcess(member, task, target));',
+    find: 'const free = missing.filter((task) => canAssignActive(member, task, target));',
     replace: 'const free = missing;',
   },
   {
-    name: 'a thread of Kafka Streams that is silent keeps its tasks',
+    name: 'stream thread keeps its tasks after its session expires',
     file: 'broker/group/memberTimers.ts',
     find: "this.fence(shard, groupId, memberId, 'sessionTimeout'),",
     replace: '{},',
   },
   {
-    name: 'a thread of Kafka Streams that was taken out of its group still commits',
+    name: 'removed stream thread can commit offsets',
     file: 'broker/group/offsetChecks.ts',
     find: 'if (member === undefined) return () => errorCodes.UNKNOWN_MEMBER_ID;',
     replace: 'if (member === undefined) return () => errorCodes.NONE;',
@@ -41,15 +41,15 @@ export const streamsGroupMutations: readonly Mutation[] = [
 
 export const shareGroupMutations: readonly Mutation[] = [
   {
-    name: 'gives records to a member of a share group that another has, or has accepted',
+    name: 'share member acquires records that are already acquired or accepted',
     file: 'broker/share/sharePartition.ts',
-    find: 'if (!isFree(run)) return run;',
+    find: 'if (!isAvailable(run)) return run;',
     replace: '',
   },
   {
-    name: 'a new leader forgets which records a share group has accepted',
+    name: 'new leader forgets which records a share group has accepted',
     file: 'broker/share/sharePartition.ts',
-    find: 'state: deliveryState,\n      together',
-    replace: 'state: delivery.available,\n      together',
+    find: 'state: deliveryState,\n      firstBatchSize',
+    replace: 'state: deliveryStates.available,\n      firstBatchSize',
   },
 ].map((mutation) => ({ ...mutation, extras: { shareGroup: true } }));
