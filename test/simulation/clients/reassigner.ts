@@ -61,7 +61,7 @@ export class Reassigner {
     const partitionIndex = randomInt(this.#host, topic.partitions);
     const replicas = isCancel ? null : this.#randomReplicas(topic.minInsyncReplicas);
     this.#host.note(
-      `move ${topic.name}-${partitionIndex} to ${replicas === null ? 'where it was' : replicas}`,
+      `move ${topic.name}-${partitionIndex} to ${replicas === null ? 'its original replicas' : replicas}`,
     );
     const body = { timeoutMs, topics: [{ name: topic.name, partitions: [{ partitionIndex, replicas }] }] };
     this.#client.request(
