@@ -60,7 +60,7 @@ export class AssignedPartitions implements AssignedWork {
   readonly #clients: WireClient[] = [];
   /** A separate connection, so that heartbeats do not wait behind commits. */
   readonly #offsetsClient: WireClient;
-  readonly #view: MetadataCache;
+  readonly #metadata: MetadataCache;
   readonly #readers = new Map<number, PartitionReader>();
   readonly #committed = new Map<number, number>();
   #closed = false;
@@ -69,7 +69,7 @@ export class AssignedPartitions implements AssignedWork {
     this.#host = host;
     this.#options = options;
     this.#offsetsClient = this.#createClient('offsets');
-    this.#view = new MetadataCache(host, this.#offsetsClient, [options.topic]);
+    this.#metadata = new MetadataCache(host, this.#offsetsClient, [options.topic]);
   }
 
   get partitions(): readonly number[] {
@@ -78,7 +78,7 @@ export class AssignedPartitions implements AssignedWork {
 
   start(): void {
     // Newer API versions need the topic ID.
-    this.#view.refresh(() => this.#fetchOffsets());
+    this.#metadata.refresh(() => this.#fetchOffsets());
   }
 
   close(): void {
@@ -91,13 +91,15 @@ export class AssignedPartitions implements AssignedWork {
     if (this.#closed || this.partitions.length === 0) return;
     const { group, topic, coordinator } = this.#options;
     const node = coordinator();
-    const needsId = this.#needsIds && this.#view.topicId(topic) === zeroUuid;
+    const needsId = this.#needsIds && this.#metadata.topicId(topic) === zeroUuid;
     if (node === undefined || needsId) {
-      schedule(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
+      schedule(this.#host, backoffMs, () => this.#metadata.refresh(() => this.#fetchOffsets()));
       return;
     }
     const usesGroupList = this.#offsetsClient.version(offsetFetchApi) >= 8;
-    const topics = [{ name: topic, topicId: this.#view.topicId(topic), partitionIndexes: this.partitions }];
+    const topics = [
+      { name: topic, topicId: this.#metadata.topicId(topic), partitionIndexes: this.partitions },
+    ];
     const requireStable = this.#offsetsClient.version(offsetFetchApi) >= 7;
     const body = usesGroupList
       ? { groups: [{ groupId: group, topics }], requireStable }
@@ -112,7 +114,7 @@ export class AssignedPartitions implements AssignedWork {
       const error = groupResponse?.errorCode || fetched.find(({ errorCode }) => errorCode !== 0)?.errorCode;
       if (groupResponse === undefined || error !== undefined || fetched.length === 0) {
         if (error === undefined || !retriableErrors.has(error)) this.#options.onError(error);
-        schedule(this.#host, backoffMs, () => this.#view.refresh(() => this.#fetchOffsets()));
+        schedule(this.#host, backoffMs, () => this.#metadata.refresh(() => this.#fetchOffsets()));
         return;
       }
       const isCurrent = epoch !== undefined && epoch === this.#host.coordinatorEpoch(node, group);
@@ -129,11 +131,11 @@ export class AssignedPartitions implements AssignedWork {
     const minOffset = minOffsets[this.partitions.indexOf(partition)] ?? -1;
     this.#host.offsets.onFetched(group, this.#partitionName(partition), committedOffset, minOffset);
     const client = this.#createClient(`${partition}`);
-    const view = new MetadataCache(this.#host, client, [topic]);
+    const metadata = new MetadataCache(this.#host, client, [topic]);
     const from = Math.max(0, committedOffset);
     this.#host.note(`${name} of ${group} reads ${this.#partitionName(partition)} from ${from}`);
     const received = (value: string): void => this.#host.offsets.onProcessed(group, value);
-    const reader = new PartitionReader(this.#host, { topic, partition, from, client, view, received });
+    const reader = new PartitionReader(this.#host, { topic, partition, from, client, metadata, received });
     this.#readers.set(partition, reader);
     this.#committed.set(partition, from);
     reader.start();
@@ -160,7 +162,7 @@ export class AssignedPartitions implements AssignedWork {
       committedOffset: position,
       committedMetadata: null,
     }));
-    const topicId = this.#view.topicId(topic);
+    const topicId = this.#metadata.topicId(topic);
     const body = {
       groupId: group,
       generationIdOrMemberEpoch: generation,

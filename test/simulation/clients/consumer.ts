@@ -13,8 +13,8 @@ export class Consumer {
       // Each partition has its own connection, because a long poll blocks the requests behind it.
       const client = new WireClient(host.network, `${name}/${partition}`);
       this.#clients.push(client);
-      const view = new MetadataCache(host, client, [topic]);
-      return new PartitionReader(host, { topic, partition, from: 0, client, view });
+      const metadata = new MetadataCache(host, client, [topic]);
+      return new PartitionReader(host, { topic, partition, from: 0, client, metadata });
     });
   }
 

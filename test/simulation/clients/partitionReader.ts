@@ -26,7 +26,7 @@ export interface PartitionReaderOptions {
   readonly partition: number;
   readonly from: number;
   readonly client: WireClient;
-  readonly view: MetadataCache;
+  readonly metadata: MetadataCache;
   received?(value: string, offset: number): void;
 }
 
@@ -73,8 +73,8 @@ export class PartitionReader {
 
   #fetch(): void {
     if (this.#closed) return;
-    const { client, topic, partition, view } = this.#options;
-    const leader = view.leader(topic, partition);
+    const { client, topic, partition, metadata } = this.#options;
+    const leader = metadata.leader(topic, partition);
     if (leader === undefined) {
       this.#lookUpLeader();
       return;
@@ -92,7 +92,7 @@ export class PartitionReader {
       minBytes: 1,
       maxBytes: 10_000,
       isolationLevel: randomInt(this.#host, 2),
-      topics: [{ topic, topicId: view.topicId(topic), partitions: [fetchPartition] }],
+      topics: [{ topic, topicId: metadata.topicId(topic), partitions: [fetchPartition] }],
       forgottenTopicsData: [],
     };
     client.request(leader.nodeId, fetchApi, body, requestTimeoutMs, (response) => {
@@ -165,7 +165,7 @@ export class PartitionReader {
 
   #lookUpLeader(): void {
     schedule(this.#host, exponentialBackoffMs(this.#failures++), () => {
-      if (!this.#closed) this.#options.view.refresh(() => this.#fetch());
+      if (!this.#closed) this.#options.metadata.refresh(() => this.#fetch());
     });
   }
 }

@@ -82,7 +82,7 @@ export class Workload {
   readonly #orders: NewTopic;
   readonly #payments: NewTopic;
   readonly #accounts: NewTopic;
-  readonly #batchRecords: number;
+  readonly #maxBatchRecords: number;
   /** Slows the other producers down in histories that focus on transactions. */
   readonly #intervalFactor: number;
   #producers: { readonly producer: Producer; readonly topic: NewTopic }[] = [];
@@ -101,7 +101,7 @@ export class Workload {
       : undefined;
     this.#host = host;
     this.#inspector = inspector;
-    this.#batchRecords = profile.maxBatchRecords;
+    this.#maxBatchRecords = profile.maxBatchRecords;
     this.#intervalFactor = extras.transactions ? 8 : 1;
     const { orders, payments, accounts } = createTopicSpecs(profile);
     this.#orders = orders;
@@ -265,7 +265,7 @@ export class Workload {
       topic: topic.name,
       partitions,
       intervalMs: 40 * this.#intervalFactor,
-      maxBatchRecords: this.#batchRecords,
+      maxBatchRecords: this.#maxBatchRecords,
     });
     this.#producers.push({ producer, topic });
     producer.start();
