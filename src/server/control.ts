@@ -13,7 +13,7 @@ import type { NamingPolicy } from '../naming/policy.ts';
 
 export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
-export type { Fault, FaultableApi as FaultyApi, FaultEffect } from '../broker/requestFaults.ts';
+export type { Fault, FaultableApi, FaultEffect } from '../broker/requestFaults.ts';
 export type { ErrorName } from '../protocol/errors.ts';
 
 /**

@@ -3,10 +3,10 @@
  * cluster validates a fault again.
  */
 import type { Localizer } from '../../base/localizer.ts';
-import type { ErrorName, Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
+import type { ErrorName, Fault, FaultableApi, FaultEffect } from '../../server/control.ts';
 
 /** The errors that Kafka can return for each API, most instructive first. */
-const errorsByApi: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
+const errorsByApi: Readonly<Record<FaultableApi, readonly ErrorName[]>> = {
   Produce: [
     'NOT_ENOUGH_REPLICAS',
     'NOT_LEADER_OR_FOLLOWER',
@@ -74,8 +74,8 @@ export interface EffectChoice {
 /** Returns the APIs in display order, each with a description of its use. */
 export function apiChoices(
   l10n: Localizer,
-): readonly { readonly api: FaultyApi; readonly description: string }[] {
-  const descriptions: Readonly<Record<FaultyApi, string>> = {
+): readonly { readonly api: FaultableApi; readonly description: string }[] {
+  const descriptions: Readonly<Record<FaultableApi, string>> = {
     Produce: l10n.t('producers send messages'),
     Fetch: l10n.t('consumers read messages'),
     JoinGroup: l10n.t('consumers join a group'),
@@ -90,10 +90,13 @@ export function apiChoices(
     CreateTopics: l10n.t('admin clients create topics'),
     DeleteTopics: l10n.t('admin clients delete topics'),
   };
-  return Object.entries(descriptions).map(([api, description]) => ({ api: api as FaultyApi, description }));
+  return Object.entries(descriptions).map(([api, description]) => ({
+    api: api as FaultableApi,
+    description,
+  }));
 }
 
-export function effectChoices(api: FaultyApi, l10n: Localizer): readonly EffectChoice[] {
+export function effectChoices(api: FaultableApi, l10n: Localizer): readonly EffectChoice[] {
   const connectionEffects: readonly EffectChoice[] = [
     {
       effect: { kind: 'dropResponse' },

@@ -6,11 +6,11 @@ import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/delay.ts';
 import { apiChoices, delayPlaceholder, effectChoices } from '../../clusters/embedded/faultChoices.ts';
-import type { Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
+import type { Fault, FaultableApi, FaultEffect } from '../../server/control.ts';
 import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/wizard.ts';
 
 interface FaultDraft {
-  readonly api?: FaultyApi;
+  readonly api?: FaultableApi;
   readonly effect?: FaultEffect;
   /** The number of requests to affect. 0 means all requests until the fault is cleared. */
   readonly times?: number;
