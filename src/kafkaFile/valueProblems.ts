@@ -99,7 +99,7 @@ const maxTailLength = 2000;
 /** Reports properties such as `key: a` after the last brace of a JSON value. They make the JSON invalid. */
 function checkTrailingProperties(
   { text, start, end }: TextSpan,
-  valueLine: number,
+  valueLineStart: number,
 ): readonly KafkaFileProblem[] {
   const tail = text.slice(-maxTailLength);
   if (!/^[{[]/.test(text) || /[}\]]$/.test(tail)) return [];
@@ -112,6 +112,6 @@ function checkTrailingProperties(
   const span = { start: start + at, end: start + at + first.length };
   const template = 'The message includes "{0}": properties must be above the value.';
   const newText = `${properties.join('\n')}\n${text.slice(0, at).trimEnd()}`;
-  const fix = { start: valueLine, end, newText, title: 'Move above the value', values: [] };
+  const fix = { start: valueLineStart, end, newText, title: 'Move above the value', values: [] };
   return [{ ...createProblem('property-misplaced', 'warning', span, template, truncateText(first)), fix }];
 }

@@ -20,7 +20,7 @@ export function assignFreeSegments(
   const freeSegments = template.segments.filter((segment) => segment.kind === 'free');
   const allParts = [...before, ...after];
   if (type?.whole !== true || before.length === 0 || allParts.length === freeSegments.length) {
-    return assign(allParts, freeSegments, { free: freeSegments, template, context });
+    return assign(allParts, freeSegments, { freeSegments, template, context });
   }
   const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
   const segmentsBeforeType = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
@@ -40,11 +40,11 @@ export function assignFreeSegments(
     !endsInAction(before.at(-1), isCommand);
   return isInPosition
     ? zip(before, segmentsBeforeType)
-    : assign(allParts, freeSegments, { free: freeSegments, template, context });
+    : assign(allParts, freeSegments, { freeSegments, template, context });
 }
 
 interface AssignmentContext {
-  readonly free: readonly SegmentRule[];
+  readonly freeSegments: readonly SegmentRule[];
   readonly template: NameTemplate;
   readonly context: NameContext;
 }
@@ -83,7 +83,7 @@ function assign(
   slots: readonly SegmentRule[],
   assignmentContext: AssignmentContext,
 ): SegmentAssignment {
-  const includesDescription = slots.at(-1) === assignmentContext.free.at(-1);
+  const includesDescription = slots.at(-1) === assignmentContext.freeSegments.at(-1);
   const parts =
     includesDescription && slots.length > 1
       ? moveDescriptionLast(inputParts, slots.length, assignmentContext.context)
