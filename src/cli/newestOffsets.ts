@@ -17,7 +17,7 @@ export async function findNewestOffsets(
   const topic = offsets[0]?.topic ?? '';
   const plan = new NewestPlan(
     count,
-    offsets.map(({ partition, low, high }) => ({ partition, low, end: high, stable: high })),
+    offsets.map(({ partition, low, high }) => ({ partition, low, end: high, lastStableOffset: high })),
   );
   const stamps: RecordStamp[] = [];
   for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {

@@ -10,7 +10,7 @@ export interface ReadablePartition {
   /** The log start offset, or the lowest offset to consider. */
   readonly low: number;
   readonly end: number;
-  /** The offsets from here to `end` are read in the first round. */
+  /** The offsets from here to `end` are read in the first round, up to N of them. */
   readonly lastStableOffset: number;
 }
 
@@ -77,7 +77,7 @@ export class NewestPlan {
       return {
         partition,
         low: lowestOffset,
-        start: end,
+        readStart: end,
         rangeLength,
         recordCount: 0,
         firstTimestamp: Number.POSITIVE_INFINITY,
@@ -105,8 +105,7 @@ export class NewestPlan {
       const progress = this.#findProgress(partition);
       const partitionRecords = records.filter((record) => record.partition === partition);
       const first = partitionRecords.reduce<RecordStamp | undefined>(
-        (lowestOffset, record) =>
-          lowestOffset === undefined || record.offset < lowestOffset.offset ? record : lowestOffset,
+        (lowest, record) => (lowest === undefined || record.offset < lowest.offset ? record : lowest),
         undefined,
       );
       progress.readStart = offset;
@@ -117,7 +116,7 @@ export class NewestPlan {
       for (const { timestamp } of partitionRecords)
         this.#timestamps.push(Math.max(timestamp, progress.firstTimestamp));
     }
-    this.#timestamps.sort((progress, b) => b - progress);
+    this.#timestamps.sort((a, b) => b - a);
   }
 
   /** Discards the last ranges because they held too much data. The next ranges will be shorter. */

@@ -29,7 +29,12 @@ const sequence = (count: number, from = 0): number[] =>
 
 /** Runs a plan to completion. */
 function runPlan(count: number, logs: readonly Log[], stable?: number) {
-  const partitions = logs.map(({ end }, partition) => ({ partition, low: 0, end, stable: stable ?? end }));
+  const partitions = logs.map(({ end }, partition) => ({
+    partition,
+    low: 0,
+    end,
+    lastStableOffset: stable ?? end,
+  }));
   const plan = new NewestPlan(count, partitions);
   const read: StoredRecord[] = [];
   const rounds: number[] = [];
