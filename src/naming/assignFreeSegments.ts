@@ -26,7 +26,7 @@ export function assignFreeSegments(
   const segmentsBeforeType = freeSegments.filter((segment) => template.segments.indexOf(segment) < typeIndex);
   const segmentsAfterType = freeSegments.filter((segment) => template.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && segmentsAfterType.length > 0) {
-    const assignmentContext = { free: freeSegments, template, context };
+    const assignmentContext = { freeSegments, template, context };
     return new Map([
       ...assign(before, segmentsBeforeType, assignmentContext),
       ...assign(after, segmentsAfterType, assignmentContext),

@@ -136,9 +136,9 @@ export function getRulerSegments(
   ) {
     return [];
   }
-  return matchTemplate(name, template, context).slots.map(({ segment, text: message, state }) => ({
+  return matchTemplate(name, template, context).slots.map(({ segment, text, state }) => ({
     segment,
-    text: message,
+    text,
     state,
   }));
 }
@@ -239,7 +239,7 @@ function segmentFindings(
   const { slots, environments, suggestion } = match;
   const commonFields = { level: 'convention', severity, suggestion } as const;
   const wholeNameSpan = { start: 0, end: name.length };
-  const findings: NamingFinding[] = environments.map(({ text: message, start, end }) =>
+  const findings: NamingFinding[] = environments.map(({ text, start, end }) =>
     createFinding({
       ...commonFields,
       code: 'environment',
@@ -248,7 +248,7 @@ function segmentFindings(
       end,
       sentence: sentence(
         '"{0}" is an environment name. Remove it, so that the topic has the same name in every environment.',
-        message,
+        text,
       ),
     }),
   );
