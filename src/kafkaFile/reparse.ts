@@ -34,16 +34,19 @@ export function findUnchangedBlocks(previous: KafkaFile, text: string): Unchange
 }
 
 /** Returns the range of the old text that remains after removing the common prefix and suffix. */
-function findChangedRange(previous: string, after: string): Span {
-  const shorterLength = Math.min(previous.length, after.length);
-  const start = commonLength(shorterLength, (from, to) => previous.slice(from, to) === after.slice(from, to));
+function findChangedRange(oldText: string, newText: string): Span {
+  const shorterLength = Math.min(oldText.length, newText.length);
+  const start = commonLength(
+    shorterLength,
+    (from, to) => oldText.slice(from, to) === newText.slice(from, to),
+  );
   const suffixLength = commonLength(
     shorterLength - start,
     (from, to) =>
-      previous.slice(previous.length - to, previous.length - from) ===
-      after.slice(after.length - to, after.length - from),
+      oldText.slice(oldText.length - to, oldText.length - from) ===
+      newText.slice(newText.length - to, newText.length - from),
   );
-  return { start, end: previous.length - suffixLength };
+  return { start, end: oldText.length - suffixLength };
 }
 
 /**

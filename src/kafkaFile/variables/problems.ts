@@ -23,7 +23,7 @@ import { unknownReferenceProblem } from './substitute.ts';
 
 interface VariableUse extends VariableReference {
   /** The block that contains the use. Undefined at the top of the file. */
-  readonly at: PositionedBlock | undefined;
+  readonly positionedBlock: PositionedBlock | undefined;
   readonly usage: 'definition' | 'withRow' | 'other';
 }
 
@@ -63,7 +63,7 @@ export function undefinedVariableProblems(
   externalNames: readonly string[],
 ): readonly KafkaFileProblem[] {
   return usesIn(file).flatMap((use) => {
-    const { name, path, at: positionedBlock, usage, start } = use;
+    const { name, path, positionedBlock, usage, start } = use;
     if (path.length > 0 || name === 'row' || name === 'env') return [];
     const visibleDefinitions = definitionsAt(file, positionedBlock).filter(
       ({ value }) => usage !== 'definition' || value.end <= start,
