@@ -156,10 +156,11 @@ function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
   }
   const entries = [...byName].map(([name, uses]) => {
     const section =
-      sectionOrder.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
+      sectionOrder.find((candidate) => uses.some((checked) => getSection(checked) === candidate)) ??
+      'ignored';
     const findings = uses.find((checked) => getSection(checked) === section)?.findings ?? [];
     const occurrences = findings.length === 0 ? uses : uses.filter((checked) => checked.findings.length > 0);
-    return { name, group: section, findings, occurrences };
+    return { name, section, findings, occurrences };
   });
   const getRank = ({ findings }: NameEntry): number => levelOrder.indexOf(findings[0]?.level);
   return entries.sort(

@@ -73,7 +73,7 @@ export const putCall = /^(?:put|putIfAbsent|set|add|Add|TryAdd|setdefault|store|
 export const addCall = /^(?:add|addAll|addLast|push|append|extend|Add|AddRange|concat)$/;
 
 /**
- * Calls of mocking libraries whose result stands for their argument, as in
+ * Calls of mocking libraries whose result is treated as their argument, as in
  * `verify(template).send("orders", …)`.
  */
 export const mockCall = /^(?:verify|when|whenever|then|given|mock|spy|mockk|spyk|doReturn)$/;
