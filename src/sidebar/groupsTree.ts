@@ -18,7 +18,7 @@ export interface GroupsTree {
 
 /** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
-  { snapshot, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'viewOptions'>,
+  { snapshot, failure, viewOptions }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
   if (snapshot === undefined) {

@@ -131,7 +131,7 @@ function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
 interface TopicContext
   extends Pick<
     TopicsInput,
-    'viewOptions' | 'unreachable' | 'blockedPartitions' | 'configs' | 'schemas' | 'namingWarning'
+    'viewOptions' | 'unreachableBrokers' | 'blockedPartitions' | 'configs' | 'schemas' | 'namingWarning'
   > {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;

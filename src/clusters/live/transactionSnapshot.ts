@@ -112,7 +112,7 @@ function listPartitionsBlockedBy(
       partition,
       lastStableOffset: high,
       transactionalId,
-      seconds: ageSeconds,
+      ageSeconds,
     }));
 }
 

@@ -100,7 +100,7 @@ function readClusterId(row: unknown): string | undefined {
 function registryTarget(selector: Row, { registry }: Connection) {
   if (registry === undefined)
     throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
-  return { registry, place: selector };
+  return { registry, selector };
 }
 
 async function subjectTarget(row: Row, connection: Connection) {

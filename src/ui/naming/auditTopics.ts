@@ -3,7 +3,7 @@
  * saved or copied. The check runs in slices, so that the extension host stays responsive.
  */
 
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -137,7 +137,7 @@ function auditWithProgress(
         steps += 1;
       }
       progress.report({ increment: steps * increment });
-      await turn();
+      await yieldToEventLoop();
     }
     return undefined;
   });

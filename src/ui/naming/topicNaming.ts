@@ -5,7 +5,7 @@
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicNameProblem } from '../../dashboard/dashboardProtocol.ts';
-import type { TopicNameRules as PanelNameRules } from '../../dashboard/publish/inspectDraft.ts';
+import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import { getRulerSegments } from '../../naming/check.ts';
 import { isViolation } from '../../naming/policy.ts';
 import { findPlaceholder } from '../../naming/validity.ts';
@@ -15,7 +15,7 @@ import type { NamingWarning } from '../../sidebar/topicItems.ts';
 import type { Conventions } from './conventions.ts';
 import { findingText } from './settings.ts';
 
-export class TopicNaming implements PanelNameRules, vscode.Disposable {
+export class TopicNaming implements TopicNameRules, vscode.Disposable {
   readonly #conventions: Conventions;
   readonly #warnings: NamingWarningCache;
   readonly #changed = new vscode.EventEmitter<void>();

@@ -58,8 +58,8 @@ describe('cluster tree', () => {
   });
 
   it('shows the transaction that blocks a topic, with its rounded age', () => {
-    const view = (seconds: number) => {
-      const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, seconds }] };
+    const view = (ageSeconds: number) => {
+      const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, ageSeconds }] };
       return node(`topic ${orders}`, buildTree({ snapshot: createSnapshot({ transactions }) })).view;
     };
     assert.match(view(47).description ?? '', / · blocked by transaction of billing-1, open for 40 s$/);

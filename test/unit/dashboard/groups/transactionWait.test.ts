@@ -7,7 +7,7 @@ describe('withTransactionWait', () => {
   const group = sampleGroupSnapshot();
   const row = group.partitions[1];
   const held = (lastStableOffset: number) => [
-    { topic: group.topic, partition: 1, lastStableOffset, transactionalId: 'billing-1', seconds: 40 },
+    { topic: group.topic, partition: 1, lastStableOffset, transactionalId: 'billing-1', ageSeconds: 40 },
   ];
 
   it('reports the transaction if the group has committed up to the last stable offset', () => {
