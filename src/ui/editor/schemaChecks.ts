@@ -41,7 +41,7 @@ import type { LensOwner } from './lensOwner.ts';
 const maxCheckedBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
-interface LoadedSchemaReference {
+interface LoadedSchemaUse {
   readonly positionedBlock: PositionedBlock;
   readonly schemaUse: SchemaUse;
   readonly encoder: TopicEncoder | undefined;
@@ -109,10 +109,10 @@ export class SchemaChecks
     const blocks = this.#getCheckedBlocks(document).filter(
       ({ start, end }) => start <= offset && offset <= end,
     );
-    const references = await this.#loadAll(document, blocks);
-    return references.flatMap((reference) => [
-      ...createRegisterSchemaActions(reference),
-      ...createExampleActions(document, reference, offset),
+    const loadedUses = await this.#loadAll(document, blocks);
+    return loadedUses.flatMap((loadedUse) => [
+      ...createRegisterSchemaActions(loadedUse),
+      ...createExampleActions(document, loadedUse, offset),
     ]);
   }
 
@@ -156,14 +156,14 @@ export class SchemaChecks
     const token = Symbol();
     this.#latestChecks.set(document, token);
     const { version } = document;
-    const references = await this.#loadAll(document, this.#getCheckedBlocks(document));
-    const needsFunctions = references.length > 0 && callsFunctions(parseDocument(document));
+    const loadedUses = await this.#loadAll(document, this.#getCheckedBlocks(document));
+    const needsFunctions = loadedUses.length > 0 && callsFunctions(parseDocument(document));
     const functions = needsFunctions ? await this.#dependencies.templates.load() : undefined;
     if (document.isClosed || document.version !== version || this.#latestChecks.get(document) !== token)
       return;
     this.#collection.set(
       document.uri,
-      references.flatMap((reference) => toDiagnostics(document, reference, functions)),
+      loadedUses.flatMap((loadedUse) => toDiagnostics(document, loadedUse, functions)),
     );
   }
 
@@ -176,20 +176,20 @@ export class SchemaChecks
   async #loadAll(
     document: vscode.TextDocument,
     blocks: readonly PositionedBlock[],
-  ): Promise<readonly LoadedSchemaReference[]> {
+  ): Promise<readonly LoadedSchemaUse[]> {
     const { version } = document;
     const now = Date.now();
-    const references: LoadedSchemaReference[] = [];
+    const loadedUses: LoadedSchemaUse[] = [];
     for (const positionedBlock of blocks) {
       for (const schemaUse of findSchemaUses(positionedBlock.block)) {
         if (document.isClosed || document.version !== version) return [];
-        const reference = await this.#load(document, positionedBlock, schemaUse, now);
-        references.push(
-          this.#shouldReportFailure(document, reference) ? reference : { ...reference, failure: undefined },
+        const loadedUse = await this.#load(document, positionedBlock, schemaUse, now);
+        loadedUses.push(
+          this.#shouldReportFailure(document, loadedUse) ? loadedUse : { ...loadedUse, failure: undefined },
         );
       }
     }
-    return references;
+    return loadedUses;
   }
 
   async #load(
@@ -197,7 +197,7 @@ export class SchemaChecks
     positionedBlock: PositionedBlock,
     schemaUse: SchemaUse,
     now: number,
-  ): Promise<LoadedSchemaReference> {
+  ): Promise<LoadedSchemaUse> {
     const { uri } = document;
     const registry = this.#getConnection(document, positionedBlock)?.registry;
     const request = { ...schemaUse.format, topic: schemaUse.topic, side: schemaUse.side };
@@ -218,7 +218,7 @@ export class SchemaChecks
    */
   #shouldReportFailure(
     document: vscode.TextDocument,
-    { positionedBlock, schemaUse, failure, encoder }: LoadedSchemaReference,
+    { positionedBlock, schemaUse, failure, encoder }: LoadedSchemaUse,
   ): boolean {
     const { origin } = schemaUse.format;
     const usesSchemaIdOfMessage = origin.type === 'subject' && origin.subject === undefined;
@@ -242,7 +242,7 @@ export class SchemaChecks
 
 function toDiagnostics(
   document: vscode.TextDocument,
-  { positionedBlock, schemaUse, encoder, failure }: LoadedSchemaReference,
+  { positionedBlock, schemaUse, encoder, failure }: LoadedSchemaUse,
   functions: TemplateFunctions | undefined,
 ): readonly vscode.Diagnostic[] {
   const createDiagnostic = (span: Span, message: string, code: string, isError = true): vscode.Diagnostic => {
@@ -272,7 +272,7 @@ function toDiagnostics(
   return [...schemaDiagnostics, ...valueDiagnostics];
 }
 
-function createRegisterSchemaActions({ failure }: LoadedSchemaReference): readonly vscode.CodeAction[] {
+function createRegisterSchemaActions({ failure }: LoadedSchemaUse): readonly vscode.CodeAction[] {
   if (failure?.toRegister === undefined) return [];
   const title = registerSchemaTitle(failure.toRegister);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
@@ -286,7 +286,7 @@ function createRegisterSchemaActions({ failure }: LoadedSchemaReference): readon
  */
 function createExampleActions(
   document: vscode.TextDocument,
-  { positionedBlock, schemaUse, encoder }: LoadedSchemaReference,
+  { positionedBlock, schemaUse, encoder }: LoadedSchemaUse,
   offset: number,
 ): readonly vscode.CodeAction[] {
   const { side } = schemaUse;
