@@ -19,9 +19,9 @@ describe('the start offsets of a share group', () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const groupId = unique('share');
-    const wire = new ConnectionPool(profile(), { clientId: 'worker' });
-    clean.defer(() => wire.close());
-    const coordinator = new Coordinator(wire, groupId);
+    const pool = new ConnectionPool(profile(), { clientId: 'worker' });
+    clean.defer(() => pool.close());
+    const coordinator = new Coordinator(pool, groupId);
     const memberId = randomUUID();
     const heartbeat = async (memberEpoch: number): Promise<void> => {
       const body = { groupId, memberId, memberEpoch, subscribedTopicNames: [topic] };

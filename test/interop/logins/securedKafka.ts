@@ -107,11 +107,11 @@ export async function createScramUser(
   const salt = randomBytes(16);
   const iterations = 4_096;
   const saltedPassword = pbkdf2Sync(password, salt, iterations, length, digest);
-  const wire = new ConnectionPool(createProfile(), { clientId: 'logins' });
+  const pool = new ConnectionPool(createProfile(), { clientId: 'logins' });
   const upsertions = [{ name, mechanism: mechanismType, iterations, salt, saltedPassword }];
-  const { results } = await wire.request(alterUserScramCredentialsApi, 'any', { deletions: [], upsertions });
-  wire.check(results[0]?.errorCode ?? -1, results[0]?.errorMessage);
-  await wire.close();
+  const { results } = await pool.request(alterUserScramCredentialsApi, 'any', { deletions: [], upsertions });
+  pool.check(results[0]?.errorCode ?? -1, results[0]?.errorMessage);
+  await pool.close();
 }
 
 /** Returns the `host:port` of the SASL listener. */
