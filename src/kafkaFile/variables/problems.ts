@@ -166,6 +166,6 @@ function usesInText(
   return parseTemplate(text.text, true).calls.flatMap((call) => {
     if (call.kind !== 'reference') return [];
     const { start, end } = isVerbatim(text) ? shiftSpan(call, text.start) : text;
-    return [{ ...call, start, end, at: positionedBlock, usage }];
+    return [{ ...call, start, end, positionedBlock, usage }];
   });
 }
