@@ -336,8 +336,8 @@ export class Broker {
     // Remove the clean shutdown marker only now. A crash before this point has not modified any of the node's
     // data.
     this.#options.disk.saveCleanShutdown(undefined);
-    const strays = this.replicas.moveStrayLogs();
-    if (strays.length > 0) this.observer.straysFound?.(this.nodeId, strays);
+    const strayDirectories = this.replicas.moveStrayLogs();
+    if (strayDirectories.length > 0) this.observer.strayLogsMoved?.(this.nodeId, strayDirectories);
     this.#topicsChanged(this.image.topicsById.values());
   }
 

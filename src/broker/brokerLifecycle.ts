@@ -115,9 +115,11 @@ export class BrokerLifecycle {
         this.#register();
         return;
       }
-      const isSteady =
+      const isRunningNormally =
         response?.errorCode === errorCodes.NONE && response.isFenced === false && !isShuttingDown;
-      this.#scheduleNext(isSteady ? heartbeatIntervalMs : retryBackoffMs, () => this.#sendHeartbeat());
+      this.#scheduleNext(isRunningNormally ? heartbeatIntervalMs : retryBackoffMs, () =>
+        this.#sendHeartbeat(),
+      );
     });
   }
 

@@ -13,7 +13,7 @@ import { Disk } from './disk.ts';
 import { clientHandlers } from './handlers/table.ts';
 import { LogMemory } from './log/logMemory.ts';
 import { MemoryLimit } from './memoryLimit.ts';
-import { inMemoryCarrier, type Peers, type Reply } from './peers.ts';
+import { type Peers, passThroughSerializer, type Reply } from './peers.ts';
 import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
 import { Authenticator } from './sasl/authenticator.ts';
@@ -144,7 +144,7 @@ export class Cluster {
       broker: node.broker,
       maxRequestBytes: this.#options.configs.number('socket.request.max.bytes'),
       authenticator: this.#createAuthenticator(node.broker),
-      processorMs: this.#options.processorMs,
+      processingClockMs: this.#options.processingClockMs,
       requestArrived: (api) => {
         node.requestCount += 1;
         return node.faults.take(api);
@@ -264,8 +264,8 @@ export class Cluster {
    * gap, so most of it is skipped and no broker, leader or group member times out.
    */
   advanceTo(now: number): void {
-    const due = Math.max(this.#now, this.nextDeadline() ?? now);
-    this.#skip(now - due - maxCatchUpMs);
+    const dueAtMs = Math.max(this.#now, this.nextDeadline() ?? now);
+    this.#skip(now - dueAtMs - maxCatchUpMs);
     for (let next = this.nextDeadline(); next !== undefined && next < now; next = this.nextDeadline()) {
       this.#now = Math.max(this.#now, Math.ceil(next));
       this.#runUntilIdle();
@@ -284,10 +284,10 @@ export class Cluster {
     while (this.#now < end) {
       const expiries = [...this.#nodes.values()].map(({ broker }) => broker?.timers.nextExpiry() ?? end);
       const next = Math.min(end, Math.max(Math.ceil(Math.min(...expiries)), this.#now + minStepMs));
-      const step = next - this.#now;
+      const stepMs = next - this.#now;
       this.#now = next;
-      this.#timers.leap(step);
-      for (const { broker } of this.#nodes.values()) broker?.timers.leap(step);
+      this.#timers.leap(stepMs);
+      for (const { broker } of this.#nodes.values()) broker?.timers.leap(stepMs);
       this.#runUntilIdle();
     }
   }
@@ -338,7 +338,7 @@ export class Cluster {
   }
 
   #createPeers(from: Node): Peers {
-    const { network, carrier = inMemoryCarrier } = this.#options;
+    const { network, messageSerializer = passThroughSerializer } = this.#options;
     return {
       send: <A extends Api>(
         to: number,
@@ -359,10 +359,11 @@ export class Cluster {
           if (from.broker === sender) reply(response);
         };
         const timer = this.#timers.schedule(this.#now + timeoutMs, () => complete(undefined));
-        const sent = carrier.request(api, version, body);
+        const transmittedRequest = messageSerializer.request(api, version, body);
         const send: Reply<A> = (response) => {
-          const received = response === undefined ? undefined : carrier.response(api, version, response);
-          network.deliver(to, from.id, () => complete(received));
+          const transmittedResponse =
+            response === undefined ? undefined : messageSerializer.response(api, version, response);
+          network.deliver(to, from.id, () => complete(transmittedResponse));
         };
         network.deliver(from.id, to, () => {
           const { broker, pendingPeerRequests } = this.#node(to);
@@ -375,7 +376,7 @@ export class Cluster {
           const respond: Reply<A> = (response) => {
             if (pendingPeerRequests.delete(failRequest)) send(response);
           };
-          broker.receive(api, version, sent, respond, client);
+          broker.receive(api, version, transmittedRequest, respond, client);
         });
       },
     };

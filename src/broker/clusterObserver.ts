@@ -23,7 +23,7 @@ export interface RequestTrace {
 export interface ClusterObserver {
   groupEvent?(event: GroupEvent): void;
   /** Called when a starting node has renamed the directories of partitions that are not assigned to it. */
-  straysFound?(nodeId: number, directories: readonly string[]): void;
+  strayLogsMoved?(nodeId: number, directories: readonly string[]): void;
   /**
    * Called when a client's request starts the auto-creation of a topic. Called again with an undefined
    * `clientId` if the creation fails.

@@ -7,7 +7,7 @@ import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
-import type { MessageCarrier } from './peers.ts';
+import type { MessageSerializer } from './peers.ts';
 import type { SaslMechanism } from './sasl/mechanism.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import type { AuthorizerOptions } from './security/authorizer.ts';
@@ -45,7 +45,7 @@ export interface ClusterOptions {
    * A clock that measures processing time, in milliseconds. Without it, requests take no time and use no
    * request quota.
    */
-  readonly processorMs?: (() => number) | undefined;
+  readonly processingClockMs?: (() => number) | undefined;
   /**
    * Called for every topic creation, so the policy can change at runtime. If omitted, all legal names are
    * allowed.
@@ -55,5 +55,5 @@ export interface ClusterOptions {
    * Simulations use this to serialize messages between nodes, which reveals objects that are accidentally
    * shared.
    */
-  readonly carrier?: MessageCarrier;
+  readonly messageSerializer?: MessageSerializer;
 }

@@ -33,7 +33,7 @@ export interface ConnectionHost {
   /** Set if the listener uses SASL. Other requests are rejected until authentication is complete. */
   readonly authenticator?: Authenticator | undefined;
   /** A clock that measures processing time, in milliseconds. Without it, requests take no time. */
-  readonly processorMs?: (() => number) | undefined;
+  readonly processingClockMs?: (() => number) | undefined;
   /** Called for every request. Returns the injected fault to apply, if there is one. */
   requestArrived?(api: string): FaultEffect | undefined;
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
@@ -211,10 +211,10 @@ export class Connection {
 
   /** Measures the processing time of a request, excluding any time that it waits. */
   #startStopwatch(): { elapsedMs(): number; stop(): void } {
-    const { processorMs = () => 0 } = this.#host;
-    const startMs = processorMs();
+    const { processingClockMs = () => 0 } = this.#host;
+    const startMs = processingClockMs();
     let totalMs: number | undefined;
-    const elapsedMs = (): number => totalMs ?? processorMs() - startMs;
+    const elapsedMs = (): number => totalMs ?? processingClockMs() - startMs;
     return {
       elapsedMs,
       stop: () => {

@@ -39,7 +39,7 @@ export interface CoordinatorRuntimeOptions<Shard> {
   readonly topic: string;
   /** How long a write waits for replication before it fails. */
   readonly commitTimeoutMs: number;
-  open(partition: Partition, append: AppendRecords): Shard;
+  createShard(partition: Partition, append: AppendRecords): Shard;
 }
 
 export type ShardLookup<Shard> =
@@ -59,7 +59,7 @@ const loadChunkBytes = 1024 * 1024;
 export class CoordinatorRuntime<Shard extends CoordinatorShard> {
   readonly #host: CoordinatorRuntimeHost;
   readonly #options: CoordinatorRuntimeOptions<Shard>;
-  readonly #entries = new Map<number, ShardState<Shard>>();
+  readonly #shardStates = new Map<number, ShardState<Shard>>();
 
   constructor(host: CoordinatorRuntimeHost, options: CoordinatorRuntimeOptions<Shard>) {
     this.#host = host;
@@ -77,31 +77,31 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
 
   /** Returns the shard of a partition, or an error if this node does not lead it or is still loading it. */
   findByPartition(partition: number): ShardLookup<Shard> {
-    const entry = this.#entries.get(partition);
-    if (entry === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
-    return entry.shard === undefined
+    const shardState = this.#shardStates.get(partition);
+    if (shardState === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
+    return shardState.shard === undefined
       ? { shard: undefined, error: errorCodes.COORDINATOR_LOAD_IN_PROGRESS }
-      : { shard: entry.shard };
+      : { shard: shardState.shard };
   }
 
   /** True while any shard is still loading. A listing may then be incomplete. */
   get isLoading(): boolean {
-    return [...this.#entries.values()].some(({ shard }) => shard === undefined);
+    return [...this.#shardStates.values()].some(({ shard }) => shard === undefined);
   }
 
   *shards(): IterableIterator<Shard> {
-    for (const { shard } of this.#entries.values()) if (shard !== undefined) yield shard;
+    for (const { shard } of this.#shardStates.values()) if (shard !== undefined) yield shard;
   }
 
   /** Loads or unloads a shard after a local replica has changed its role or was removed. */
   partitionChanged(partition: Partition, removed: boolean): void {
     if (partition.topic.name !== this.#options.topic) return;
     const isLeader = partition.role === 'leader' && !removed;
-    const entry = this.#entries.get(partition.index);
-    if (isLeader && entry?.leaderEpoch === partition.leaderEpoch) return;
-    this.#entries.delete(partition.index);
-    entry?.stopWaiting();
-    entry?.shard?.onUnloaded();
+    const shardState = this.#shardStates.get(partition.index);
+    if (isLeader && shardState?.leaderEpoch === partition.leaderEpoch) return;
+    this.#shardStates.delete(partition.index);
+    shardState?.stopWaiting();
+    shardState?.shard?.onUnloaded();
     if (isLeader) this.#loadWhenCommitted(partition);
   }
 
@@ -114,24 +114,28 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
     const { purgatory } = this.#host;
     const { leaderEpoch } = partition;
     const { logEndOffset } = partition.log;
-    const entry: ShardState<Shard> = { leaderEpoch, shard: undefined, stopWaiting: () => {} };
-    this.#entries.set(partition.index, entry);
+    const shardState: ShardState<Shard> = { leaderEpoch, shard: undefined, stopWaiting: () => {} };
+    this.#shardStates.set(partition.index, shardState);
     const operation = {
       tryComplete: () => {
         if (partition.highWatermark < logEndOffset) return false;
-        entry.shard = this.#load(partition);
-        entry.shard.onLoaded();
+        shardState.shard = this.#load(partition);
+        shardState.shard.onLoaded();
         return true;
       },
       expire: () => {},
     };
-    entry.stopWaiting = purgatory.tryCompleteElseWatch(operation, [partition.key], Number.POSITIVE_INFINITY);
+    shardState.stopWaiting = purgatory.tryCompleteElseWatch(
+      operation,
+      [partition.key],
+      Number.POSITIVE_INFINITY,
+    );
   }
 
   /** Creates a shard and restores its state from the log. */
   #load(partition: Partition): Shard {
     const { leaderEpoch } = partition;
-    const shard = this.#options.open(partition, (records, done, writer) =>
+    const shard = this.#options.createShard(partition, (records, done, writer) =>
       this.#append(partition, leaderEpoch, records, done, writer),
     );
     replayLog(partition, shard);

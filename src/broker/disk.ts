@@ -156,7 +156,7 @@ export class Disk {
    * deleted, because a topic that is missing from the metadata was not necessarily deleted.
    * @returns the renamed directories
    */
-  setStraysAside(isAssigned: (name: PartitionName) => boolean): readonly string[] {
+  moveStrayLogs(isAssigned: (name: PartitionName) => boolean): readonly string[] {
     const directories: string[] = [];
     for (const [key, stored] of [...this.#logs]) {
       if (isAssigned(stored)) continue;

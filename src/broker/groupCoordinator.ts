@@ -25,7 +25,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
     super(host, {
       topic: offsetsTopicName,
       commitTimeoutMs: host.configs.number('offsets.commit.timeout.ms'),
-      open: (_partition, append) =>
+      createShard: (_partition, append) =>
         new GroupCoordinatorShard({
           configs: readGroupConfigs(host.configs, host.image),
           timers: host.timers,

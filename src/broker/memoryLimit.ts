@@ -39,7 +39,7 @@ interface EvictionCandidate {
   readonly leader: Partition;
   readonly endOffset: number;
   /** The newest timestamp in this segment or any earlier one, in milliseconds since the epoch. */
-  readonly newestTime: number;
+  readonly newestTimestamp: number;
 }
 
 /**
@@ -88,8 +88,8 @@ export class MemoryLimit {
       this.#evictOldest(limitBytes * evictionTarget - bytes);
       if (memory.heldBytes + bytes > limitBytes * evictionThreshold) this.#nextSearchMs = now + searchPauseMs;
     }
-    const bound = origin === 'client' ? limitBytes : limitBytes * coordinatorLimitRatio;
-    const isFull = memory.heldBytes + bytes > bound;
+    const maxBytes = origin === 'client' ? limitBytes : limitBytes * coordinatorLimitRatio;
+    const isFull = memory.heldBytes + bytes > maxBytes;
     if (origin === 'client') this.#isRejecting = isFull;
     return isFull ? memoryFullRejection(origin, limitBytes) : undefined;
   }
@@ -100,7 +100,9 @@ export class MemoryLimit {
    */
   #evictOldest(targetBytes: number): void {
     const { memory } = this.#options;
-    const candidates = [...this.#candidates()].sort((left, right) => left.newestTime - right.newestTime);
+    const candidates = [...this.#candidates()].sort(
+      (left, right) => left.newestTimestamp - right.newestTimestamp,
+    );
     for (const candidate of candidates) {
       if (memory.heldBytes <= targetBytes) return;
       this.#evict(candidate);
@@ -111,11 +113,11 @@ export class MemoryLimit {
     for (const { broker } of this.#options.nodes()) {
       for (const leader of broker?.replicas.all() ?? []) {
         if (leader.role !== 'leader' || !isDeletable(leader)) continue;
-        let newestTime = Number.NEGATIVE_INFINITY;
+        let newestTimestamp = Number.NEGATIVE_INFINITY;
         for (const segment of leader.log.segments) {
           if (segment.nextOffset > leader.highWatermark) break;
-          newestTime = Math.max(newestTime, segment.largestTimestamp);
-          yield { leader, endOffset: segment.nextOffset, newestTime };
+          newestTimestamp = Math.max(newestTimestamp, segment.largestTimestamp);
+          yield { leader, endOffset: segment.nextOffset, newestTimestamp };
         }
       }
     }
@@ -134,8 +136,8 @@ export class MemoryLimit {
       const replica = broker?.replicas.find(topic.id, index);
       if (replica !== undefined) replica.dropBefore(endOffset);
       else {
-        const stored = disk.log(topic.id, index);
-        stored?.advanceLogStartOffset(Math.min(endOffset, stored.logEndOffset));
+        const storedLog = disk.log(topic.id, index);
+        storedLog?.advanceLogStartOffset(Math.min(endOffset, storedLog.logEndOffset));
       }
     }
   }

@@ -28,7 +28,7 @@ export interface Peers {
 }
 
 /** Transforms messages between nodes, for example by serializing them. */
-export interface MessageCarrier {
+export interface MessageSerializer {
   request<A extends Api>(api: A, version: number, body: Decoded<A['request']>): Decoded<A['request']>;
   response<A extends Api>(
     api: A,
@@ -38,7 +38,7 @@ export interface MessageCarrier {
 }
 
 /** Passes objects unchanged, so replicas share the buffers of their records. */
-export const inMemoryCarrier: MessageCarrier = {
+export const passThroughSerializer: MessageSerializer = {
   request: (_api, _version, body) => body,
   response: (_api, _version, response) => response,
 };

@@ -18,7 +18,7 @@ export class ProducerIdManager {
   readonly #host: ProducerIdManagerHost;
   #nextId = 0;
   #blockEnd = 0;
-  #waiting: ((producerId: number | undefined) => void)[] = [];
+  #waiters: ((producerId: number | undefined) => void)[] = [];
 
   constructor(host: ProducerIdManagerHost) {
     this.#host = host;
@@ -30,8 +30,8 @@ export class ProducerIdManager {
       done(this.#nextId++);
       return;
     }
-    this.#waiting.push(done);
-    if (this.#waiting.length === 1) this.#requestBlock();
+    this.#waiters.push(done);
+    if (this.#waiters.length === 1) this.#requestBlock();
   }
 
   #requestBlock(): void {
@@ -43,9 +43,9 @@ export class ProducerIdManager {
         this.#nextId = response.producerIdStart;
         this.#blockEnd = response.producerIdStart + response.producerIdLen;
       }
-      const waiting = this.#waiting;
-      this.#waiting = [];
-      for (const done of waiting) done(this.#nextId < this.#blockEnd ? this.#nextId++ : undefined);
+      const waiters = this.#waiters;
+      this.#waiters = [];
+      for (const done of waiters) done(this.#nextId < this.#blockEnd ? this.#nextId++ : undefined);
     });
   }
 }

@@ -46,7 +46,7 @@ export class Purgatory {
    */
   readonly #listeners = new Map<string, readonly PurgatoryListener[]>();
   /** The keys touched during the current `batch` call, if there is one. */
-  #touched: Set<WatchKey> | undefined;
+  #touchedKeys: Set<WatchKey> | undefined;
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -97,7 +97,7 @@ export class Purgatory {
   /** Signals a change to `key`, and retries the operations that watch it in arrival order. */
   touch(key: WatchKey): void {
     if (typeof key === 'string') for (const listener of this.#listeners.get(key) ?? []) listener.touched();
-    if (this.#touched !== undefined) this.#touched.add(key);
+    if (this.#touchedKeys !== undefined) this.#touchedKeys.add(key);
     else this.#retry([...(this.#watchers.get(key) ?? [])]);
   }
 
@@ -106,18 +106,18 @@ export class Purgatory {
    * that watches a thousand partitions would complete and be sent again for each of them.
    */
   batch(run: () => void): void {
-    if (this.#touched !== undefined) {
+    if (this.#touchedKeys !== undefined) {
       run();
       return;
     }
-    const touched = new Set<WatchKey>();
-    this.#touched = touched;
+    const touchedKeys = new Set<WatchKey>();
+    this.#touchedKeys = touchedKeys;
     try {
       run();
     } finally {
-      this.#touched = undefined;
+      this.#touchedKeys = undefined;
     }
-    this.#retry(new Set([...touched].flatMap((key) => [...(this.#watchers.get(key) ?? [])])));
+    this.#retry(new Set([...touchedKeys].flatMap((key) => [...(this.#watchers.get(key) ?? [])])));
   }
 
   #retry(operations: Iterable<WatchedOperation>): void {

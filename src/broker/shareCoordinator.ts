@@ -16,7 +16,7 @@ export class ShareCoordinator extends CoordinatorRuntime<ShareCoordinatorShard> 
     super(host, {
       topic: shareStateTopicName,
       commitTimeoutMs,
-      open: (partition, append) =>
+      createShard: (partition, append) =>
         new ShareCoordinatorShard({
           append,
           timers,

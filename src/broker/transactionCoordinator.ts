@@ -27,7 +27,7 @@ export class TransactionCoordinator extends CoordinatorRuntime<TransactionShard>
     super(host, {
       topic: transactionTopicName,
       commitTimeoutMs,
-      open: (partition, append) =>
+      createShard: (partition, append) =>
         new TransactionShard({
           timers,
           append,

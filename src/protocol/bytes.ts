@@ -13,7 +13,7 @@ export const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
 const twoTo32 = 2 ** 32;
 const maxStringBytes = 0x7fff;
-const noLimit = Buffer.from('7fffffffffffffff', 'hex');
+const maxInt64Bytes = Buffer.from('7fffffffffffffff', 'hex');
 
 /** Reads a buffer sequentially. Returned bytes are views of that buffer. */
 export class Reader {
@@ -69,7 +69,7 @@ export class Reader {
   /** Reads an int64 whose maximum value means no limit, and returns Infinity for that value. */
   limit(): number {
     const position = this.#position;
-    if (this.remaining < 8 || this.#buffer.compare(noLimit, 0, 8, position, position + 8) !== 0)
+    if (this.remaining < 8 || this.#buffer.compare(maxInt64Bytes, 0, 8, position, position + 8) !== 0)
       return this.int64();
     this.#position = position + 8;
     return Number.POSITIVE_INFINITY;
@@ -184,7 +184,7 @@ export class Writer {
   }
 
   limit(value: number): void {
-    if (value === Number.POSITIVE_INFINITY) this.bytes(noLimit);
+    if (value === Number.POSITIVE_INFINITY) this.bytes(maxInt64Bytes);
     else this.int64(value);
   }
 
@@ -237,9 +237,9 @@ export class Writer {
   /** Reserves `length` contiguous bytes and returns their position. */
   #reserve(length: number): number {
     if (this.#chunk.length - this.#position < length) {
-      const doubled = Math.min(2 * this.#chunk.length, 65_536);
+      const nextChunkBytes = Math.min(2 * this.#chunk.length, 65_536);
       this.#flushChunk();
-      this.#chunk = Buffer.allocUnsafe(Math.max(doubled, length));
+      this.#chunk = Buffer.allocUnsafe(Math.max(nextChunkBytes, length));
       this.#start = 0;
       this.#position = 0;
     }

@@ -31,7 +31,7 @@ export function compile(field: AnyField, version: number, flexible: boolean): Co
     case 'records':
       return lengthPrefixed(length, nullable, recordsContent);
     case 'int64':
-      return options.default === Number.POSITIVE_INFINITY ? limit : scalars.int64;
+      return options.default === Number.POSITIVE_INFINITY ? limitCodec : scalars.int64;
     default:
       return scalars[type];
   }
@@ -47,7 +47,7 @@ const scalars: Readonly<Record<ScalarType, Codec>> = {
   boolean: { read: (reader) => reader.boolean(), write: (writer, value) => writer.boolean(value as boolean) },
   uuid: { read: (reader) => reader.uuid(), write: (writer, value) => writer.uuid(value as string) },
 };
-const limit: Codec = {
+const limitCodec: Codec = {
   read: (reader) => reader.limit(),
   write: (writer, value) => writer.limit(value as number),
 };
@@ -130,12 +130,12 @@ function arrayContent(field: AnyField, version: number, flexible: boolean): Cont
 }
 
 /** @param nullMarker the prefix byte for a null struct. Kafka uses a different value in tagged fields. */
-function nullableStruct(present: Codec, nullMarker: number): Codec {
+function nullableStruct(valueCodec: Codec, nullMarker: number): Codec {
   return {
-    read: (reader) => (reader.int8() <= nullMarker ? null : present.read(reader)),
+    read: (reader) => (reader.int8() <= nullMarker ? null : valueCodec.read(reader)),
     write(writer, value) {
       writer.int8(value === null ? nullMarker : 1);
-      if (value !== null) present.write(writer, value);
+      if (value !== null) valueCodec.write(writer, value);
     },
   };
 }
@@ -205,9 +205,9 @@ function tagSection(unsorted: readonly CompiledField[]) {
       }
     },
     write(writer: Writer, values: Values): void {
-      const present = members.filter(({ name, field }) => !isDefault(field, values[name]));
-      writer.unsignedVarint(present.length);
-      for (const member of present) {
+      const valueCodec = members.filter(({ name, field }) => !isDefault(field, values[name]));
+      writer.unsignedVarint(valueCodec.length);
+      for (const member of valueCodec) {
         const content = new Writer();
         member.codec.write(content, values[member.name]);
         writer.unsignedVarint(getTag(member));
@@ -218,7 +218,7 @@ function tagSection(unsorted: readonly CompiledField[]) {
   };
 }
 
-const zeros: Readonly<Record<Exclude<AnyField['type'], 'struct'>, unknown>> = {
+const zeroValues: Readonly<Record<Exclude<AnyField['type'], 'struct'>, unknown>> = {
   int8: 0,
   int16: 0,
   int32: 0,
@@ -235,7 +235,7 @@ const zeros: Readonly<Record<Exclude<AnyField['type'], 'struct'>, unknown>> = {
 
 function defaultValue({ type, options, fields }: AnyField): unknown {
   if (options.default !== undefined) return options.default;
-  return type === 'struct' ? defaultValues(fields ?? {}) : zeros[type];
+  return type === 'struct' ? defaultValues(fields ?? {}) : zeroValues[type];
 }
 
 /** The result is frozen because all decoded values share it. */

@@ -20,8 +20,8 @@ export interface Compression {
  * Returns the codec for an ID, or undefined for 0 (no compression) and for the IDs 5 to 7, which Kafka does
  * not define.
  */
-export function compressionCodec(number: number): CompressionCodec | undefined {
-  return number === 1 || number === 2 || number === 3 || number === 4 ? number : undefined;
+export function compressionCodec(codecId: number): CompressionCodec | undefined {
+  return codecId === 1 || codecId === 2 || codecId === 3 || codecId === 4 ? codecId : undefined;
 }
 
 /** Returns the codec's name in `compression.type`. */

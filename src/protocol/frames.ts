@@ -16,7 +16,7 @@ export class FrameReader {
    * The incomplete frame, including its length prefix. The buffer grows with the received bytes, not with the
    * declared length.
    */
-  #partial = emptyBuffer;
+  #partialFrame = emptyBuffer;
   #bufferedBytes = 0;
 
   /** @param maxFrameBytes the maximum frame size without the length prefix (`socket.request.max.bytes`) */
@@ -37,10 +37,11 @@ export class FrameReader {
   feed(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     let position = this.#bufferedBytes > 0 ? this.#continuePartial(chunk, onFrame) : 0;
     while (position < chunk.length) {
-      const total = chunk.length - position < lengthBytes ? lengthBytes : this.#frameSize(chunk, position);
-      const end = position + total;
+      const frameSize =
+        chunk.length - position < lengthBytes ? lengthBytes : this.#frameSize(chunk, position);
+      const end = position + frameSize;
       if (end <= chunk.length) onFrame(chunk.subarray(position + lengthBytes, end));
-      else this.#buffer(chunk.subarray(position), total);
+      else this.#buffer(chunk.subarray(position), frameSize);
       position = end;
     }
   }
@@ -53,12 +54,12 @@ export class FrameReader {
       this.#buffer(chunk.subarray(0, position), lengthBytes);
       if (this.#bufferedBytes < lengthBytes) return position;
     }
-    const total = this.#frameSize(this.#partial, 0);
-    const end = Math.min(position + total - this.#bufferedBytes, chunk.length);
-    this.#buffer(chunk.subarray(position, end), total);
-    if (this.#bufferedBytes === total) {
-      const frame = this.#partial.subarray(lengthBytes, total);
-      this.#partial = emptyBuffer;
+    const frameSize = this.#frameSize(this.#partialFrame, 0);
+    const end = Math.min(position + frameSize - this.#bufferedBytes, chunk.length);
+    this.#buffer(chunk.subarray(position, end), frameSize);
+    if (this.#bufferedBytes === frameSize) {
+      const frame = this.#partialFrame.subarray(lengthBytes, frameSize);
+      this.#partialFrame = emptyBuffer;
       this.#bufferedBytes = 0;
       onFrame(frame);
     }
@@ -69,14 +70,14 @@ export class FrameReader {
    * Buffers bytes of a frame of `total` bytes. The buffer grows to four times the received size, so few bytes
    * are copied twice.
    */
-  #buffer(bytes: Buffer, total: number): void {
+  #buffer(bytes: Buffer, frameSize: number): void {
     const bufferedBytes = this.#bufferedBytes + bytes.length;
-    if (bufferedBytes > this.#partial.length) {
-      const grown = Buffer.allocUnsafe(Math.min(4 * bufferedBytes, total));
-      this.#partial.copy(grown, 0, 0, this.#bufferedBytes);
-      this.#partial = grown;
+    if (bufferedBytes > this.#partialFrame.length) {
+      const grown = Buffer.allocUnsafe(Math.min(4 * bufferedBytes, frameSize));
+      this.#partialFrame.copy(grown, 0, 0, this.#bufferedBytes);
+      this.#partialFrame = grown;
     }
-    bytes.copy(this.#partial, this.#bufferedBytes);
+    bytes.copy(this.#partialFrame, this.#bufferedBytes);
     this.#bufferedBytes = bufferedBytes;
   }
 
@@ -148,8 +149,8 @@ export function encodeRequestFrame<A extends Api>(
 ): readonly Buffer[] {
   return frame((writer) => {
     const { correlationId, clientId } = header;
-    const full = { requestApiKey: api.key, requestApiVersion: version, correlationId, clientId };
-    requestHeader.write(requestHeaderVersion(api, version), writer, full);
+    const fullHeader = { requestApiKey: api.key, requestApiVersion: version, correlationId, clientId };
+    requestHeader.write(requestHeaderVersion(api, version), writer, fullHeader);
     api.request.write(version, writer, body);
   });
 }
@@ -167,10 +168,10 @@ export function encodeResponseFrame<A extends Api>(
   });
 }
 
-function frame(write: (writer: Writer) => void): readonly Buffer[] {
+function frame(writeContent: (writer: Writer) => void): readonly Buffer[] {
   const writer = new Writer();
   writer.int32(0);
-  write(writer);
+  writeContent(writer);
   const parts = writer.finish();
   parts[0]?.writeInt32BE(writer.length - lengthBytes);
   return parts;

@@ -30,7 +30,7 @@ export interface FieldOptions<T = unknown> {
 
 export type ScalarType = 'int8' | 'int16' | 'int32' | 'int64' | 'float64' | 'uint16' | 'boolean' | 'uuid';
 
-declare const typed: unique symbol;
+declare const typeInfo: unique symbol;
 
 /** A field that decodes to `T` and is encoded from `E`. If `O` is true, it is optional when encoding. */
 export interface Field<T, O extends boolean = false, E = T> {
@@ -40,7 +40,7 @@ export interface Field<T, O extends boolean = false, E = T> {
   readonly element?: AnyField;
   /** The fields of a struct. */
   readonly fields?: Fields;
-  readonly [typed]?: { readonly decoded: T; readonly optional: O; readonly encodable: E };
+  readonly [typeInfo]?: { readonly decoded: T; readonly optional: O; readonly encodable: E };
 }
 
 export type AnyField = Field<unknown, boolean, unknown>;
@@ -73,22 +73,22 @@ type EncodableFields<F extends Fields> = {
     | undefined;
 };
 
-type None = Record<never, never>;
-type Optional<P> = P extends { readonly default: unknown } | { readonly tag: number } ? true : false;
-type Null<P> = P extends { readonly nullable: true | number } ? null : never;
+type NoOptions = Record<never, never>;
+type IsOptional<P> = P extends { readonly default: unknown } | { readonly tag: number } ? true : false;
+type NullIfNullable<P> = P extends { readonly nullable: true | number } ? null : never;
 
 const scalar =
   <T>(type: ScalarType) =>
-  <const P extends FieldOptions<T> = None>(options?: P): Field<T, Optional<P>> => ({
+  <const P extends FieldOptions<T> = NoOptions>(options?: P): Field<T, IsOptional<P>> => ({
     type,
     options: options ?? {},
   });
 
-const variable =
+const variableLength =
   <T, E = T>(type: 'string' | 'bytes' | 'records') =>
-  <const P extends FieldOptions<T | null> = None>(
+  <const P extends FieldOptions<T | null> = NoOptions>(
     options?: P,
-  ): Field<T | Null<P>, Optional<P>, E | Null<P>> => ({ type, options: options ?? {} });
+  ): Field<T | NullIfNullable<P>, IsOptional<P>, E | NullIfNullable<P>> => ({ type, options: options ?? {} });
 
 export const int8 = scalar<number>('int8');
 export const int16 = scalar<number>('int16');
@@ -103,16 +103,16 @@ export const uint16 = scalar<number>('uint16');
 export const boolean = scalar<boolean>('boolean');
 /** A UUID in Kafka's string form of 22 base64url characters. `zeroUuid` means no ID. */
 export const uuid = scalar<string>('uuid');
-export const string = variable<string>('string');
+export const string = variableLength<string>('string');
 /** Decodes to a view of the message, not a copy. */
-export const bytes = variable<Buffer>('bytes');
+export const bytes = variableLength<Buffer>('bytes');
 /** Record batches. Decodes to a view. A list of buffers is encoded in order without copying. */
-export const records = variable<Buffer, Buffer | readonly Buffer[]>('records');
+export const records = variableLength<Buffer, Buffer | readonly Buffer[]>('records');
 
-export function array<T, E, const P extends FieldOptions<readonly never[] | null> = None>(
+export function array<T, E, const P extends FieldOptions<readonly never[] | null> = NoOptions>(
   element: Field<T, boolean, E>,
   options?: P,
-): Field<readonly T[] | Null<P>, Optional<P>, readonly E[] | Null<P>> {
+): Field<readonly T[] | NullIfNullable<P>, IsOptional<P>, readonly E[] | NullIfNullable<P>> {
   return { type: 'array', element, options: options ?? {} };
 }
 
@@ -120,10 +120,10 @@ export function array<T, E, const P extends FieldOptions<readonly never[] | null
  * Declares a struct. A nullable struct has a prefix byte, which is 1 if it is present and -1 if it is null (0
  * in a tagged field).
  */
-export function struct<F extends Fields, const P extends FieldOptions<null> = None>(
+export function struct<F extends Fields, const P extends FieldOptions<null> = NoOptions>(
   fields: F,
   options?: P,
-): Struct<F, Null<P>, Optional<P>> {
+): Struct<F, NullIfNullable<P>, IsOptional<P>> {
   return { type: 'struct', fields, options: options ?? {} };
 }
 

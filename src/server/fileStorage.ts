@@ -69,13 +69,13 @@ export class FileStorage {
 
   async #drain(): Promise<void> {
     while (!this.#queue.isEmpty) {
-      const { position } = this.#queue;
+      const { operationCount } = this.#queue;
       for (const step of this.#queue.take()) {
         await this.#performStep(step);
         // Flush after each step, so that a power failure cannot persist a step without the previous one.
         if (this.#flush === 'always') await this.#sync();
       }
-      this.#host.onWritten(position);
+      this.#host.onWritten(operationCount);
     }
   }
 

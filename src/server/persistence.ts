@@ -128,9 +128,9 @@ export class Persistence {
 
   /** Calls `send` once all changes so far are written, which may be immediately. Callbacks run in order. */
   whenWritten(send: () => void): void {
-    const { position } = this.#queue;
-    if (position === this.#writtenPosition) send();
-    else this.#heldResponses.push({ position, send });
+    const { operationCount } = this.#queue;
+    if (operationCount === this.#writtenPosition) send();
+    else this.#heldResponses.push({ position: operationCount, send });
   }
 
   /**

@@ -56,7 +56,7 @@ export class KafkaServer {
   readonly #observer: ClusterObserver = {
     groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
     topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
-    straysFound: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
+    strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;
@@ -84,7 +84,7 @@ export class KafkaServer {
       configs: new BrokerConfigs(serverHost.configs),
       now: this.#clock.now(),
       random: Math.random,
-      processorMs: () => performance.now(),
+      processingClockMs: () => performance.now(),
       network: this.#network,
       compression: codecs,
       observer: this.#observer,

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { Cluster } from '../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../src/broker/config/configs.ts';
 import { coordinatorPartition, offsetsTopicName } from '../../src/broker/group/coordinatorPartition.ts';
-import type { MessageCarrier } from '../../src/broker/peers.ts';
+import type { MessageSerializer } from '../../src/broker/peers.ts';
 import { Timers } from '../../src/broker/timers.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
 import { ClusterInspector } from './checkers/clusterInspector.ts';
@@ -190,7 +190,7 @@ class ClusterSimulator {
       now: startMs,
       random: stream(2),
       network: this.#network,
-      carrier: this.#createCountingCarrier(),
+      messageSerializer: this.#createCountingCarrier(),
       ...(isCapped ? { memoryLimitBytes } : {}),
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
@@ -359,7 +359,7 @@ class ClusterSimulator {
     );
   }
 
-  #createCountingCarrier(): MessageCarrier {
+  #createCountingCarrier(): MessageSerializer {
     return {
       ...serializingCarrier,
       request: (api, version, body) => {

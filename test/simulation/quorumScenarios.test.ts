@@ -13,7 +13,7 @@ import { Timers } from '../../src/broker/timers.ts';
 import { seededRandom } from './seededRandom.ts';
 
 const timeouts = quorumTimeouts(300, 600);
-const { electionTimeout, fetchTimeout, fetchMaxWait } = timeouts;
+const { electionTimeoutMs, fetchTimeoutMs, fetchMaxWaitMs } = timeouts;
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
 class Quorum {
@@ -81,7 +81,7 @@ class Quorum {
   }
 
   elect(): QuorumNode {
-    this.until(10 * electionTimeout, () =>
+    this.until(10 * electionTimeoutMs, () =>
       this.nodes.every((node) => node.leaderId >= 0 && node.highWatermark > 0),
     );
     return this.leader as QuorumNode;
@@ -106,7 +106,7 @@ describe('in-process quorum', () => {
     it(`elects a leader among ${size} nodes within twice the election timeout after a cold start`, () => {
       for (const seed of seeds) {
         const quorum = new Quorum(size, seed);
-        quorum.until(2 * electionTimeout, () => quorum.leader !== undefined);
+        quorum.until(2 * electionTimeoutMs, () => quorum.leader !== undefined);
         quorum.advance(0);
         assert.equal(new Set(quorum.nodes.map((node) => node.leaderId)).size, 1, 'all nodes know the leader');
       }
@@ -134,7 +134,7 @@ describe('in-process quorum', () => {
       quorum.isolated.add(quorum.nodes.indexOf(killed));
       // A split vote costs one more election.
       const wait = quorum.until(
-        fetchTimeout + fetchMaxWait + 2 * electionTimeout,
+        fetchTimeoutMs + fetchMaxWaitMs + 2 * electionTimeoutMs,
         () => quorum.leader !== undefined,
       );
       const result = quorum.append('after');
@@ -142,7 +142,7 @@ describe('in-process quorum', () => {
       assert.equal(result.outcome, true);
       return wait;
     });
-    const fastWaits = waits.filter((wait) => wait <= fetchTimeout + fetchMaxWait);
+    const fastWaits = waits.filter((wait) => wait <= fetchTimeoutMs + fetchMaxWaitMs);
     assert.ok(fastWaits.length >= 0.9 * waits.length, `${waits}`);
   });
 
@@ -160,12 +160,12 @@ describe('in-process quorum', () => {
     const isolatedId = quorum.nodes.findIndex((node) => !node.isLeader);
     const { epoch } = leader;
     quorum.isolated.add(isolatedId);
-    quorum.advance(20 * electionTimeout);
+    quorum.advance(20 * electionTimeoutMs);
     const meanwhile = quorum.append('meanwhile');
     quorum.advance(0);
     assert.equal(meanwhile.outcome, true);
     quorum.isolated.clear();
-    quorum.advance(3 * fetchTimeout);
+    quorum.advance(3 * fetchTimeoutMs);
     assert.equal(quorum.leader, leader);
     assert.deepEqual(
       quorum.nodes.map((node) => node.epoch),
@@ -185,14 +185,14 @@ describe('in-process quorum', () => {
     oldLeader.whenCommitted(last, (ok) => {
       outcome = ok;
     });
-    quorum.until(1.5 * fetchTimeout, () => !oldLeader.isLeader);
+    quorum.until(1.5 * fetchTimeoutMs, () => !oldLeader.isLeader);
     assert.equal(outcome, false, 'the leader detects that it has lost the majority');
-    quorum.until(fetchTimeout, () => quorum.leader !== undefined);
+    quorum.until(fetchTimeoutMs, () => quorum.leader !== undefined);
     const retained = quorum.append('kept');
     quorum.advance(0);
     assert.equal(retained.outcome, true);
     quorum.isolated.clear();
-    quorum.advance(3 * fetchTimeout);
+    quorum.advance(3 * fetchTimeoutMs);
     const bytes = quorum.logs.map((log) =>
       Buffer.concat([...log.read(0, 1e6, log.logEndOffset, true).records]),
     );

@@ -194,7 +194,7 @@ class QuorumSimulator {
   }
 
   get #recoveryTimeoutMs(): number {
-    return recoveryFetchTimeouts * this.#profile.timeouts.fetchTimeout;
+    return recoveryFetchTimeouts * this.#profile.timeouts.fetchTimeoutMs;
   }
 
   #start(machine: Machine): void {

@@ -1,8 +1,8 @@
 /** Encodes and decodes every message between nodes, so that nodes never share objects or record buffers. */
-import type { MessageCarrier } from '../../src/broker/peers.ts';
+import type { MessageSerializer } from '../../src/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../src/protocol/schema.ts';
 
-export const serializingCarrier: MessageCarrier = {
+export const serializingCarrier: MessageSerializer = {
   request: (api, version, body) =>
     decodeRequest(api, version, concatUnpooled(encodeRequest(api, version, body as never))) as never,
   response: (api, version, response) =>

@@ -39,7 +39,7 @@ export function alterPartition(state: ControllerState, request: Request): Contro
   }));
   // A leader treats a rejection as final, so it must not come from a controller that was replaced without
   // noticing. Committing a no-op record proves that this controller is still active.
-  if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isDefinitive))) {
+  if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isFinalResult))) {
     records.push({ type: 'NoOp', value: {} });
   }
   return { records, response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, topics } };
@@ -79,7 +79,7 @@ function alterSinglePartition(
   };
 }
 
-function isDefinitive({ errorCode }: PartitionResult): boolean {
+function isFinalResult({ errorCode }: PartitionResult): boolean {
   return errorCode !== errorCodes.NOT_CONTROLLER;
 }
 

@@ -5,7 +5,7 @@
 
 export class BrokerSessions {
   readonly #timeoutMs: number;
-  readonly #lastContact = new Map<number, number>();
+  readonly #lastHeartbeatMs = new Map<number, number>();
 
   /** @param timeoutMs `broker.session.timeout.ms` */
   constructor(timeoutMs: number) {
@@ -13,28 +13,31 @@ export class BrokerSessions {
   }
 
   touch(brokerId: number, now: number): void {
-    this.#lastContact.set(brokerId, now);
+    this.#lastHeartbeatMs.set(brokerId, now);
   }
 
   remove(brokerId: number): void {
-    this.#lastContact.delete(brokerId);
+    this.#lastHeartbeatMs.delete(brokerId);
   }
 
   isAlive(brokerId: number, now: number): boolean {
-    const contact = this.#lastContact.get(brokerId);
-    return contact !== undefined && now - contact < this.#timeoutMs;
+    const heartbeatMs = this.#lastHeartbeatMs.get(brokerId);
+    return heartbeatMs !== undefined && now - heartbeatMs < this.#timeoutMs;
   }
 
   /** Returns the time until the first session expires if no more heartbeats arrive. */
   msUntilNextExpiry(now: number): number {
-    const remainingMs = Array.from(this.#lastContact.values(), (contact) => contact + this.#timeoutMs - now);
+    const remainingMs = Array.from(
+      this.#lastHeartbeatMs.values(),
+      (heartbeatMs) => heartbeatMs + this.#timeoutMs - now,
+    );
     return Math.max(0, Math.min(this.#timeoutMs, ...remainingMs));
   }
 
   /** Removes the expired sessions and returns their broker IDs. */
   removeExpired(now: number): number[] {
-    const expired = [...this.#lastContact.keys()].filter((brokerId) => !this.isAlive(brokerId, now));
-    for (const brokerId of expired) this.#lastContact.delete(brokerId);
+    const expired = [...this.#lastHeartbeatMs.keys()].filter((brokerId) => !this.isAlive(brokerId, now));
+    for (const brokerId of expired) this.#lastHeartbeatMs.delete(brokerId);
     return expired;
   }
 }

@@ -127,10 +127,10 @@ export class Controller {
    * retry with the next controller.
    */
   apply<Response>(
-    decide: (state: ControllerState) => ControllerResult<Response>,
+    operation: (state: ControllerState) => ControllerResult<Response>,
     respond: (response: Response | undefined) => void,
   ): void {
-    const { records, response } = decide(this.state);
+    const { records, response } = operation(this.state);
     const last = records.length === 0 ? this.#lastOffset : this.#append(records);
     if (last === undefined) {
       respond(records.length === 0 ? response : undefined);

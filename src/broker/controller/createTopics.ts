@@ -99,11 +99,11 @@ function createConfigDescriber(
       configSource: config.source,
       isSensitive: false,
     }));
-  let inherited: TopicResult['configs'];
+  let defaultConfigs: TopicResult['configs'];
   return (overrides) => {
     if (overrides.size > 0) return describe(overrides);
-    inherited ??= describe(overrides);
-    return inherited;
+    defaultConfigs ??= describe(overrides);
+    return defaultConfigs;
   };
 }
 
@@ -114,9 +114,9 @@ function checkName(state: ControllerState, name: string, createdNames: ReadonlyM
   if (state.image.topicsByName.has(name)) {
     throw new ApiError(errorCodes.TOPIC_ALREADY_EXISTS, `Topic '${name}' already exists.`);
   }
-  const other = createdNames.get(collisionKey(name)) ?? state.image.findCollidingTopic(name);
-  if (other !== undefined) {
-    const reason = `Topic '${name}' collides with existing topic: ${other}`;
+  const collidingTopic = createdNames.get(collisionKey(name)) ?? state.image.findCollidingTopic(name);
+  if (collidingTopic !== undefined) {
+    const reason = `Topic '${name}' collides with existing topic: ${collidingTopic}`;
     throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, reason);
   }
 }

@@ -33,7 +33,7 @@ export function electLeaders(state: ControllerState, request: Request): Controll
     partitionResult: partitions
       .map((partitionId) => electPartitionLeader(state, topic, partitionId, election, records))
       // A request for all partitions omits those that need no election.
-      .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== notNeeded),
+      .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== electionNotNeededError),
   }));
   return { records, response: { errorCode: errorCodes.NONE, replicaElectionResults } };
 }
@@ -53,7 +53,7 @@ export function electionErrorResponse(
   };
 }
 
-const notNeeded = errorCodes.ELECTION_NOT_NEEDED;
+const electionNotNeededError = errorCodes.ELECTION_NOT_NEEDED;
 /** The error for an election that finds no leader, by election type. */
 const noCandidateErrors = {
   preferred: errorCodes.PREFERRED_LEADER_NOT_AVAILABLE,
@@ -89,8 +89,8 @@ function electionRecord(
   if (partition === undefined)
     throw unknownPartitionError(`No such partition as ${topic.name}-${partitionId}`);
   const { leader, replicas } = partition;
-  const needed = election === 'preferred' ? leader !== replicas[0] : leader === noLeader;
-  if (!needed) throw standardError(notNeeded);
+  const isElectionNeeded = election === 'preferred' ? leader !== replicas[0] : leader === noLeader;
+  if (!isElectionNeeded) throw standardError(electionNotNeededError);
   const rules = { ...electionRules(state, topic), election };
   const value = changePartition({ topicId: topic.id, partitionId }, partition, rules);
   if (value === undefined) throw standardError(noCandidateErrors[election]);

@@ -153,20 +153,20 @@ function elect(before: PartitionRegistration, desired: DesiredState, rules: Elec
   const { isr, elr, replicas } = desired;
   const isValid = (replica: number): boolean =>
     (isr.includes(replica) || (isr.length === 0 && elr.includes(replica))) && rules.mayLead(replica);
-  const clean = (leader: number): ElectionResult => ({ leader, unclean: false });
+  const cleanElection = (leader: number): ElectionResult => ({ leader, unclean: false });
   const [preferred = noLeader] = replicas;
-  if (rules.election === 'preferred' && isValid(preferred)) return clean(preferred);
-  if (isValid(before.leader)) return clean(before.leader);
+  if (rules.election === 'preferred' && isValid(preferred)) return cleanElection(preferred);
+  if (isValid(before.leader)) return cleanElection(before.leader);
   const next = replicas.find(isValid);
-  if (next !== undefined) return clean(next);
+  if (next !== undefined) return cleanElection(next);
   // No replica is known to have all committed records. The last leader is the best candidate, so elect it
   // when it returns.
   const [lastLeader] = before.lastKnownElr;
   if (isr.length === 0 && elr.length === 0 && lastLeader !== undefined && rules.mayLead(lastLeader)) {
     return { leader: lastLeader, unclean: true };
   }
-  const survivor = rules.election === 'unclean' ? replicas.find(rules.mayLead) : undefined;
-  return survivor === undefined ? clean(noLeader) : { leader: survivor, unclean: true };
+  const liveReplica = rules.election === 'unclean' ? replicas.find(rules.mayLead) : undefined;
+  return liveReplica === undefined ? cleanElection(noLeader) : { leader: liveReplica, unclean: true };
 }
 
 /**

@@ -23,16 +23,24 @@ export function placeReplicas(
   replicationFactor: number,
   start: number,
 ): number[][] {
-  const fromAlive = Math.min(replicationFactor, alive.length);
+  const aliveReplicaCount = Math.min(replicationFactor, alive.length);
   const assignments: number[][] = [];
   for (let index = firstPartition; index < firstPartition + count; index++) {
-    const replicas = striped(alive, fromAlive, index, start);
-    assignments.push([...replicas, ...striped(fenced, replicationFactor - fromAlive, index, 0)]);
+    const replicas = pickStripedReplicas(alive, aliveReplicaCount, index, start);
+    assignments.push([
+      ...replicas,
+      ...pickStripedReplicas(fenced, replicationFactor - aliveReplicaCount, index, 0),
+    ]);
   }
   return assignments;
 }
 
-function striped(brokers: readonly number[], count: number, index: number, start: number): number[] {
+function pickStripedReplicas(
+  brokers: readonly number[],
+  count: number,
+  index: number,
+  start: number,
+): number[] {
   const shift = Math.floor(index / brokers.length);
   return Array.from(
     { length: count },
@@ -40,8 +48,8 @@ function striped(brokers: readonly number[], count: number, index: number, start
   );
 }
 
-function replicaIndex(leader: number, shift: number, replica: number, brokers: number): number {
-  if (replica === 0) return leader % brokers;
-  const step = 1 + ((shift + replica - 1) % (brokers - 1));
-  return (leader + step) % brokers;
+function replicaIndex(leader: number, shift: number, replica: number, brokerCount: number): number {
+  if (replica === 0) return leader % brokerCount;
+  const step = 1 + ((shift + replica - 1) % (brokerCount - 1));
+  return (leader + step) % brokerCount;
 }

@@ -23,7 +23,11 @@ export class AbortedTransactions {
   /** Returns the transactions that overlap [fetchOffset, upperBound), in marker order. */
   overlapping(fetchOffset: number, upperBound: number): readonly AbortedTransaction[] {
     const overlapping: AbortedTransaction[] = [];
-    for (let index = this.#firstEndingFrom(fetchOffset); index < this.#transactions.length; index++) {
+    for (
+      let index = this.#findFirstEndingAtOrAfter(fetchOffset);
+      index < this.#transactions.length;
+      index++
+    ) {
       const transaction = this.#transactions[index];
       if (transaction === undefined) break;
       if (transaction.firstOffset < upperBound) overlapping.push(transaction);
@@ -35,7 +39,7 @@ export class AbortedTransactions {
 
   /** Removes the transactions that ended before the log start offset. */
   removeBefore(logStartOffset: number): void {
-    this.#transactions.splice(0, this.#firstEndingFrom(logStartOffset));
+    this.#transactions.splice(0, this.#findFirstEndingAtOrAfter(logStartOffset));
   }
 
   /** Removes the transactions that ended in [from, to), except for `retained`. Called after compaction. */
@@ -50,7 +54,7 @@ export class AbortedTransactions {
     this.#transactions = [];
   }
 
-  #firstEndingFrom(offset: number): number {
+  #findFirstEndingAtOrAfter(offset: number): number {
     let low = 0;
     let high = this.#transactions.length;
     while (low < high) {

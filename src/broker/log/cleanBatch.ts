@@ -94,8 +94,8 @@ export function tryDecodeRecords(
  * later becomes leader needs the epoch to detect diverging replicas.
  */
 function mustKeepEmptyBatch(batch: Buffer, rules: CleaningRules): boolean {
-  const isEnd = readLastOffset(batch, 0) + 1 === rules.upperBound;
-  return isEnd || rules.isLastOfProducer(batch) || rules.isFirstOfEpoch(batch);
+  const endsCleanedRange = readLastOffset(batch, 0) + 1 === rules.upperBound;
+  return endsCleanedRange || rules.isLastOfProducer(batch) || rules.isFirstOfEpoch(batch);
 }
 
 function filterRetainedRecords(batch: Buffer, rules: CleaningRules): readonly DecodedRecord[] | undefined {

@@ -26,7 +26,7 @@ export class CleaningRound {
   readonly #log: Log;
   readonly #range: CleanableRange;
   readonly #now: number;
-  readonly #truncations: number;
+  readonly #initialTruncationCount: number;
   readonly #work: Generator<void, void, void>;
   readonly #maxKeys: number;
   #bytesLeft = stepBytes;
@@ -36,14 +36,15 @@ export class CleaningRound {
     this.#range = range;
     this.#now = now;
     this.#maxKeys = limits.maxKeys;
-    this.#truncations = log.truncationCount;
+    this.#initialTruncationCount = log.truncationCount;
     this.#work = this.#clean();
   }
 
   /** Runs one step. Returns true if more work remains. */
   step(): boolean {
     const { configs, truncationCount } = this.#log;
-    if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#truncations) return false;
+    if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#initialTruncationCount)
+      return false;
     return this.#work.next().done !== true;
   }
 

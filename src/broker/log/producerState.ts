@@ -43,9 +43,9 @@ const maxSequence = 0x7fffffff;
 export class ProducerState {
   /** By producer ID, least recently active first. */
   readonly #producers = new Map<number, ProducerEntry>();
-  #newestProducer = -1;
+  #lastActiveProducerId = -1;
   /** Maps the first offset of each open transaction to its producer ID, in offset order. */
-  readonly #ongoing = new Map<number, number>();
+  readonly #openTransactions = new Map<number, number>();
   /** Completed transactions whose marker may not be replicated yet, in marker order. */
   #unreplicated: {
     readonly firstOffset: number;
@@ -112,7 +112,7 @@ export class ProducerState {
     entry.lastTimestamp = timestamp;
     if (entry.transactionFirstOffset < 0 && isTransactional(records, position)) {
       entry.transactionFirstOffset = readBaseOffset(records, position);
-      this.#ongoing.set(entry.transactionFirstOffset, producerId);
+      this.#openTransactions.set(entry.transactionFirstOffset, producerId);
     }
   }
 
@@ -121,9 +121,9 @@ export class ProducerState {
    * high watermark. Returns undefined if there is none.
    */
   firstUnstableOffset(highWatermark: number): number | undefined {
-    if (this.#ongoing.size === 0 && this.#unreplicated.length === 0) return undefined;
+    if (this.#openTransactions.size === 0 && this.#unreplicated.length === 0) return undefined;
     this.removeReplicated(highWatermark);
-    let first: number | undefined = this.#ongoing.keys().next().value;
+    let first: number | undefined = this.#openTransactions.keys().next().value;
     for (const { firstOffset } of this.#unreplicated) first = Math.min(first ?? firstOffset, firstOffset);
     return first;
   }
@@ -212,8 +212,8 @@ export class ProducerState {
 
   clear(): void {
     this.#producers.clear();
-    this.#newestProducer = -1;
-    this.#ongoing.clear();
+    this.#lastActiveProducerId = -1;
+    this.#openTransactions.clear();
     this.#unreplicated = [];
     this.#aborted.clear();
   }
@@ -221,11 +221,11 @@ export class ProducerState {
   /** Returns the producer's entry, creating it if needed, and marks it as the most recently active. */
   #touch(producerId: number): ProducerEntry {
     const existing = this.#producers.get(producerId);
-    if (existing !== undefined && producerId === this.#newestProducer) return existing;
+    if (existing !== undefined && producerId === this.#lastActiveProducerId) return existing;
     const entry = existing ?? new ProducerEntry();
     this.#producers.delete(producerId);
     this.#producers.set(producerId, entry);
-    this.#newestProducer = producerId;
+    this.#lastActiveProducerId = producerId;
     if (this.#producers.size > maxProducers) this.#evictOldest();
     return entry;
   }
@@ -245,9 +245,9 @@ export class ProducerState {
     const firstOffset = entry.transactionFirstOffset;
     if (firstOffset >= 0) {
       const lastOffset = readBaseOffset(records, position);
-      this.#ongoing.delete(firstOffset);
+      this.#openTransactions.delete(firstOffset);
       this.#unreplicated.push({ firstOffset, lastOffset });
-      const lastStableOffset = this.#ongoing.keys().next().value ?? lastOffset + 1;
+      const lastStableOffset = this.#openTransactions.keys().next().value ?? lastOffset + 1;
       if (marker.type === 'abort')
         this.#aborted.add({ producerId, firstOffset, lastOffset, lastStableOffset });
     }

@@ -37,6 +37,6 @@ export class Candidate {
    */
   #backOff(): void {
     const { random, timeouts } = this.#state.environment;
-    this.#electionTimeout.reset(1 + Math.floor(random() * timeouts.electionBackoffMax));
+    this.#electionTimeout.reset(1 + Math.floor(random() * timeouts.electionBackoffMaxMs));
   }
 }

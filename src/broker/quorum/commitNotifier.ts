@@ -40,7 +40,7 @@ export class CommitNotifier {
   #waiters: CommitWaiter[] = [];
   #delivering = false;
   #closed = false;
-  #announced: LeaderAndEpoch = { leaderId: -1, epoch: 0 };
+  #lastAnnouncedLeader: LeaderAndEpoch = { leaderId: -1, epoch: 0 };
   /** This node's own leadership, which is announced after all earlier records are delivered. */
   #pendingLeadership: (LeaderAndEpoch & { readonly epochStartOffset: number }) | undefined;
 
@@ -92,7 +92,7 @@ export class CommitNotifier {
   announce(leadership: LeaderAndEpoch, epochStartOffset: number | undefined): void {
     const { leaderId, epoch } = leadership;
     this.#pendingLeadership = undefined;
-    if (leaderId === this.#announced.leaderId && epoch === this.#announced.epoch) return;
+    if (leaderId === this.#lastAnnouncedLeader.leaderId && epoch === this.#lastAnnouncedLeader.epoch) return;
     if (leaderId === this.#nodeId && epochStartOffset !== undefined) {
       this.#pendingLeadership = { leaderId, epoch, epochStartOffset };
       this.#deliver();
@@ -133,13 +133,13 @@ export class CommitNotifier {
   }
 
   #completeWaiters(): void {
-    const done = this.#waiters.filter(({ offset }) => offset < this.#nextOffset);
+    const completedWaiters = this.#waiters.filter(({ offset }) => offset < this.#nextOffset);
     this.#waiters = this.#waiters.filter(({ offset }) => offset >= this.#nextOffset);
-    for (const { callback } of done) callback(true);
+    for (const { callback } of completedWaiters) callback(true);
   }
 
   #notifyLeaderChange({ leaderId, epoch }: LeaderAndEpoch): void {
-    this.#announced = { leaderId, epoch };
+    this.#lastAnnouncedLeader = { leaderId, epoch };
     if (!this.#closed) this.#listener.handleLeaderChange(leaderId, epoch);
   }
 }

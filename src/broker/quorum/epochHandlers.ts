@@ -114,8 +114,8 @@ function electionBackoffMs(state: QuorumState, successors: readonly number[]): n
   const { nodeId, timeouts } = state.environment;
   const position = successors.indexOf(nodeId);
   if (position === 0) return 0;
-  if (position < 0) return timeouts.electionBackoffMax;
-  return timeouts.electionBackoffMax / 2 ** (successors.length - position);
+  if (position < 0) return timeouts.electionBackoffMaxMs;
+  return timeouts.electionBackoffMaxMs / 2 ** (successors.length - position);
 }
 
 function voterRequestError(state: QuorumState, epoch: number, senderId: number): number {
@@ -130,8 +130,8 @@ function leaderRequestError(state: QuorumState, epoch: number, leaderId: number)
   const error = voterRequestError(state, epoch, leaderId);
   if (error !== errorCodes.NONE) return error;
   // An epoch cannot have two leaders. No voter would send such a request, so it is rejected.
-  const contradicts = epoch === state.epoch && !state.isConsistentLeader(leaderId);
-  return contradicts ? errorCodes.INVALID_REQUEST : errorCodes.NONE;
+  const isConflictingLeader = epoch === state.epoch && !state.isConsistentLeader(leaderId);
+  return isConflictingLeader ? errorCodes.INVALID_REQUEST : errorCodes.NONE;
 }
 
 function isForOtherVoter(state: QuorumState, voterId: number): boolean {

@@ -33,7 +33,7 @@ export class Follower {
     const { random, timeouts } = state.environment;
     // Add jitter. Followers in one process lose their leader in the same millisecond and would always split
     // the vote.
-    this.#fetchTimeoutMs = timeouts.fetchTimeout + Math.floor(random() * timeouts.fetchMaxWait);
+    this.#fetchTimeoutMs = timeouts.fetchTimeoutMs + Math.floor(random() * timeouts.fetchMaxWaitMs);
     this.#fetchTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());
   }
 
@@ -69,7 +69,7 @@ export class Follower {
   #fetchRecords(): void {
     const { commits, fetchMaxBytes, log, nodeId, requests, timeouts } = this.#state.environment;
     const localLog = { ...log.end, startOffset: log.startOffset, highWatermark: commits.highWatermark };
-    const limits = { maxWaitMs: timeouts.fetchMaxWait, maxBytes: fetchMaxBytes };
+    const limits = { maxWaitMs: timeouts.fetchMaxWaitMs, maxBytes: fetchMaxBytes };
     const request = fetchRequest(nodeId, this.#state.epoch, localLog, limits);
     requests.send(this.leaderId, request, (response) => this.#handleFetchResponse(localLog.offset, response));
   }
@@ -142,9 +142,9 @@ export class Follower {
     const { nodeId, requests, timeouts, voters } = this.#state.environment;
     const followers = voters.filter((voter) => voter !== this.leaderId);
     if (response === undefined && this.#hasFetchedFromLeader)
-      this.scheduleElection(followers.indexOf(nodeId) * timeouts.retryBackoff);
+      this.scheduleElection(followers.indexOf(nodeId) * timeouts.retryBackoffMs);
     this.#hasFetchedFromLeader = false;
-    requests.schedule(timeouts.retryBackoff, () => this.#fetch());
+    requests.schedule(timeouts.retryBackoffMs, () => this.#fetch());
   }
 
   #apply(fetchOffset: number, partition: FetchPartitionResponse): void {

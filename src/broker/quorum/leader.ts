@@ -89,13 +89,13 @@ export class Leader {
   }
 
   #restartCheckQuorum(): void {
-    this.#checkQuorumTimer.reset(this.#state.environment.timeouts.fetchTimeout * checkQuorumFactor);
+    this.#checkQuorumTimer.reset(this.#state.environment.timeouts.fetchTimeoutMs * checkQuorumFactor);
   }
 
   /** Sends BeginQuorumEpoch to the voters that are not fetching. Repeats every half fetch timeout. */
   #announceEpoch(): void {
     const { now, timeouts } = this.#state.environment;
-    const intervalMs = Math.floor(timeouts.fetchTimeout / 2);
+    const intervalMs = Math.floor(timeouts.fetchTimeoutMs / 2);
     for (const voterId of this.progress.idleSince(now() - intervalMs)) this.#sendBeginQuorumEpoch(voterId);
     this.#announceTimer.reset(intervalMs);
   }

@@ -148,7 +148,7 @@ export class MetadataLog {
   /** Replaces the log and all older snapshots with a snapshot from the leader. The log continues after it. */
   install(snapshot: Snapshot): void {
     this.snapshots.add(snapshot);
-    this.#restartAt(snapshot);
+    this.#truncateToSnapshot(snapshot);
   }
 
   /**
@@ -222,10 +222,10 @@ export class MetadataLog {
     const { latest } = this.snapshots;
     const { latestEpoch = 0 } = this.#log.epochs;
     if (latest === undefined) return;
-    if (latest.offset > this.endOffset || latest.epoch > latestEpoch) this.#restartAt(latest);
+    if (latest.offset > this.endOffset || latest.epoch > latestEpoch) this.#truncateToSnapshot(latest);
   }
 
-  #restartAt({ offset }: Snapshot): void {
+  #truncateToSnapshot({ offset }: Snapshot): void {
     this.#log.truncateFullyAndStartAt(offset);
     this.snapshots.removeBefore(offset);
   }

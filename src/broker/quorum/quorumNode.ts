@@ -86,7 +86,7 @@ export class QuorumNode {
     assert(voters.includes(nodeId), `node ${nodeId} is not one of the voters ${voters}`);
     this.#options = options;
     this.#log = new MetadataLog(options.log, options.snapshots);
-    this.#requests = new QuorumRequestManager(options.send, timers, timeouts.requestTimeout);
+    this.#requests = new QuorumRequestManager(options.send, timers, timeouts.requestTimeoutMs);
     this.#commits = new CommitNotifier(nodeId, this.#log, options.listener);
     this.#state = new QuorumState({
       nodeId,

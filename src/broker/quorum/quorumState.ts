@@ -100,12 +100,12 @@ export class QuorumState {
   /** Enters the initial role, based on the saved state. */
   start(): void {
     const { log, nodeId, otherVoters, store } = this.environment;
-    const saved = store.load() ?? this.#election;
-    if (saved.epoch < log.end.epoch) {
+    const savedElection = store.load() ?? this.#election;
+    if (savedElection.epoch < log.end.epoch) {
       // The log has a later epoch than the store, so the saved vote and leader are obsolete.
       this.#election = { epoch: log.end.epoch, votedId: -1, leaderId: -1 };
     } else {
-      this.#election = saved;
+      this.#election = savedElection;
     }
     if (otherVoters.length === 0) this.becomeProspective();
     else if (this.#election.leaderId === nodeId) this.#enter(new Resigned(this, []), this.#election);
@@ -209,7 +209,7 @@ export class QuorumState {
    */
   randomElectionTimeout(): number {
     const { random, timeouts } = this.environment;
-    return timeouts.electionTimeout + Math.floor(random() * timeouts.electionTimeout);
+    return timeouts.electionTimeoutMs + Math.floor(random() * timeouts.electionTimeoutMs);
   }
 
   #leaderToFollow(leaderId: number): number | undefined {

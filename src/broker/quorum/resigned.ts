@@ -43,7 +43,7 @@ export class Resigned {
       if (partition !== undefined && this.#state.maybeTransition(partition.leaderEpoch, partition.leaderId))
         return;
       if (partition?.errorCode === errorCodes.NONE) return;
-      requests.schedule(timeouts.retryBackoff, () => this.#sendEndQuorumEpoch(voterId));
+      requests.schedule(timeouts.retryBackoffMs, () => this.#sendEndQuorumEpoch(voterId));
     });
   }
 }

@@ -5,17 +5,17 @@ export interface QuorumTimeouts {
    * `controller.quorum.election.timeout.ms`: a node without a leader waits a random time between this and
    * twice this value.
    */
-  readonly electionTimeout: number;
+  readonly electionTimeoutMs: number;
   /** `controller.quorum.fetch.timeout.ms`: how long a follower waits for an unresponsive leader. */
-  readonly fetchTimeout: number;
+  readonly fetchTimeoutMs: number;
   /** How long the leader may delay a fetch when there are no new records. */
-  readonly fetchMaxWait: number;
+  readonly fetchMaxWaitMs: number;
   /** `controller.quorum.request.timeout.ms`: the time after which a request counts as lost. */
-  readonly requestTimeout: number;
+  readonly requestTimeoutMs: number;
   /** `controller.quorum.retry.backoff.ms`: the pause before a failed request is sent again. */
-  readonly retryBackoff: number;
+  readonly retryBackoffMs: number;
   /** `controller.quorum.election.backoff.max.ms`: the maximum backoff after a lost election. */
-  readonly electionBackoffMax: number;
+  readonly electionBackoffMaxMs: number;
 }
 
 /**
@@ -28,13 +28,13 @@ export const checkQuorumFactor = 1.5;
  * Derives all timeouts from the election and fetch timeouts. The defaults are Kafka's. Nodes in one process
  * can use much shorter ones, such as `quorumTimeouts(300, 600)`.
  */
-export function quorumTimeouts(electionTimeout = 1000, fetchTimeout = 2000): QuorumTimeouts {
+export function quorumTimeouts(electionTimeoutMs = 1000, fetchTimeoutMs = 2000): QuorumTimeouts {
   return {
-    electionTimeout,
-    fetchTimeout,
-    fetchMaxWait: Math.floor(fetchTimeout / 4),
-    requestTimeout: fetchTimeout,
-    retryBackoff: 20,
-    electionBackoffMax: electionTimeout,
+    electionTimeoutMs,
+    fetchTimeoutMs,
+    fetchMaxWaitMs: Math.floor(fetchTimeoutMs / 4),
+    requestTimeoutMs: fetchTimeoutMs,
+    retryBackoffMs: 20,
+    electionBackoffMaxMs: electionTimeoutMs,
   };
 }

@@ -62,6 +62,6 @@ export class VoteRound {
 
   #retry(voterId: number): void {
     const { requests, timeouts } = this.#state.environment;
-    if (!this.#rejected) requests.schedule(timeouts.retryBackoff, () => this.#requestVote(voterId));
+    if (!this.#rejected) requests.schedule(timeouts.retryBackoffMs, () => this.#requestVote(voterId));
   }
 }

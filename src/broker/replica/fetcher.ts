@@ -159,13 +159,13 @@ export class ReplicaFetcher {
   #request(session: FetcherSession, fetchId: number, maxWaitMs: number): FetchRequest {
     const { configs, nodeId } = this.#host;
     const isFull = session.epoch === 0;
-    const listed = [...(isFull ? this.#followed.values() : this.#changed)].filter(
+    const requestedPartitions = [...(isFull ? this.#followed.values() : this.#changed)].filter(
       (followed) => !this.#delayed.has(followed),
     );
     const forgotten = isFull ? [] : [...this.#forgotten.values()];
     this.#changed.clear();
     this.#forgotten.clear();
-    for (const followed of listed) followed.lastListedFetchId = fetchId;
+    for (const followed of requestedPartitions) followed.lastListedFetchId = fetchId;
     const maxBytes = configs.number('replica.fetch.max.bytes');
     return {
       clusterId: this.#host.clusterId(),
@@ -177,11 +177,13 @@ export class ReplicaFetcher {
       isolationLevel: 0,
       sessionId: session.id,
       sessionEpoch: session.epoch,
-      topics: groupByTopic(listed.map(({ partition }) => partition)).map(({ topicId, partitions }) => ({
-        topic: '',
-        topicId,
-        partitions: partitions.map((partition) => toPartitionRequest(partition, maxBytes)),
-      })),
+      topics: groupByTopic(requestedPartitions.map(({ partition }) => partition)).map(
+        ({ topicId, partitions }) => ({
+          topic: '',
+          topicId,
+          partitions: partitions.map((partition) => toPartitionRequest(partition, maxBytes)),
+        }),
+      ),
       forgottenTopicsData: groupByTopic(forgotten).map(({ topicId, partitions }) => ({
         topic: '',
         topicId,
@@ -242,7 +244,7 @@ export class ReplicaFetcher {
       // records are still on the leader.
       const leaderLogStart = fetched.logStartOffset ?? -1;
       if (leaderLogStart < partition.log.logEndOffset) return true;
-      partition.restartAt(leaderLogStart);
+      partition.truncateFullyAndStartAt(leaderLogStart);
       return false;
     }
     partition.appendFetched(batches, fetched.highWatermark, fetched.logStartOffset ?? -1);
@@ -256,9 +258,9 @@ export class ReplicaFetcher {
     const before = { end: partition.log.logEndOffset, epoch: partition.log.epochs.latestEpoch };
     const localEnd = partition.log.epochs.endOffsetFor(leaderEpoch, partition.log.logEndOffset);
     // If the local log has no such epoch, fall back to the leader's end offset.
-    const common =
+    const commonEndOffset =
       localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;
-    const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : common;
+    const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : commonEndOffset;
     partition.truncateTo(Math.min(targetOffset, partition.log.logEndOffset));
     // Without progress, an immediate retry would be a busy loop.
     return partition.log.logEndOffset < before.end || partition.log.epochs.latestEpoch !== before.epoch;
@@ -272,7 +274,7 @@ export class ReplicaFetcher {
   #resolveOutOfRange(partition: Partition, leaderLogStart: number): void {
     const end = partition.log.logEndOffset;
     if (leaderLogStart > end || (leaderLogStart >= 0 && partition.log.epochs.latestEpoch === undefined)) {
-      partition.restartAt(leaderLogStart);
+      partition.truncateFullyAndStartAt(leaderLogStart);
     }
   }
 }

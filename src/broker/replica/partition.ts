@@ -270,7 +270,7 @@ export class Partition {
   }
 
   /** Empties the log and restarts it at the leader's log start offset. Follower only. */
-  restartAt(offset: number): void {
+  truncateFullyAndStartAt(offset: number): void {
     this.log.truncateFullyAndStartAt(offset);
     this.#moveHighWatermark(offset);
   }
@@ -305,9 +305,9 @@ export class Partition {
 
   /** Deletes the committed records before `offset`, in any role. */
   dropBefore(offset: number): void {
-    const previousRole = this.log.logStartOffset;
+    const previousLogStart = this.log.logStartOffset;
     this.log.advanceLogStartOffset(Math.min(offset, this.#highWatermark));
-    if (this.log.logStartOffset !== previousRole) this.#host.onChange(this);
+    if (this.log.logStartOffset !== previousLogStart) this.#host.onChange(this);
   }
 
   #startLeading(): void {

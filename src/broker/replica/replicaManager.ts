@@ -128,7 +128,7 @@ export class ReplicaManager {
    */
   moveStrayLogs(): readonly string[] {
     const { disk, image, nodeId } = this.#host;
-    return disk.setStraysAside(({ topicId, partition }) => {
+    return disk.moveStrayLogs(({ topicId, partition }) => {
       return image.partition(topicId, partition)?.replicas.includes(nodeId) === true;
     });
   }

@@ -72,20 +72,20 @@ export function repairBatchFraming(batch: Buffer): Buffer | undefined {
 /**
  * Returns true if a valid batch continues the log. If it leaves a gap or starts an epoch, it is compared with
  * the next batch. If the two conflict and the next one fits by itself, this one is wrong.
- * @param later a position that is known to come after this batch
+ * @param laterPosition a position that is known to come after this batch
  */
 export function isInSequence(
   bytes: Buffer,
   position: number,
   before: LogPosition,
-  later: LogPosition,
+  laterPosition: LogPosition,
 ): boolean {
   const baseOffset = readBaseOffset(bytes, position);
   const epoch = readLeaderEpoch(bytes, position);
   if (baseOffset === before.nextOffset && epoch === before.epoch) return true;
   if (baseOffset < before.nextOffset || epoch < before.epoch) return false;
   const next = position + readBatchSize(bytes, position);
-  const after = readLogPosition(bytes, next) ?? later;
+  const after = readLogPosition(bytes, next) ?? laterPosition;
   const isNextPlausible = after.nextOffset >= before.nextOffset && after.epoch >= before.epoch;
   const isBefore = baseOffset === before.nextOffset || readLastOffset(bytes, position) < after.nextOffset;
   return !isNextPlausible || (isBefore && epoch <= after.epoch);

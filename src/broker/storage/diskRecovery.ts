@@ -27,8 +27,8 @@ export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): Readon
   const nodes = recoveries.map((recovery) => new StoredNode(recovery));
   const others = (node: StoredNode): readonly StoredNode[] => nodes.filter((other) => other !== node);
   const disks = new Map(nodes.map((node) => [node.recovery.nodeId, openDisk(node, others(node))]));
-  const lostEnd = Math.max(...nodes.map((node) => node.lostEnds.get(metadataDirectory) ?? 0));
-  const metadata = syncMetadataLogs([...disks.values()], lostEnd);
+  const formerEndOffset = Math.max(...nodes.map((node) => node.formerEndOffsets.get(metadataDirectory) ?? 0));
+  const metadata = syncMetadataLogs([...disks.values()], formerEndOffset);
   const { image } = metadata;
   for (const node of nodes) restoreLogs(node, others(node), image, disks);
   const reports = new Map(recoveries.map(({ nodeId, report }) => [nodeId, report]));

@@ -24,7 +24,7 @@ export interface LogRecoveryResult extends RecoveredLog {
   /** The number of bytes truncated from the end. */
   readonly tornBytes: number;
   /** The former end offset if the last records are damaged or missing, otherwise 0. */
-  readonly lostEnd: number;
+  readonly formerEndOffset: number;
   readonly repairs: RepairSummary;
 }
 
@@ -62,12 +62,12 @@ export function recoverLog(
   recovery.writeRepairs(path, storage);
   const { segments, emptySegment, tornBytes } = recovery;
   const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
-  const lastOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
+  const endOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
   // The start can be past the end after a power failure lost the last records. The deleted records then
   // reappear.
-  const isStartPastEnd = checkpointedStart > lastOffset && segments.length > 0;
+  const isStartPastEnd = checkpointedStart > endOffset && segments.length > 0;
   const logStartOffset = isStartPastEnd ? firstOffset : Math.max(firstOffset, checkpointedStart);
-  const logEndOffset = Math.max(lastOffset, logStartOffset);
+  const logEndOffset = Math.max(endOffset, logStartOffset);
   restoreIndexes(path, files, segments, repair, storage);
   const epochs = recoverEpochs(checkpoint, segments);
   epochs.truncateFromEnd(logEndOffset);
@@ -80,7 +80,7 @@ export function recoverLog(
     repairs: repair.summary,
     logStartOffset,
     logEndOffset,
-    lostEnd: recovery.lostEnd,
+    formerEndOffset: recovery.formerEndOffset,
     epochs: epochs.entries,
   };
 }

@@ -71,24 +71,27 @@ export class LogRepair {
    * @returns the batch or a repaired copy; undefined if it does not fit between its neighbors
    */
   repairPosition(batch: Buffer, before: LogPosition, after: LogPosition): Buffer | undefined {
-    const stated = { nextOffset: Number(batch.readBigInt64BE(0)), epoch: readLeaderEpoch(batch, 0) };
-    if (stated.nextOffset === before.nextOffset && stated.epoch === before.epoch) return batch;
+    const headerPosition = { nextOffset: Number(batch.readBigInt64BE(0)), epoch: readLeaderEpoch(batch, 0) };
+    if (headerPosition.nextOffset === before.nextOffset && headerPosition.epoch === before.epoch)
+      return batch;
     const maxBaseOffset = after.nextOffset - readLastOffsetDelta(batch, 0) - 1;
     if (maxBaseOffset < before.nextOffset) return undefined;
-    const others = this.#copies.findPositions(batch, before.nextOffset);
-    const offsets = [stated, ...others].map((position) => position.nextOffset);
+    const copyPositions = this.#copies.findPositions(batch, before.nextOffset);
+    const offsets = [headerPosition, ...copyPositions].map((position) => position.nextOffset);
     const nextOffset = minInRange(before.nextOffset, maxBaseOffset, offsets);
     // Use the last offset. If the log starts inside the batch, the checkpoint has no entry for its base
     // offset.
     const checkpointEpoch = this.#epochs.epochForOffset(nextOffset + readLastOffsetDelta(batch, 0));
     const epochs =
-      others.length > 0 ? others.map((position) => position.epoch) : [checkpointEpoch ?? stated.epoch];
+      copyPositions.length > 0
+        ? copyPositions.map((position) => position.epoch)
+        : [checkpointEpoch ?? headerPosition.epoch];
     // If the checkpoint confirms this epoch, the following batch is the damaged one.
-    const isConfirmed = stated.epoch === checkpointEpoch && checkpointEpoch >= before.epoch;
+    const isConfirmed = headerPosition.epoch === checkpointEpoch && checkpointEpoch >= before.epoch;
     const epoch = isConfirmed
-      ? stated.epoch
-      : minInRange(before.epoch, after.epoch, [stated.epoch, ...epochs]);
-    if (stated.nextOffset === nextOffset && stated.epoch === epoch) return batch;
+      ? headerPosition.epoch
+      : minInRange(before.epoch, after.epoch, [headerPosition.epoch, ...epochs]);
+    if (headerPosition.nextOffset === nextOffset && headerPosition.epoch === epoch) return batch;
     const repaired = Buffer.from(batch);
     writeBaseOffset(repaired, 0, nextOffset);
     writeLeaderEpoch(repaired, 0, epoch);
@@ -122,8 +125,8 @@ export class LogRepair {
 
 /** Returns the smallest of the numbers in [first, last], or `first` if there is none. */
 function minInRange(first: number, last: number, numbers: readonly number[]): number {
-  const possible = numbers.filter(
+  const candidates = numbers.filter(
     (number) => number >= first && number <= last && number - first < maxRelativeOffset,
   );
-  return possible.length === 0 ? first : Math.min(...possible);
+  return candidates.length === 0 ? first : Math.min(...candidates);
 }

@@ -50,9 +50,9 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
 /**
  * Brings every copy up to date. A broker that lost its quorum state gets a new epoch, in which it cannot have
  * voted.
- * @param lostEnd the highest former end offset of a copy whose last records are damaged
+ * @param formerEndOffset the highest former end offset of a copy whose last records are damaged
  */
-export function syncMetadataLogs(disks: readonly Disk[], lostEnd: number): RecoveredMetadata {
+export function syncMetadataLogs(disks: readonly Disk[], formerEndOffset: number): RecoveredMetadata {
   const truncatedDisks = new Set(disks.filter(truncateAtGap));
   const logs = new Map(
     disks.map((disk) => [disk, new MetadataLog(disk.metadataLog, disk.metadataSnapshots)]),
@@ -67,7 +67,7 @@ export function syncMetadataLogs(disks: readonly Disk[], lostEnd: number): Recov
     if (disk.quorumState === undefined && epoch > 0)
       disk.saveQuorumState({ epoch: epoch + 1, votedId: -1, leaderId: -1 });
   }
-  const isTruncated = truncatedDisks.has(bestDisk) || bestLog.endOffset < lostEnd;
+  const isTruncated = truncatedDisks.has(bestDisk) || bestLog.endOffset < formerEndOffset;
   return { image: buildImage(bestLog), isTruncated, isEmpty: bestLog.endOffset === 0 };
 }
 

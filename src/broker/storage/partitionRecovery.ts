@@ -34,10 +34,11 @@ export function restoreLogs(
       storage.replace(`${directory}/${partitionMetadataName}`, writePartitionMetadata(topicId));
     const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
     const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
-    const committed = node.checkpointedHighWatermark(directory);
+    const checkpointedHighWatermark = node.checkpointedHighWatermark(directory);
     // A log that ends before its high watermark has lost data. Its last records may be ones that were
     // truncated earlier, so treat none as committed.
-    const highWatermark = committed > log.logEndOffset ? log.logStartOffset : committed;
+    const highWatermark =
+      checkpointedHighWatermark > log.logEndOffset ? log.logStartOffset : checkpointedHighWatermark;
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
   }
 }
@@ -82,7 +83,7 @@ export function recoverDirectory(
     ...(options.memory && { memory: options.memory }),
   };
   const log = recoverLog(directory, node.directory(directory), storage, context);
-  if (log.lostEnd > 0) node.lostEnds.set(directory, log.lostEnd);
+  if (log.formerEndOffset > 0) node.formerEndOffsets.set(directory, log.formerEndOffset);
   const { repairedCount, lostRanges } = log.repairs;
   if (log.tornBytes > 0)
     report(

@@ -18,7 +18,7 @@ export class SegmentRecovery {
   /** The number of bytes after the last valid batch. */
   tornBytes = 0;
   /** The former end offset if the last records are damaged or missing, otherwise 0. */
-  lostEnd = 0;
+  formerEndOffset = 0;
   readonly #files: StoredFiles;
   readonly #memory: LogMemory;
   readonly #repair: LogRepair;
@@ -44,13 +44,14 @@ export class SegmentRecovery {
     const logStart = isCompacted ? Math.min(start, ...this.#indexedRanges.map(([base]) => base)) : start;
     for (const base of this.#baseOffsets) {
       const end = this.segments.at(-1)?.nextOffset ?? logStart;
-      if (this.#isGapDamage(end, base)) this.#addMissing(end, base);
+      if (this.#isGapFromDamage(end, base)) this.#fillGap(end, base);
       this.#recordLostRanges(base);
       this.#loadSegment(base);
     }
     const end = this.segments.at(-1)?.nextOffset ?? 0;
     for (const [base, last] of this.#indexedRanges)
-      if (last >= end && !this.#baseOffsets.includes(base)) this.lostEnd = Math.max(this.lostEnd, last + 1);
+      if (last >= end && !this.#baseOffsets.includes(base))
+        this.formerEndOffset = Math.max(this.formerEndOffset, last + 1);
     const [first, second] = this.segments;
     if (first?.sizeBytes === 0 && second !== undefined) first.nextOffset = second.baseOffset;
   }
@@ -98,8 +99,8 @@ export class SegmentRecovery {
     this.#lastEpoch = epoch;
     if (nextBaseOffset === undefined) {
       this.tornBytes = file.bytes.length - end;
-      const damaged = countDamagedRecords(file.bytes, end);
-      if (damaged > 0) this.lostEnd = segment.nextOffset + damaged;
+      const damagedCount = countDamagedRecords(file.bytes, end);
+      if (damagedCount > 0) this.formerEndOffset = segment.nextOffset + damagedCount;
     }
     // Only the last segment can have a torn write. In earlier segments, invalid bytes are damage.
     if (end < file.bytes.length && nextBaseOffset !== undefined)
@@ -109,12 +110,12 @@ export class SegmentRecovery {
   }
 
   /** In a compacted log, a gap is damage only if an index refers to an offset in it. */
-  #isGapDamage(from: number, to: number): boolean {
+  #isGapFromDamage(from: number, to: number): boolean {
     return !this.#isCompacted || this.#indexedRanges.some(([, last]) => last >= from && last < to);
   }
 
   /** Fills a gap between two segments from other brokers' copies. */
-  #addMissing(from: number, to: number): void {
+  #fillGap(from: number, to: number): void {
     const batches = this.#repair.findMissingBatches(from, to, this.segments.length === 0);
     const [first] = batches;
     if (first === undefined) return;
@@ -141,8 +142,8 @@ export class SegmentRecovery {
    * between may already be merged into this one.
    */
   #findNextSegmentStart(base: number): LogPosition {
-    const later = this.#baseOffsets.filter((other) => other > base && this.#fileSize(other) > 0);
-    const next = this.#isCompacted ? later.at(-1) : later[0];
+    const laterBaseOffsets = this.#baseOffsets.filter((other) => other > base && this.#fileSize(other) > 0);
+    const next = this.#isCompacted ? laterBaseOffsets.at(-1) : laterBaseOffsets[0];
     const end = { nextOffset: next ?? Number.POSITIVE_INFINITY, epoch: Number.POSITIVE_INFINITY };
     const bytes = next === undefined ? undefined : this.#files.get(`${segmentName(next)}.log`)?.bytes;
     return { ...end, ...(bytes && { epoch: readLogPosition(bytes, 0)?.epoch ?? end.epoch }) };

@@ -30,20 +30,20 @@ export function skipLostOffsets(
       // A replica that is already running may still have the records.
       if (disk === undefined || !replicas.every((nodeId) => disks.has(nodeId))) return;
       const directory = directoryName({ topic: topic.name, partition: index });
-      const knownEnds = nodes
+      const recordedOffsets = nodes
         .filter(({ recovery }) => replicas.includes(recovery.nodeId))
-        .map((node) => node.knownEnd(directory));
-      const written = confirmedOffset(knownEnds.map((end) => end.written));
-      const deleted = confirmedOffset(knownEnds.map((end) => end.deleted));
+        .map((node) => node.getRecordedOffsets(directory));
+      const writtenUpTo = confirmedOffset(recordedOffsets.map((end) => end.writtenUpTo));
+      const deletedUpTo = confirmedOffset(recordedOffsets.map((end) => end.deletedUpTo));
       const bestLog = findMostUpToDateLog(
         replicas.flatMap((nodeId) => disks.get(nodeId)?.log(topic.id, index) ?? []),
       );
       const end = bestLog?.logEndOffset ?? 0;
-      const next = Math.max(written, deleted);
-      const activeBaseOffset = bestLog?.segments.at(-1)?.baseOffset ?? next;
-      if (next <= end || next - activeBaseOffset > maxRelativeOffset) return;
-      skipTo(bestLog ?? disk.openLog(topic, index, recoveredLogConfig).log, next);
-      const count = written - Math.max(end, deleted);
+      const formerEndOffset = Math.max(writtenUpTo, deletedUpTo);
+      const activeBaseOffset = bestLog?.segments.at(-1)?.baseOffset ?? formerEndOffset;
+      if (formerEndOffset <= end || formerEndOffset - activeBaseOffset > maxRelativeOffset) return;
+      skipTo(bestLog ?? disk.openLog(topic, index, recoveredLogConfig).log, formerEndOffset);
+      const count = writtenUpTo - Math.max(end, deletedUpTo);
       if (count > 0) onLost(firstReplica, directory, count);
     });
   }
@@ -54,9 +54,7 @@ export function skipLostOffsets(
  * single value is accepted.
  */
 function confirmedOffset(ends: readonly number[]): number {
-  const [firstReplica = 0, secondHighest = firstReplica] = ends
-    .filter((end) => end > 0)
-    .sort((a, b) => b - a);
+  const [highest = 0, secondHighest = highest] = ends.filter((end) => end > 0).sort((a, b) => b - a);
   return secondHighest;
 }
 

@@ -13,7 +13,7 @@ export function moveStaleTopicDirectories(
   const hasLog = (topicId: string, partition: number): boolean =>
     [...disks.values()].some((disk) => disk.log(topicId, partition) !== undefined);
   const moved = [...disks].map(([nodeId, disk]) => {
-    const names = disk.setStraysAside(({ topic, topicId, partition }) => {
+    const names = disk.moveStrayLogs(({ topic, topicId, partition }) => {
       const current = image.topicsByName.get(topic);
       if (current === undefined || current.id === topicId) return true;
       return (

@@ -18,20 +18,20 @@ export type FileOperation =
 /** A list of lanes. Lanes can run concurrently, but the operations in a lane must run in order. */
 export type StorageStep = readonly (readonly FileOperation[])[];
 
-interface OpenStep {
+interface PendingStep {
   /** The lanes by directory. Undefined in a step with a single operation. */
-  readonly byDirectory: Map<string, FileOperation[]> | undefined;
-  readonly lanes: FileOperation[][];
+  readonly sequencesByDirectory: Map<string, FileOperation[]> | undefined;
+  readonly sequences: FileOperation[][];
 }
 
 export class StorageQueue {
-  #steps: OpenStep[] = [];
-  #position = 0;
+  #steps: PendingStep[] = [];
+  #operationCount = 0;
   #pendingBytes = 0;
 
   /** The total number of operations that were ever added. */
-  get position(): number {
-    return this.#position;
+  get operationCount(): number {
+    return this.#operationCount;
   }
 
   get isEmpty(): boolean {
@@ -45,7 +45,7 @@ export class StorageQueue {
 
   /** Removes and returns all pending steps. */
   take(): readonly StorageStep[] {
-    const steps = this.#steps.map(({ lanes }) => lanes);
+    const steps = this.#steps.map(({ sequences }) => sequences);
     this.#steps = [];
     this.#pendingBytes = 0;
     return steps;
@@ -59,7 +59,7 @@ export class StorageQueue {
       // The names of internal topics and the metadata log start with two underscores.
       const isUserTopic = end > 0 && !name.startsWith('__');
       this.#add(operation, isUserTopic ? `${nodeDirectory}/${name.slice(0, end)}` : undefined);
-      this.#position += 1;
+      this.#operationCount += 1;
       this.#pendingBytes += bytes;
     };
     return {
@@ -80,22 +80,22 @@ export class StorageQueue {
   #add(operation: FileOperation, directory: string | undefined): void {
     const last = this.#steps.at(-1);
     if (directory === undefined) {
-      const previous = last?.byDirectory === undefined ? last?.lanes[0]?.at(-1) : undefined;
+      const previous = last?.sequencesByDirectory === undefined ? last?.sequences[0]?.at(-1) : undefined;
       if (!tryMergeAppend(previous, operation))
-        this.#steps.push({ byDirectory: undefined, lanes: [[operation]] });
+        this.#steps.push({ sequencesByDirectory: undefined, sequences: [[operation]] });
       return;
     }
     let step = last;
-    if (step?.byDirectory === undefined) {
-      step = { byDirectory: new Map(), lanes: [] };
+    if (step?.sequencesByDirectory === undefined) {
+      step = { sequencesByDirectory: new Map(), sequences: [] };
       this.#steps.push(step);
     }
-    const lane = step.byDirectory?.get(directory);
-    if (lane === undefined) {
-      const newLane = [operation];
-      step.lanes.push(newLane);
-      step.byDirectory?.set(directory, newLane);
-    } else if (!tryMergeAppend(lane.at(-1), operation)) lane.push(operation);
+    const sequence = step.sequencesByDirectory?.get(directory);
+    if (sequence === undefined) {
+      const newSequence = [operation];
+      step.sequences.push(newSequence);
+      step.sequencesByDirectory?.set(directory, newSequence);
+    } else if (!tryMergeAppend(sequence.at(-1), operation)) sequence.push(operation);
   }
 }
 

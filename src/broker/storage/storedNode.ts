@@ -51,11 +51,11 @@ export interface StoredPartition {
 }
 
 /** The offsets that a broker's files record for a log, even if the log itself is missing. */
-export interface KnownEnd {
+export interface RecordedOffsets {
   /** The offset up to which records were written. */
-  readonly written: number;
+  readonly writtenUpTo: number;
   /** The offset up to which records were deleted. */
-  readonly deleted: number;
+  readonly deletedUpTo: number;
 }
 
 export class StoredNode {
@@ -68,7 +68,7 @@ export class StoredNode {
   /** The broker epoch of the last run, if it shut down cleanly. */
   readonly cleanShutdownEpoch: number | undefined;
   /** The former end offsets of logs whose last records are damaged, by directory. */
-  readonly lostEnds = new Map<string, number>();
+  readonly formerEndOffsets = new Map<string, number>();
 
   constructor(recovery: NodeRecoveryOptions) {
     const { files } = recovery;
@@ -100,10 +100,13 @@ export class StoredNode {
     return checkpointMs < createdMs ? 0 : (this.highWatermarks.get(directory)?.offset ?? 0);
   }
 
-  knownEnd(directory: string): KnownEnd {
+  getRecordedOffsets(directory: string): RecordedOffsets {
     return {
-      written: Math.max(this.checkpointedHighWatermark(directory), this.lostEnds.get(directory) ?? 0),
-      deleted: this.logStarts.get(directory)?.offset ?? 0,
+      writtenUpTo: Math.max(
+        this.checkpointedHighWatermark(directory),
+        this.formerEndOffsets.get(directory) ?? 0,
+      ),
+      deletedUpTo: this.logStarts.get(directory)?.offset ?? 0,
     };
   }
 

@@ -60,7 +60,7 @@ export class ScenarioCluster {
       now: startMs,
       random: seededRandom(seed),
       network: this.network,
-      carrier: serializingCarrier,
+      messageSerializer: serializingCarrier,
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.clients = new ClientNetwork({ cluster: this.cluster, timers: this.#timers, random: fixedRandom });

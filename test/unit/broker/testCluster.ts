@@ -41,7 +41,7 @@ export interface TestClusterOptions {
   readonly memoryLimitBytes?: number;
   readonly observer?: ClusterObserver;
   readonly authorizer?: AuthorizerOptions;
-  readonly processorMs?: () => number;
+  readonly processingClockMs?: () => number;
   /** By default, data is stored in memory. */
   readonly openDisk?: (nodeId: number) => Disk;
 }
@@ -77,7 +77,7 @@ export class TestCluster {
       ...(openDisk === undefined ? {} : { openDisk }),
       ...(observer === undefined ? {} : { observer }),
       authorizer,
-      processorMs: options.processorMs,
+      processingClockMs: options.processingClockMs,
     });
   }
 

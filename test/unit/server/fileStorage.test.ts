@@ -47,7 +47,7 @@ for (const flush of ['os', 'always'] as const) {
       assert.equal(await readText('node-1/meta'), 'new');
       assert.equal(await readText('node-1/gone-0/0.log'), 'again');
       assert.deepEqual((await readdir(join(directory(), 'node-1'))).sort(), ['gone-0', 'meta', 't-0']);
-      assert.equal(written.at(-1), queue.position);
+      assert.equal(written.at(-1), queue.operationCount);
     });
 
     it('syncs all files under their current names on request', async () => {

@@ -31,10 +31,10 @@ export interface ConfiguredTopology {
 
 /** @throws STREAMS_INVALID_TOPOLOGY */
 export function configureTopology(topology: Topology, topics: TopicDirectory): ConfiguredTopology {
-  const existingCount: PartitionCountLookup = (topic) => topics.partitionCount(topic) || undefined;
+  const getExistingCount: PartitionCountLookup = (topic) => topics.partitionCount(topic) || undefined;
   try {
-    checkSources(topology, existingCount);
-    const computedCounts = computePartitionCounts(topology, existingCount);
+    checkSources(topology, getExistingCount);
+    const computedCounts = computePartitionCounts(topology, getExistingCount);
     const subtopologies = new Map(
       topology.subtopologies
         .toSorted((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1))
@@ -42,11 +42,11 @@ export function configureTopology(topology: Topology, topics: TopicDirectory): C
           (subtopology) =>
             [
               subtopology.subtopologyId,
-              configureSubtopology(subtopology, existingCount, computedCounts),
+              configureSubtopology(subtopology, getExistingCount, computedCounts),
             ] as const,
         ),
     );
-    const missingTopics = findMissingTopics([...subtopologies.values()], existingCount);
+    const missingTopics = findMissingTopics([...subtopologies.values()], getExistingCount);
     const names = summarizeNames(missingTopics.map(({ name }) => name));
     const problem =
       missingTopics.length > 0
@@ -68,9 +68,9 @@ export function requiredTopics({ subtopologies }: Topology): readonly string[] {
   return [...new Set(names)].sort();
 }
 
-function checkSources({ subtopologies }: Topology, existingCount: PartitionCountLookup): void {
+function checkSources({ subtopologies }: Topology, getExistingCount: PartitionCountLookup): void {
   const sources = new Set(subtopologies.flatMap(({ sourceTopics }) => sourceTopics));
-  const missing = [...sources].filter((topic) => existingCount(topic) === undefined).sort();
+  const missing = [...sources].filter((topic) => getExistingCount(topic) === undefined).sort();
   if (missing.length > 0) {
     throw new TopicProblem('missingSourceTopics', `Source topics ${summarizeNames(missing)} are missing.`);
   }
@@ -78,7 +78,7 @@ function checkSources({ subtopologies }: Topology, existingCount: PartitionCount
 
 function configureSubtopology(
   subtopology: Subtopology,
-  existingCount: PartitionCountLookup,
+  getExistingCount: PartitionCountLookup,
   computedCounts: ReadonlyMap<string, number>,
 ): ConfiguredSubtopology {
   const withPartitionCount = (topic: InternalTopic): InternalTopic => ({
@@ -86,7 +86,7 @@ function configureSubtopology(
     partitions: topic.partitions || (computedCounts.get(topic.name) ?? 0),
   });
   const counts = sourceTopicNames(subtopology).map(
-    (topic) => existingCount(topic) ?? computedCounts.get(topic) ?? 0,
+    (topic) => getExistingCount(topic) ?? computedCounts.get(topic) ?? 0,
   );
   return {
     ...subtopology,
@@ -98,25 +98,25 @@ function configureSubtopology(
 
 function findMissingTopics(
   subtopologies: readonly ConfiguredSubtopology[],
-  existingCount: PartitionCountLookup,
+  getExistingCount: PartitionCountLookup,
 ): readonly InternalTopic[] {
-  const internal = subtopologies.flatMap(({ repartitionSourceTopics, stateChangelogTopics }) => [
+  const internalTopics = subtopologies.flatMap(({ repartitionSourceTopics, stateChangelogTopics }) => [
     ...repartitionSourceTopics,
     ...stateChangelogTopics,
   ]);
-  for (const { name, partitions } of internal) {
-    const actual = existingCount(name);
-    if (actual === undefined || actual === partitions) continue;
+  for (const { name, partitions } of internalTopics) {
+    const actualCount = getExistingCount(name);
+    if (actualCount === undefined || actualCount === partitions) continue;
     throw new TopicProblem(
       'incorrectlyPartitionedTopics',
-      `Existing topic ${name} has different number of partitions: expected ${partitions}, found ${actual}`,
+      `Existing topic ${name} has different number of partitions: expected ${partitions}, found ${actualCount}`,
     );
   }
-  const missing = internal.filter(({ name }) => existingCount(name) === undefined);
+  const missing = internalTopics.filter(({ name }) => getExistingCount(name) === undefined);
   return [...new Map(missing.map((topic) => [topic.name, topic])).values()];
 }
 
 function summarizeNames(names: readonly string[]): string {
-  const shown = names.slice(0, 3).join(', ');
-  return names.length > 3 ? `${shown} and ${names.length - 3} additional topics` : shown;
+  const firstNames = names.slice(0, 3).join(', ');
+  return names.length > 3 ? `${firstNames} and ${names.length - 3} additional topics` : firstNames;
 }

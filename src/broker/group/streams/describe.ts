@@ -90,7 +90,7 @@ function describeTopology(topology: Topology, topics: TopicDirectory): Described
 
 function describeMember(group: StreamsGroup, member: StreamsMember): DescribedMember {
   const { memberId, metadata, epoch, assigned } = member;
-  const { current, end } = group.transient.taskOffsets.get(memberId) ?? noTaskOffsets;
+  const { current, end } = group.inMemoryState.taskOffsets.get(memberId) ?? noTaskOffsets;
   const { instanceId, rackId, clientId, clientHost, topologyEpoch, processId, userEndpoint, clientTags } =
     metadata;
   return {

@@ -42,29 +42,29 @@ function checkJoin(request: StreamsHeartbeatRequest): void {
   const repartitions = topology?.subtopologies.flatMap(
     ({ repartitionSourceTopics }) => repartitionSourceTopics,
   );
-  const isNegative = repartitions?.some(({ partitions }) => partitions < 0) === true;
-  throwInvalidRequestIf(isNegative, 'Number of partitions must be at least 1.');
+  const hasNegativeCount = repartitions?.some(({ partitions }) => partitions < 0) === true;
+  throwInvalidRequestIf(hasNegativeCount, 'Number of partitions must be at least 1.');
   const changelogs = topology?.subtopologies.flatMap(({ stateChangelogTopics }) => stateChangelogTopics);
-  const fixed = changelogs?.find(({ partitions }) => partitions !== 0);
-  if (fixed === undefined) return;
+  const changelogWithCount = changelogs?.find(({ partitions }) => partitions !== 0);
+  if (changelogWithCount === undefined) return;
   throw new ApiError(
     errorCodes.STREAMS_INVALID_TOPOLOGY,
-    `Changelog topic ${fixed.name} must have an undefined partition count, but it is set to ${fixed.partitions}.`,
+    `Changelog topic ${changelogWithCount.name} must have an undefined partition count, but it is set to ${changelogWithCount.partitions}.`,
   );
 }
 
 function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
   const names = topologyTopicNames({ subtopologies });
-  const internal = names.filter(isInternalTopic);
-  const illegal = names.filter((name) => validateTopicName(name) !== undefined);
-  if (internal.length > 0) {
+  const internalTopics = names.filter(isInternalTopic);
+  const illegalNames = names.filter((name) => validateTopicName(name) !== undefined);
+  if (internalTopics.length > 0) {
     throw new ApiError(
       errorCodes.STREAMS_INVALID_TOPOLOGY,
-      `Use of Kafka internal topics ${internal.join()} in a Kafka Streams topology is prohibited.`,
+      `Use of Kafka internal topics ${internalTopics.join()} in a Kafka Streams topology is prohibited.`,
     );
   }
-  if (illegal.length > 0) {
-    const message = `Topic names ${illegal.join()} are not valid topic names.`;
+  if (illegalNames.length > 0) {
+    const message = `Topic names ${illegalNames.join()} are not valid topic names.`;
     throw new ApiError(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
   }
   const hasPatterns = subtopologies.some(({ sourceTopicRegex }) => sourceTopicRegex.length > 0);

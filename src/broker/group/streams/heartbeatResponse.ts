@@ -38,14 +38,14 @@ export function buildStreamsHeartbeatResponse(
   { request, update, topicCreationDetail }: ResponseInputs,
 ): StreamsHeartbeatResponse {
   const { before, member, topology, owned } = update;
-  const { transient, groupId } = group;
-  if (affectsEndpoints(before, member)) transient.endpointEpoch += 1;
-  const knowsEndpoints = transient.endpointEpoch === request.endpointInformationEpoch;
+  const { inMemoryState, groupId } = group;
+  if (affectsEndpoints(before, member)) inMemoryState.endpointEpoch += 1;
+  const hasCurrentEndpoints = inMemoryState.endpointEpoch === request.endpointInformationEpoch;
   // A member that sends its previous epoch or omits one of its tasks has missed the last response.
-  const isBehind =
+  const missedLastResponse =
     request.memberEpoch !== before.epoch || (owned !== null && !includesAllTasks(owned, member.assigned));
   const includesTasks =
-    request.memberEpoch === 0 || isBehind || !areTasksEqual(before.assigned, member.assigned);
+    request.memberEpoch === 0 || missedLastResponse || !areTasksEqual(before.assigned, member.assigned);
   const status = [
     ...groupStatus(group, update, topicCreationDetail),
     ...(apiVersion >= clientTagStatusVersion ? tagStatus(getRackAwareTags(configs, groupId), member) : []),
@@ -59,15 +59,15 @@ export function buildStreamsHeartbeatResponse(
     acceptableRecoveryLag,
     status: status.map(([name, statusDetail]) => ({ statusCode: statusCodes[name], statusDetail })),
     ...(includesTasks && toTaskLists(member.assigned)),
-    endpointInformationEpoch: transient.endpointEpoch,
-    partitionsByUserEndpoint: knowsEndpoints ? null : partitionsByEndpoint(group, topology, topics),
+    endpointInformationEpoch: inMemoryState.endpointEpoch,
+    partitionsByUserEndpoint: hasCurrentEndpoints ? null : partitionsByEndpoint(group, topology, topics),
   };
 }
 
 type Status = readonly [name: keyof typeof statusCodes, detail: string];
 
 function* groupStatus(
-  { topology: groupTopology, transient }: StreamsGroup,
+  { topology: groupTopology, inMemoryState }: StreamsGroup,
   { member, topology, delayReason }: StreamsMemberUpdate,
   topicCreationDetail: string,
 ): Generator<Status> {
@@ -79,8 +79,8 @@ function* groupStatus(
   }
   if (delayReason !== undefined) yield ['assignmentDelayed', delayReason];
   if (problem !== undefined) yield [problem.status, problem.message + topicCreationDetail];
-  if (transient.shutdownRequestedBy !== undefined) {
-    const requester = `Streams group member ${transient.shutdownRequestedBy}`;
+  if (inMemoryState.shutdownRequestedBy !== undefined) {
+    const requester = `Streams group member ${inMemoryState.shutdownRequestedBy}`;
     const detail = `${requester} encountered a fatal error and requested a shutdown for the entire application.`;
     yield ['shutdownApplication', detail];
   }

@@ -25,7 +25,7 @@ export function handleStreamsLeave(
   const { groupId, memberId, memberEpoch, instanceId, shutdownApplication } = request;
   const group = shard.streamsGroups.get(groupId);
   if (group === undefined) throw streamsGroupNotFound(shard, groupId);
-  if (shutdownApplication) group.transient.shutdownRequestedBy ??= memberId;
+  if (shutdownApplication) group.inMemoryState.shutdownRequestedBy ??= memberId;
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
   if (member === undefined) throw unknownMemberError(groupId, request);
   checkInstanceId(member, request);

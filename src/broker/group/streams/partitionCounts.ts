@@ -18,23 +18,23 @@ export type PartitionCountLookup = (topic: string) => number | undefined;
  */
 export function computePartitionCounts(
   { subtopologies }: Topology,
-  existingCount: PartitionCountLookup,
+  getExistingCount: PartitionCountLookup,
 ): ReadonlyMap<string, number> {
-  const computed = repartitionCounts(subtopologies, existingCount);
-  const partitionCount = (topic: string): number => existingCount(topic) ?? computed.get(topic) ?? 0;
+  const computedCounts = repartitionCounts(subtopologies, getExistingCount);
+  const partitionCount = (topic: string): number => getExistingCount(topic) ?? computedCounts.get(topic) ?? 0;
   for (const subtopology of subtopologies) {
     for (const group of copartitionGroups(subtopology)) {
       for (const [topic, count] of enforceCopartitioning(group, subtopologies, partitionCount))
-        computed.set(topic, count);
+        computedCounts.set(topic, count);
     }
   }
   for (const subtopology of subtopologies) {
     const tasks = Math.max(0, ...sourceTopicNames(subtopology).map(partitionCount));
     if (tasks === 0)
       throwInvalidTopology(`No source topics found for subtopology ${subtopology.subtopologyId}`);
-    for (const { name } of subtopology.stateChangelogTopics) computed.set(name, tasks);
+    for (const { name } of subtopology.stateChangelogTopics) computedCounts.set(name, tasks);
   }
-  return computed;
+  return computedCounts;
 }
 
 export function sourceTopicNames({ sourceTopics, repartitionSourceTopics }: Subtopology): readonly string[] {
@@ -44,7 +44,7 @@ export function sourceTopicNames({ sourceTopics, repartitionSourceTopics }: Subt
 /** Resolves the counts in rounds, because one subtopology's output is the input of the next. */
 function repartitionCounts(
   subtopologies: readonly Subtopology[],
-  existingCount: PartitionCountLookup,
+  getExistingCount: PartitionCountLookup,
 ): Map<string, number> {
   const sources = subtopologies.flatMap(({ repartitionSourceTopics }) => repartitionSourceTopics);
   const counts = new Map(
@@ -59,7 +59,7 @@ function repartitionCounts(
       const count = Math.max(
         0,
         ...subtopology.repartitionSourceTopics.map(({ name }) => counts.get(name) ?? 0),
-        ...subtopology.sourceTopics.map((name) => existingCount(name) ?? 0),
+        ...subtopology.sourceTopics.map((name) => getExistingCount(name) ?? 0),
       );
       if (count > 0) counts.set(topic, count);
       return count === 0;
@@ -104,11 +104,11 @@ function enforceCopartitioning(
 ): readonly (readonly [topic: string, count: number])[] {
   const repartitions = subtopologies.flatMap(({ repartitionSourceTopics }) => repartitionSourceTopics);
   const groupRepartitions = repartitions.filter(({ name }) => group.includes(name));
-  const fixed = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
+  const fixedCountTopics = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
   const externalTopics = group.filter((topic) => !groupRepartitions.some(({ name }) => name === topic));
   // If the group has only repartition topics, Kafka compares all topics with a fixed count, even those of
   // other groups.
-  const referenceTopics = externalTopics.length > 0 ? externalTopics : fixed;
+  const referenceTopics = externalTopics.length > 0 ? externalTopics : fixedCountTopics;
   const [first] = referenceTopics;
   const count = first === undefined ? Math.max(0, ...group.map(partitionCount)) : partitionCount(first);
   if (referenceTopics.some((topic) => partitionCount(topic) !== count)) {

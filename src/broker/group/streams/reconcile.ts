@@ -51,9 +51,9 @@ function computeNextAssignment(
   const missing = [...active].filter((task) => !nextActive.has(task));
   const missingStandby = [...standby].filter((task) => !nextStandby.has(task));
   const free = missing.filter((task) => canAssignActive(member, task, target));
-  const freeStandby = missingStandby.filter((task) => canAssignStandby(member, task, target));
+  const assignableStandby = missingStandby.filter((task) => canAssignStandby(member, task, target));
   // An active task that becomes a standby is converted immediately, so that the member keeps its state.
-  for (const task of freeStandby) if (assigned.active.has(task)) nextStandby.add(task);
+  for (const task of assignableStandby) if (assigned.active.has(task)) nextStandby.add(task);
   const pendingRevocation = {
     active: new Map([...assigned.active].filter(([task]) => !active.has(task))),
     standby: new Set([...assigned.standby].filter((task) => !nextStandby.has(task))),
@@ -66,8 +66,8 @@ function computeNextAssignment(
     nextActive.set(task, target.epoch);
     nextStandby.delete(task);
   }
-  for (const task of freeStandby) nextStandby.add(task);
-  const isDone = free.length === missing.length && freeStandby.length === missingStandby.length;
+  for (const task of assignableStandby) nextStandby.add(task);
+  const isDone = free.length === missing.length && assignableStandby.length === missingStandby.length;
   const state = isDone ? 'stable' : 'unreleased';
   const next = { active: nextActive, standby: nextStandby };
   if (member.state === state && member.epoch === target.epoch && areTasksEqual(assigned, next)) return member;

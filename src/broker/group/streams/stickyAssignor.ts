@@ -35,11 +35,15 @@ export function assignTasks(
   standbyReplicas: number,
 ): ReadonlyMap<string, Tasks> {
   const tasks = listTasks(subtopologies);
-  const stateful = listTasks(subtopologies.filter(({ isStateful }) => isStateful));
-  const allocation = new Allocation(members, tasks.length, tasks.length + stateful.length * standbyReplicas);
+  const statefulTasks = listTasks(subtopologies.filter(({ isStateful }) => isStateful));
+  const allocation = new Allocation(
+    members,
+    tasks.length,
+    tasks.length + statefulTasks.length * standbyReplicas,
+  );
   allocation.assignActive(tasks);
   // Reverse order spreads the standby tasks differently from the active tasks.
-  if (standbyReplicas > 0) allocation.assignStandby(stateful.toReversed(), standbyReplicas);
+  if (standbyReplicas > 0) allocation.assignStandby(statefulTasks.toReversed(), standbyReplicas);
   return new Map(allocation.threads.map(({ memberId, active, standby }) => [memberId, { active, standby }]));
 }
 
@@ -84,9 +88,9 @@ class Allocation {
     };
     // Sort by partition, so that a thread that loses tasks keeps some of each subtopology.
     const byPartition = tasks.toSorted((a, b) => taskPartition(a) - taskPartition(b));
-    const moving = byPartition.filter((task) => !tryAssign(task, this.#previousOwners.get(task)));
+    const tasksToMove = byPartition.filter((task) => !tryAssign(task, this.#previousOwners.get(task)));
     const unassigned = new Set(
-      moving.filter(
+      tasksToMove.filter(
         (task) => !tryAssign(task, findOnLeastLoadedInstance(this.#stateHolders.get(task) ?? [])),
       ),
     );
@@ -95,7 +99,7 @@ class Allocation {
   }
 
   assignStandby(tasks: readonly string[], replicas: number): void {
-    const missing = tasks.flatMap((task) => {
+    const unassignedTasks = tasks.flatMap((task) => {
       const previousOwner = this.#previousOwners.get(task);
       const hasRoom = (thread: StreamThread): boolean =>
         !thread.instance.tasks.has(task) && thread.load < this.#totalQuota.perThread;
@@ -110,7 +114,7 @@ class Allocation {
       }
       return Array.from({ length: remaining }, () => task);
     });
-    for (const task of missing) {
+    for (const task of unassignedTasks) {
       const others = this.#instances.filter((instance) => !instance.tasks.has(task));
       this.#assignToLeastLoaded(task, others, 'standby');
     }

@@ -1,6 +1,6 @@
 /**
  * The state of a streams group (KIP-1071): its topology, its members and their current and target
- * assignments. Except for `transient`, the state changes only by applying records.
+ * assignments. Except for `inMemoryState`, the state changes only by applying records.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
@@ -19,7 +19,7 @@ import { noTasks, type Tasks } from './tasks.ts';
 type StreamsGroupState = 'Empty' | 'NotReady' | 'Assigning' | 'Reconciling' | 'Stable';
 
 /** State that is not persisted. The next coordinator starts without it. */
-interface TransientState {
+interface InMemoryState {
   /** The member that requested an application shutdown. Cleared when the group becomes empty. */
   shutdownRequestedBy: string | undefined;
   /** Increases whenever the mapping of endpoints to partitions changes. */
@@ -51,7 +51,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   readonly members: Map<string, StreamsMember>;
   /** The target assignment by member ID. */
   readonly #targets: Map<string, Tasks>;
-  readonly transient: TransientState;
+  readonly inMemoryState: InMemoryState;
 
   constructor(groupId: string, source?: StreamsGroup) {
     this.groupId = groupId;
@@ -61,7 +61,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     this.assignmentTimestamp = source?.assignmentTimestamp ?? 0;
     this.members = new Map(source?.members);
     this.#targets = new Map(source?.targets);
-    this.transient = source?.transient ?? {
+    this.inMemoryState = source?.inMemoryState ?? {
       shutdownRequestedBy: undefined,
       endpointEpoch: 0,
       taskOffsets: new Map(),

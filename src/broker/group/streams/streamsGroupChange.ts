@@ -20,7 +20,7 @@ export function commitStreamsGroupChange(
     // A classic group with this ID is empty, and its tombstone is the first record of the change.
     shard.groups.delete(group.groupId);
     shard.streamsGroups.set(group.groupId, group);
-    if (group.members.size === 0) group.transient.shutdownRequestedBy = undefined;
+    if (group.members.size === 0) group.inMemoryState.shutdownRequestedBy = undefined;
     emitGroupEvents(shard, {
       before,
       after: group,

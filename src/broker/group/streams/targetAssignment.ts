@@ -49,10 +49,10 @@ export function updateTargetAssignment(
   { subtopologies, problem }: ConfiguredTopology,
 ): void {
   const { group } = change;
-  const { epoch, members, targets, groupId, transient } = group;
+  const { epoch, members, targets, groupId, inMemoryState } = group;
   const replicas = getNumericGroupConfig(configs, groupId, 'streams.num.standby.replicas');
-  const assignable = Array.from(members.values(), ({ memberId, metadata, assigned }) => {
-    const { current } = transient.taskOffsets.get(memberId) ?? noTaskOffsets;
+  const assignableMembers = Array.from(members.values(), ({ memberId, metadata, assigned }) => {
+    const { current } = inMemoryState.taskOffsets.get(memberId) ?? noTaskOffsets;
     return {
       memberId,
       processId: metadata.processId,
@@ -70,7 +70,7 @@ export function updateTargetAssignment(
   );
   const assignment: ReadonlyMap<string, Tasks> =
     problem === undefined
-      ? assignTasks(assignable, assignableSubtopologies, replicas)
+      ? assignTasks(assignableMembers, assignableSubtopologies, replicas)
       : new Map(Array.from(members.keys(), (memberId) => [memberId, noTasks]));
   for (const [memberId, tasks] of assignment) {
     const previous = targets.get(memberId);

@@ -32,22 +32,22 @@ export class StreamsInstance {
  * recomputed for the remaining threads.
  */
 export class TaskQuota {
-  #tasks: number;
-  #threads: number;
+  #remainingTasks: number;
+  #remainingThreads: number;
 
   constructor(tasks: number, threads: number) {
-    this.#tasks = tasks;
-    this.#threads = threads;
+    this.#remainingTasks = tasks;
+    this.#remainingThreads = threads;
   }
 
   get perThread(): number {
-    return this.#threads === 0 ? 0 : Math.ceil(this.#tasks / this.#threads);
+    return this.#remainingThreads === 0 ? 0 : Math.ceil(this.#remainingTasks / this.#remainingThreads);
   }
 
   onTaskAssigned({ load }: StreamThread): void {
     if (load !== this.perThread) return;
-    this.#tasks -= load;
-    this.#threads -= 1;
+    this.#remainingTasks -= load;
+    this.#remainingThreads -= 1;
   }
 }
 

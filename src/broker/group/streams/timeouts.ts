@@ -43,6 +43,6 @@ export function removeStreamsMember(group: StreamsGroup, memberId: string): Stre
   change.write({ type: 'group', metadata: { ...group.metadata, epoch } });
   // Reset the timestamp, so that the next member does not wait for the assignment interval.
   if (change.group.members.size === 0) change.write({ type: 'targets', epoch, at: 0 });
-  group.transient.taskOffsets.delete(memberId);
+  group.inMemoryState.taskOffsets.delete(memberId);
   return change;
 }

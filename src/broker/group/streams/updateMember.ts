@@ -44,7 +44,7 @@ export function updateStreamsMember(
   const topology = configureTopology(storeTopology(change, request.topology), shard.topics);
   checkTasks(topology, request);
   storeTaskOffsets(change, request);
-  if (request.shutdownApplication) change.group.transient.shutdownRequestedBy ??= memberId;
+  if (request.shutdownApplication) change.group.inMemoryState.shutdownRequestedBy ??= memberId;
   bumpEpochIfChanged(shard, change, topology, hasMemberChanged);
   if (change.before.members.size === 0) scheduleInitialAssignment(shard, groupId);
   const isDue = change.group.epoch > change.group.targetEpoch;
@@ -121,6 +121,6 @@ function storeTaskOffsets(
   { memberId, taskOffsets, taskEndOffsets }: StreamsHeartbeatRequest,
 ): void {
   if (taskOffsets === null && taskEndOffsets === null) return;
-  const before = group.transient.taskOffsets.get(memberId) ?? noTaskOffsets;
-  group.transient.taskOffsets.set(memberId, updateTaskOffsets(before, taskOffsets, taskEndOffsets));
+  const before = group.inMemoryState.taskOffsets.get(memberId) ?? noTaskOffsets;
+  group.inMemoryState.taskOffsets.set(memberId, updateTaskOffsets(before, taskOffsets, taskEndOffsets));
 }

@@ -60,7 +60,7 @@ describe('election', () => {
     harness.advance(100);
     harness.takeRequest('Vote').reply(undefined);
     harness.drainSent();
-    harness.advance(timeouts.retryBackoff);
+    harness.advance(timeouts.retryBackoffMs);
     assert.deepEqual(harness.drainSent(), ['2: PreVote']);
   });
 
@@ -76,9 +76,9 @@ describe('election', () => {
 
   it('returns to the known leader or to waiting when the pre-vote fails', () => {
     const following = new QuorumHarness().start().becomeFollower(2, 3);
-    following.advance(timeouts.fetchTimeout);
+    following.advance(timeouts.fetchTimeoutMs);
     assert.deepEqual(following.drainSent(), ['2: Fetch', '2: PreVote', '3: PreVote']);
-    following.advance(timeouts.electionTimeout);
+    following.advance(timeouts.electionTimeoutMs);
     assert.deepEqual(following.drainSent(), ['2: Fetch'], 'it tries the leader again');
     assert.equal(following.node.epoch, 3, 'the epoch is unchanged');
 

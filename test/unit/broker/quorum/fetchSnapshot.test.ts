@@ -161,11 +161,11 @@ describe('a leader with a snapshot', () => {
   it('counts a voter that fetches the snapshot as alive', () => {
     const harness = leaderWithSnapshot();
     for (let round = 0; round < 5; round++) {
-      harness.advance(timeouts.fetchTimeout);
+      harness.advance(timeouts.fetchTimeoutMs);
       harness.fetchSnapshot({ from: 3, epoch: 1, id: { offset: 4, epoch: 1 }, maxBytes: 1 });
     }
     assert.equal(harness.node.isLeader, true);
-    harness.advance(2 * timeouts.fetchTimeout);
+    harness.advance(2 * timeouts.fetchTimeoutMs);
     assert.equal(harness.node.isLeader, false);
   });
 });
@@ -214,7 +214,7 @@ describe('a follower that is redirected to a snapshot', () => {
     const harness = redirectedFollower();
     fetchAll(harness);
     harness.becomeFollower(3, 6);
-    harness.advance(2 * timeouts.fetchTimeout);
+    harness.advance(2 * timeouts.fetchTimeoutMs);
     const partition = harness.takeRequest('Vote').body.topics[0]?.partitions[0];
     assert.deepEqual([partition?.lastOffset, partition?.lastOffsetEpoch], [10, 4]);
   });
@@ -224,7 +224,7 @@ describe('a follower that is redirected to a snapshot', () => {
     harness.respondToFetchSnapshot(leader, snapshot);
     harness.respondToFetchSnapshot(leader, snapshot, { errorCode: errorCodes.SNAPSHOT_NOT_FOUND });
     assert.deepEqual(harness.drainSent(), []);
-    harness.advance(timeouts.retryBackoff);
+    harness.advance(timeouts.retryBackoffMs);
     assert.equal(harness.takeRequest('Fetch').body.topics[0]?.partitions[0]?.fetchOffset, 1);
     assert.equal(harness.snapshots.latest, undefined);
   });

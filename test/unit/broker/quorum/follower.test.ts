@@ -89,7 +89,7 @@ describe('a follower', () => {
     for (const fail of failures) {
       const harness = startFollower();
       fail(harness);
-      harness.advance(timeouts.retryBackoff - 1);
+      harness.advance(timeouts.retryBackoffMs - 1);
       assert.deepEqual(harness.drainSent(), []);
       harness.advance(1);
       assert.deepEqual(harness.drainSent(), ['2: Fetch']);
@@ -100,7 +100,7 @@ describe('a follower', () => {
     const harness = startFollower();
     harness.advance(150);
     harness.respondToFetch(leader);
-    harness.advance(timeouts.fetchTimeout - 1);
+    harness.advance(timeouts.fetchTimeoutMs - 1);
     assert.deepEqual(harness.drainSent(), ['2: Fetch']);
     harness.advance(1);
     assert.deepEqual(harness.drainSent(), ['2: PreVote', '3: PreVote']);
@@ -110,7 +110,7 @@ describe('a follower', () => {
   it('starts an election after a per-voter delay when the connection to the leader breaks', () => {
     for (const [nodeId, delayMs] of [
       [1, 0],
-      [3, timeouts.retryBackoff],
+      [3, timeouts.retryBackoffMs],
     ] as const) {
       const harness = new QuorumHarness({ nodeId, saved: { epoch: 5, votedId: -1, leaderId: 2 } }).start();
       harness.respondToFetch(leader);
@@ -123,7 +123,7 @@ describe('a follower', () => {
   it('waits for the fetch timeout if the leader has never responded', () => {
     const harness = startFollower();
     harness.takeRequest('Fetch').reply(undefined);
-    harness.advance(timeouts.fetchTimeout - 1);
+    harness.advance(timeouts.fetchTimeoutMs - 1);
     assert.deepEqual(harness.drainSent(), ['2: Fetch']);
   });
 
@@ -210,7 +210,7 @@ describe('EndQuorumEpoch', () => {
     const harness = startFollower();
     assert.equal(harness.endQuorumEpoch(2, 4, [1]).errorCode, errorCodes.FENCED_LEADER_EPOCH);
     harness.drainSent();
-    harness.advance(timeouts.fetchTimeout - 1);
+    harness.advance(timeouts.fetchTimeoutMs - 1);
     assert.deepEqual(harness.drainSent(), []);
   });
 });

@@ -44,7 +44,7 @@ describe('a new leader', () => {
   it('resends BeginQuorumEpoch to voters that do not fetch', () => {
     const harness = new QuorumHarness().start().becomeLeader();
     harness.drainSent();
-    harness.advance(timeouts.fetchTimeout / 2 - 1);
+    harness.advance(timeouts.fetchTimeoutMs / 2 - 1);
     harness.fetch({ from: 2, epoch: 1, log: { offset: 0, epoch: 0 } });
     harness.advance(1);
     assert.deepEqual(harness.drainSent(), ['3: BeginQuorumEpoch']);
@@ -162,7 +162,7 @@ describe('Fetch from a leader', () => {
 describe('leadership', () => {
   it('ends when no majority has fetched for 1.5 fetch timeouts', () => {
     const harness = new QuorumHarness({ voters: [1, 2, 3, 4, 5] }).start();
-    harness.advance(timeouts.electionTimeout);
+    harness.advance(timeouts.electionTimeoutMs);
     harness.respondToVote(true);
     harness.respondToVote(true);
     harness.takeRequest('Vote');

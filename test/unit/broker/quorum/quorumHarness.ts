@@ -160,7 +160,7 @@ export class QuorumHarness {
   /** Starts an election at the first timeout and wins it with the vote of node 2. */
   becomeLeader(): this {
     this.#sent = [];
-    this.advance(timeouts.electionTimeout);
+    this.advance(timeouts.electionTimeoutMs);
     this.respondToVote(true);
     // Discard the remaining requests of the finished pre-vote round.
     while (this.#sent.length > 2) this.#sent.shift();

@@ -137,7 +137,7 @@ describe('a follower whose log has diverged from the leader', () => {
 describe('a follower whose log is empty and ends after the log of the leader', () => {
   it('restarts at the log start offset of the leader', () => {
     const follower = new TestFollower();
-    follower.partition.restartAt(7);
+    follower.partition.truncateFullyAndStartAt(7);
     follower.fetcher.restart();
     respond(follower.latestFetch, {
       errorCode: errorCodes.OFFSET_OUT_OF_RANGE,

@@ -185,7 +185,7 @@ describe('quotas', () => {
   });
 
   it('counts the processing time of each request', () => {
-    const test = TestCluster.started({ nodes: 1, processorMs: steppingClock(30) });
+    const test = TestCluster.started({ nodes: 1, processingClockMs: steppingClock(30) });
     const client = test.client(1);
     setQuota(test, client, 'client-id=test', 'request_percentage', 1);
     const throttleTimes = Array.from({ length: 5 }, () => {

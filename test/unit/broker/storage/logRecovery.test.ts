@@ -422,7 +422,7 @@ function checkCrash(history: History, count: number, tornBytes: number): void {
   const repairs = new RecordedStorage(files);
   const recovered = recover(files, repairs);
   assert.deepEqual(
-    [recovered.repairs.lostRanges, recovered.lostEnd],
+    [recovered.repairs.lostRanges, recovered.formerEndOffset],
     [[], 0],
     'a crash alone damages nothing',
   );

@@ -25,12 +25,12 @@ describe('StorageQueue', () => {
     }
     node1.replace('t-0/0.index', Buffer.from('i'));
     node1.append('t-0/2.log', Buffer.from('c'));
-    assert.equal(queue.position, 6);
+    assert.equal(queue.operationCount, 6);
     assert.equal(queue.pendingBytes, 6);
     assert.deepEqual(formatSteps(queue.take()), [
       'node-1/t-0/0.log+ab, replace node-1/t-0/0.index, node-1/t-0/2.log+c | node-2/t-0/0.log+ab',
     ]);
-    assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.position], [true, 0, 6]);
+    assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.operationCount], [true, 0, 6]);
   });
 
   it('never reorders an operation across one that it depends on', () => {
