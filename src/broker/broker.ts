@@ -149,8 +149,8 @@ export class Broker {
       image: this.image,
       purgatory: this.purgatory,
       memoryLimit,
-      // Read the epoch from the metadata, which replicas act on. It can contain the registration before the
-      // registration response arrives.
+      // Replicas act on the metadata image, so read the epoch from there. The registration can appear in the
+      // image before the controller's response arrives.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
       sendToController: (api, version, body, reply) => this.controllerChannel.send(api, version, body, reply),
@@ -281,8 +281,8 @@ export class Broker {
     };
     return new BrokerLifecycle({
       registration,
-      // As in Kafka (KAFKA-14392), time out after half a session. An unresponsive controller then cannot
-      // cause the session with its successor to expire.
+      // As in Kafka (KAFKA-14392), time out after half a session. This leaves time to reach a new controller
+      // before the session expires.
       controllerChannel: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),

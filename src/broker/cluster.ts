@@ -1,7 +1,7 @@
 /**
- * The whole cluster as one state machine: the nodes and the network between them. The host passes in bytes
- * and the current time, and gets back bytes and the next deadline. This code never waits, reads a clock or
- * generates its own randomness.
+ * The whole cluster as one state machine: the nodes and the network between them. The host (the server or a
+ * simulator) passes in bytes and the current time, and gets back bytes and the next deadline. This code never
+ * waits, reads a clock or generates its own randomness.
  */
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { assert } from './assert.ts';
@@ -27,11 +27,14 @@ export type ClientLink = Pick<ConnectionHost, 'write' | 'close' | 'drained'>;
 
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
-/** The longest delay of the host that is caught up deadline by deadline. Any additional delay is skipped. */
+/**
+ * If `advanceTo` is called late, at most this much of the delay counts toward timeouts. The rest is skipped
+ * (see `Timers.skip`).
+ */
 const maxCatchUpMs = 500;
 
 /**
- * With this limit, a leap of one week checks expirations every five minutes, which is Kafka's retention check
+ * Limits the steps of one `leap`. One week then takes steps of five minutes, which is Kafka's retention check
  * interval.
  */
 const maxLeapSteps = 2_000;
@@ -261,7 +264,7 @@ export class Cluster {
   /**
    * Runs everything that is due by `now`, each at its scheduled time. The call can be very late if the
    * machine slept, the thread was blocked or the clock was changed. No heartbeats could be sent during such a
-   * gap, so most of it is skipped and no broker, leader or group member times out.
+   * gap, so all deadlines are postponed and no broker, leader or group member times out.
    */
   advanceTo(now: number): void {
     const dueAtMs = Math.max(this.#now, this.nextDeadline() ?? now);

@@ -14,7 +14,10 @@ export interface RequestTrace {
   readonly clientId: string;
   /** The address in Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
-  /** The cluster time between the request and its response. It measures waiting, not processing. */
+  /**
+   * The time between the request and its response. The cluster's clock does not advance during processing, so
+   * this is only the time spent waiting.
+   */
   readonly waitedMs: number;
   /** The first error at any level of the response, or `NONE`. */
   readonly error: ErrorName;

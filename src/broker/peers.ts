@@ -27,7 +27,10 @@ export interface Peers {
   ): void;
 }
 
-/** Transforms messages between nodes, for example by serializing them. */
+/**
+ * Converts each message between nodes into the object that the receiver gets, for example by encoding and
+ * decoding it.
+ */
 export interface MessageSerializer {
   request<A extends Api>(api: A, version: number, body: Decoded<A['request']>): Decoded<A['request']>;
   response<A extends Api>(

@@ -15,8 +15,8 @@ export interface DelayedOperation {
 }
 
 /**
- * Is notified immediately each time a key is touched, even if no operation is waiting. It must only record
- * the change.
+ * A listener that is notified immediately each time a key is touched, even if no operation is waiting. It
+ * must only record the change.
  */
 export interface PurgatoryListener {
   touched(): void;

@@ -2,9 +2,10 @@
  * Deterministic timers. The owner of the clock calls `advanceTo`, which runs the due callbacks in deadline
  * order. This class must not read a clock or start a real timer.
  *
- * Time can also jump. `skip` postpones all deadlines, and is used when the machine slept or the thread was
- * blocked. `leap` postpones only the timeouts between nodes, so that client sessions, transactions and stored
- * data expire sooner.
+ * The clock can also jump forward in two ways:
+ * - `skip` postpones all deadlines. It is used after the machine slept or the thread was blocked.
+ * - `leap` is a fast-forward. It postpones only the timeouts between nodes, so that client sessions,
+ *   transactions and stored data expire sooner.
  */
 import { type Deadline, DeadlineHeap, type Timer } from './deadlineHeap.ts';
 
@@ -12,7 +13,7 @@ export type { Timer } from './deadlineHeap.ts';
 
 export class Timers {
   #now: number;
-  /** The start time plus all time that was skipped or leaped. */
+  /** The start time plus the length of all clock jumps (`skip` and `leap`). */
   #activeOriginMs: number;
   #sequence = 0;
   readonly #timeouts: DeadlineHeap;
@@ -31,7 +32,8 @@ export class Timers {
   }
 
   /**
-   * The time since the start, excluding skips and leaps. Use it to measure how long a peer has been inactive.
+   * The time since the start, excluding clock jumps (`skip` and `leap`). Use it to measure how long a peer
+   * has been inactive.
    */
   get activeMs(): number {
     return this.#now - this.#activeOriginMs;

@@ -37,8 +37,8 @@ export function alterPartition(state: ControllerState, request: Request): Contro
       return alterSinglePartition(state, request.brokerId, topic, partitionRequest, records);
     }),
   }));
-  // A leader treats a rejection as final, so it must not come from a controller that was replaced without
-  // noticing. Committing a no-op record proves that this controller is still active.
+  // A leader treats a rejection as final, so a controller that does not yet know that it was replaced must
+  // not send one. Committing a no-op record proves that this controller is still active.
   if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isFinalResult))) {
     records.push({ type: 'NoOp', value: {} });
   }

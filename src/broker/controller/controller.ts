@@ -38,7 +38,10 @@ export interface ControllerState {
   readonly scramHashes?: ScramHashes | undefined;
   random(): number;
   newUuid(): string;
-  /** The clock for broker sessions. It excludes skipped time (see `Timers.activeMs`). */
+  /**
+   * The clock for broker sessions. It excludes clock jumps, such as while the machine slept (see
+   * `Timers.activeMs`).
+   */
   activeMs(): number;
 }
 
@@ -64,8 +67,8 @@ export class Controller {
   /** The timers of the periodic tasks, by task name. */
   readonly #periodicTasks = new Map<string, Timer>();
   /**
-   * The offset of the last record that this controller appended. Once it is committed, so is the controller's
-   * whole image.
+   * The offset of the last record that this controller appended. When this record is committed, everything in
+   * the controller's image is committed.
    */
   #lastOffset: number | undefined;
 

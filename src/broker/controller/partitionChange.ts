@@ -133,9 +133,9 @@ export function newPartition(
 }
 
 /**
- * Returns the former ISR and ELR members that are outside the new ISR, as long as that is too small to commit
- * records. Unlike Kafka, this excludes replicas that a reassignment has removed. In Kafka, a partition that
- * loses all other replicas waits for those forever.
+ * Returns the new ELR: the former ISR and ELR members that are outside the new ISR. It is empty if the ISR
+ * has at least `minIsr` members. Unlike Kafka, it excludes replicas that a reassignment has removed. In
+ * Kafka, a partition that loses all other replicas waits forever for the removed ones.
  */
 function eligibleLeaders(
   before: PartitionRegistration,

@@ -1,6 +1,6 @@
 /**
- * Records recent topic changes by metadata offset, so that a poller compares only those topics instead of
- * thousands.
+ * Records recent topic changes by metadata offset. Code that polls the metadata can then compare only the
+ * changed topics instead of thousands.
  */
 
 /**

@@ -4,12 +4,15 @@
  * millions of batches add no garbage collection work.
  */
 
-/** The numbers per entry: offset, location, and the largest timestamp before the entry. */
+/** The number of values per entry: offset, location, and the largest timestamp before the entry. */
 const stride = 3;
 const offsetField = 0;
 const locationField = 1;
 const timestampField = 2;
-/** A location is encoded as extent * 2^32 + position, so that locations compare as numbers. */
+/**
+ * A location is encoded as extent * 2^32 + position, so that locations compare as numbers. See `Extent` in
+ * `segment.ts`.
+ */
 const extentUnit = 0x100000000;
 
 /** The distance between two entries. The first batch of each extent is also indexed. */

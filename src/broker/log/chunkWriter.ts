@@ -56,9 +56,9 @@ export class ChunkWriter {
 }
 
 /**
- * Allocates a SharedArrayBuffer, although no other thread uses it. V8 tracks ordinary buffers and marks its
- * whole heap after every 64 MB. Node's buffer pool is avoided too, because a chunk would keep unrelated
- * memory alive.
+ * Allocates a SharedArrayBuffer, although no other thread uses it. With ordinary buffers, V8 would run a full
+ * garbage collection after every 64 MB. Node's buffer pool is avoided too, because a chunk would keep
+ * unrelated memory alive.
  */
 function allocate(size: number): Buffer {
   return Buffer.from(new SharedArrayBuffer(size));

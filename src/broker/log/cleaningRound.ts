@@ -15,7 +15,7 @@ import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
 import { Segment } from './segment.ts';
 
-/** The bytes read per step. This takes a few milliseconds, similar to a produce request. */
+/** The number of bytes read per step. A step takes a few milliseconds, similar to a produce request. */
 const stepBytes = 256 * 1024;
 /** Limits the offset map to about 100 MB, like Kafka's. A dirty range with more keys takes several rounds. */
 const defaultMaxKeys = 1_000_000;

@@ -1,7 +1,7 @@
 /**
- * A sequence of batches in offset order, and the unit of retention. It consists of extents of shared memory
- * and a sparse index. The bytes belong to the leader that wrote them, so a segment must not validate or
- * modify batches.
+ * A sequence of batches in offset order, and the unit of retention. It consists of extents (byte ranges in
+ * buffers that replicas share) and a sparse index. The bytes belong to the leader that wrote them, so a
+ * segment must not validate or modify batches.
  */
 import {
   readBaseOffset,

@@ -43,8 +43,8 @@ export class ReplicaProgress {
   }
 
   /**
-   * Records a fetch, which acknowledges all records before `fetchOffset`. Returns true if a majority has
-   * fetched since this last returned true.
+   * Records a fetch, which acknowledges all records before `fetchOffset`. Returns true once a majority of
+   * voters has fetched, and then starts counting again.
    */
   recordFetch(replicaId: number, fetchOffset: number, leaderEndOffset: number, now: number): boolean {
     const follower = this.#followers.get(replicaId);

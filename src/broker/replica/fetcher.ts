@@ -135,7 +135,7 @@ export class ReplicaFetcher {
         if (session.id === 0) session.id = response.sessionId ?? 0;
         this.#apply(fetchId, response);
       } else if (session === this.#session) {
-        // The leader assumes that the lost response was received, so the session is out of sync.
+        // The leader assumes that this follower received the lost response, so the session is out of sync.
         this.#session = this.#newSession();
       }
       if (generation !== this.#generation) return;

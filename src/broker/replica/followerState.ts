@@ -26,9 +26,9 @@ export class FollowerState {
   }
 
   /**
-   * Records a fetch, which acknowledges all records before `offset`. The follower is caught up now if it has
-   * reached the leader's log end. It was caught up at its previous fetch if it has reached the log end of
-   * that time.
+   * Records a fetch, which acknowledges all records before `offset`. If the follower has reached the leader's
+   * log end, it is caught up now. If it has only reached the log end as of its previous fetch, it was caught
+   * up at that time.
    */
   recordFetch(offset: number, logStartOffset: number, leaderEnd: number, now: number): void {
     if (offset >= leaderEnd) this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, now);

@@ -332,7 +332,7 @@ export class Partition {
 
   /**
    * Advances the high watermark to the lowest log end offset of the ISR and the replicas about to join it. It
-   * never decreases, and does not advance below min ISR.
+   * never decreases, and does not advance while the ISR is smaller than min.insync.replicas.
    */
   #advanceHighWatermark(): void {
     if (this.role !== 'leader' || this.underMinIsr) return;

@@ -70,8 +70,9 @@ export function repairBatchFraming(batch: Buffer): Buffer | undefined {
 }
 
 /**
- * Returns true if a valid batch continues the log. If it leaves a gap or starts an epoch, it is compared with
- * the next batch. If the two conflict and the next one fits by itself, this one is wrong.
+ * Returns true if the offset and epoch of a valid batch continue the log. A batch that leaves a gap or starts
+ * an epoch is compared with the next batch. It is rejected if the two conflict and the next batch continues
+ * the log.
  * @param laterPosition a position that is known to come after this batch
  */
 export function isInSequence(

@@ -23,7 +23,7 @@ export interface LogRecoveryResult extends RecoveredLog {
   readonly emptySegment: number | undefined;
   /** The number of bytes truncated from the end. */
   readonly tornBytes: number;
-  /** The former end offset if the last records are damaged or missing, otherwise 0. */
+  /** The end offset before the last records were damaged or lost, or 0 if they are intact. */
   readonly formerEndOffset: number;
   readonly repairs: RepairSummary;
 }
@@ -86,8 +86,8 @@ export function recoverLog(
 }
 
 /**
- * Removes truncated epochs from the checkpoint. If records of an older epoch took their offsets, the log
- * would appear to diverge at the next start and lose committed records.
+ * Removes truncated epochs from the checkpoint. Otherwise, records of an older epoch could reuse their
+ * offsets. The log would then appear to diverge at the next start, and lose committed records.
  */
 function rewriteEpochCheckpoint(
   path: string,

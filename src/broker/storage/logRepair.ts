@@ -63,11 +63,11 @@ export class LogRepair {
   }
 
   /**
-   * Repairs the base offset and leader epoch of a batch, which its CRC does not cover. A flipped bit can move
-   * them in either direction.
+   * Repairs the base offset and leader epoch of a batch, which its CRC does not cover. A flipped bit can make
+   * them too high or too low.
    *
-   * The valid range comes from the neighboring batches. For the last batch of a log, other copies decide, and
-   * then the epoch checkpoint, which is written before the batch.
+   * The valid range comes from the neighboring batches. The last batch of a log has no successor, so its
+   * values come from other copies, or else from the epoch checkpoint, which is written before the batch.
    * @returns the batch or a repaired copy; undefined if it does not fit between its neighbors
    */
   repairPosition(batch: Buffer, before: LogPosition, after: LogPosition): Buffer | undefined {

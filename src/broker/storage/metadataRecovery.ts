@@ -50,7 +50,7 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
 /**
  * Brings every copy up to date. A broker that lost its quorum state gets a new epoch, in which it cannot have
  * voted.
- * @param formerEndOffset the highest former end offset of a copy whose last records are damaged
+ * @param formerEndOffset the highest end offset that any copy had before its last records were damaged
  */
 export function syncMetadataLogs(disks: readonly Disk[], formerEndOffset: number): RecoveredMetadata {
   const truncatedDisks = new Set(disks.filter(truncateAtGap));

@@ -59,7 +59,10 @@ export class PartitionDirectory implements LogFiles {
     this.#storage.remove(this.#segmentPath(baseOffset, 'log'));
   }
 
-  /** Replaces the indexes first. Recovery would treat the compacted records in an old index as data loss. */
+  /**
+   * Replaces the indexes first. An old index lists records that compaction has removed, and recovery would
+   * report them as lost.
+   */
   replaced(oldSegments: readonly Segment[], cleaned: Segment): void {
     this.closed(cleaned);
     this.#storage.replace(this.#segmentPath(cleaned.baseOffset, 'log'), segmentBytes(cleaned));

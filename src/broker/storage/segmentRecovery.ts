@@ -17,7 +17,7 @@ export class SegmentRecovery {
   emptySegment: number | undefined;
   /** The number of bytes after the last valid batch. */
   tornBytes = 0;
-  /** The former end offset if the last records are damaged or missing, otherwise 0. */
+  /** The end offset before the last records were damaged or lost, or 0 if they are intact. */
   formerEndOffset = 0;
   readonly #files: StoredFiles;
   readonly #memory: LogMemory;
@@ -83,7 +83,7 @@ export class SegmentRecovery {
   #loadSegment(base: number): void {
     const file = this.#files.get(`${segmentName(base)}.log`);
     const nextBaseOffset = this.#baseOffsets.find((other) => other > base && this.#fileSize(other) > 0);
-    // Compaction merged this segment into an earlier one, but did not get to remove it.
+    // Compaction merged this segment into an earlier one, but was interrupted before it removed the file.
     const isAlreadyMerged = base < (this.segments.at(-1)?.nextOffset ?? 0);
     // An empty first segment still marks the log start. Other empty segments before the last one are
     // redundant.

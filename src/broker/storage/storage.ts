@@ -1,7 +1,7 @@
 /**
- * An ordered stream of operations on a broker's files. The core only issues them, and the host performs them
- * later. After a crash, a prefix of the operations has been applied. There are no reads, because files are
- * read only at startup.
+ * An ordered stream of operations on a broker's files. The broker only issues them, and the server performs
+ * them later. After a crash, the operations up to some point have been applied, and none after it. There are
+ * no reads, because files are read only at startup.
  */
 
 export interface Storage {

@@ -1,9 +1,10 @@
 /**
  * The pending file operations of all brokers, as an ordered list of steps.
  *
- * Consecutive operations on user topics form one step, with one lane per directory. This is safe because
- * those logs are independent and none of the writes has been acknowledged. Every other operation is its own
- * step, because the metadata log and the coordinator logs determine how the other logs are interpreted.
+ * Consecutive operations on user topics form one step, with one sequence of operations per directory. The
+ * sequences can run concurrently, because those logs are independent and none of the writes has been
+ * acknowledged. Every other operation is its own step, because the metadata log and the coordinator logs
+ * determine how the other logs are interpreted.
  */
 import type { Storage } from './storage.ts';
 
@@ -15,11 +16,14 @@ export type FileOperation =
   | { readonly kind: 'rename'; readonly path: string; readonly to: string }
   | { readonly kind: 'sync'; readonly path: string };
 
-/** A list of lanes. Lanes can run concurrently, but the operations in a lane must run in order. */
+/**
+ * A list of operation sequences. The sequences can run concurrently, but the operations within each one must
+ * run in order.
+ */
 export type StorageStep = readonly (readonly FileOperation[])[];
 
 interface PendingStep {
-  /** The lanes by directory. Undefined in a step with a single operation. */
+  /** Undefined in a step with a single operation. */
   readonly sequencesByDirectory: Map<string, FileOperation[]> | undefined;
   readonly sequences: FileOperation[][];
 }
