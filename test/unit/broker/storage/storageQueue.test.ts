@@ -5,7 +5,7 @@ import {
   type StorageStep,
 } from '../../../../src/broker/storage/storageQueue.ts';
 
-/** Formats each step as a string, with its lanes separated by `|`. */
+/** Formats each step as a string, with its sequences separated by `|`. */
 function formatSteps(steps: readonly StorageStep[]): string[] {
   return steps.map((step) => step.map((lane) => lane.map(formatOperation).join(', ')).join(' | '));
 }
