@@ -80,9 +80,9 @@ export class FileStorage {
   }
 
   async #performStep(step: StorageStep): Promise<void> {
-    await forEachConcurrently(maxConcurrentWrites, step, async (lane) => {
-      for (const operation of lane) await this.#performOperation(operation);
-      if (this.#handles.size > maxOpenFiles) for (const { path } of lane) await this.#close(path);
+    await forEachConcurrently(maxConcurrentWrites, step, async (sequence) => {
+      for (const operation of sequence) await this.#performOperation(operation);
+      if (this.#handles.size > maxOpenFiles) for (const { path } of sequence) await this.#close(path);
     });
   }
 

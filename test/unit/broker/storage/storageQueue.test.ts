@@ -7,7 +7,7 @@ import {
 
 /** Formats each step as a string, with its sequences separated by `|`. */
 function formatSteps(steps: readonly StorageStep[]): string[] {
-  return steps.map((step) => step.map((lane) => lane.map(formatOperation).join(', ')).join(' | '));
+  return steps.map((step) => step.map((sequence) => sequence.map(formatOperation).join(', ')).join(' | '));
 }
 
 function formatOperation(operation: FileOperation): string {
