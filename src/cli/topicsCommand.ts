@@ -30,9 +30,9 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
       .filter(({ internal }) => !internal)
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
     const offsets = await service.offsets(userTopics.map(({ name }) => name));
-    const offsetSpans = new Map(groupByTopic(offsets).map(({ topic, items }) => [topic, items]));
+    const offsetsByTopic = new Map(groupByTopic(offsets).map(({ topic, items }) => [topic, items]));
     const topicRows = userTopics.map((topic) =>
-      toTopicRow(topic, offsetSpans.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
+      toTopicRow(topic, offsetsByTopic.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
     );
     await writeStdout(
       format === 'json'

@@ -112,8 +112,8 @@ export function planProducer(
   scope?: VariableScope,
 ): PlanResult<ProducerPlan> {
   const problems = initialProblems(block, scope);
-  const addProblem = (error: KafkaFileProblem) => problems.push(error);
-  const report: FieldProblemReporter = (_field, error) => addProblem(error);
+  const addProblem = (problem: KafkaFileProblem) => problems.push(problem);
+  const report: FieldProblemReporter = (_field, problem) => addProblem(problem);
   const topic = resolveTopic(block, scope, problems);
   const fields = readProducerFields(block, report);
   const source = readOptional(findPragma(block, 'messages')?.value, readRowSource, addProblem);
@@ -168,12 +168,12 @@ export function planFields(
   functions?: TemplateFunctions,
 ): ProducerPlan {
   const template = (field: ProducerField, text: TextSpan | undefined): Template | undefined =>
-    parseFieldTemplate(text, (error) => report(field, error), functions, fields.hasVariables);
+    parseFieldTemplate(text, (problem) => report(field, problem), functions, fields.hasVariables);
   const read = <T>(
     field: ProducerField,
     text: TextSpan | undefined,
     reader: (text: string) => ValueOrProblem<T>,
-  ) => readOptional(text, reader, (error) => report(field, error));
+  ) => readOptional(text, reader, (problem) => report(field, problem));
   const format = (side: RecordSide): DataFormat => {
     const formatText = fields[`${side}Format`];
     const baseFormat =
@@ -188,7 +188,8 @@ export function planFields(
   const headers = fields.headers.map(({ key, value, format }): HeaderPlan => {
     if (format === nullFormat) return { key, value: undefined, format: plainText };
     const formatText = format === '' ? undefined : { ...value, text: format };
-    const read = readOptional(formatText, readHeaderFormat, (error) => report('headers', error)) ?? plainText;
+    const read =
+      readOptional(formatText, readHeaderFormat, (problem) => report('headers', problem)) ?? plainText;
     return { key, value: template('headers', value), format: read };
   });
   return {
@@ -213,11 +214,11 @@ export function planFields(
 export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanResult<ConsumerPlan> {
   const problems = initialProblems(block, scope);
   const read = <T>(text: TextSpan | undefined, reader: (text: string) => ValueOrProblem<T>) =>
-    readOptional(text, reader, (error) => problems.push(error));
+    readOptional(text, reader, (problem) => problems.push(problem));
   const format = (side: RecordSide): DataFormat => {
     const baseFormat = read(findProperty(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
     // This is only a warning, because consuming without the schema is harmless.
-    const warn = (error: KafkaFileProblem) => problems.push({ ...error, severity: 'warning' });
+    const warn = (problem: KafkaFileProblem) => problems.push({ ...problem, severity: 'warning' });
     return (
       readOptional(
         findProperty(block, `${side}-schema`)?.value,
@@ -277,7 +278,7 @@ function resolveVariables(
     readOptional(
       text,
       (fieldText) => substituteText(fieldText, scope),
-      (error) => problems.push(error),
+      (problem) => problems.push(problem),
     );
   return resolved === undefined ? undefined : { ...text, text: resolved };
 }
@@ -328,7 +329,7 @@ function relocateProblem(text: TextSpan, original: KafkaFileProblem): KafkaFileP
 function readOptional<T>(
   text: TextSpan | undefined,
   read: (text: string) => ValueOrProblem<T>,
-  report: (result: KafkaFileProblem) => void,
+  report: (problem: KafkaFileProblem) => void,
 ): T | undefined {
   if (text === undefined) {
     return undefined;

@@ -40,8 +40,8 @@ export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 
   readonly format: string;
   readonly schema: string;
 } {
-  const argument = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
-  const format = formatNameByKind[kind] + (argument.length === 0 ? '' : `(${argument.join(', ')})`);
+  const args = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
+  const format = formatNameByKind[kind] + (args.length === 0 ? '' : `(${args.join(', ')})`);
   if (origin.type !== 'subject') return { format, schema: origin.type === 'file' ? '' : origin.path };
   return { format, schema: origin.subject === undefined ? '' : `${origin.subject} ${origin.version}` };
 }

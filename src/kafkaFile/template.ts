@@ -323,8 +323,8 @@ function diagnoseInvalidCall(text: string, open: number, isInFile: boolean): Rea
   const inner = content.indexOf('{{');
   if (inner !== -1) {
     const token = { start: start + inner, end: start + inner + 2 };
-    const unclosedProblem = createProblem('template', 'error', token, 'Unexpected {{ inside a template.');
-    return { problems: startsCall ? [unclosedProblem] : [], end: startsCall ? close + 2 : start + inner };
+    const nestingProblem = createProblem('template', 'error', token, 'Unexpected {{ inside a template.');
+    return { problems: startsCall ? [nestingProblem] : [], end: startsCall ? close + 2 : start + inner };
   }
   const end = close + 2;
   if (startsCall && content[0] !== '$') {

@@ -205,9 +205,9 @@ function tagSection(unsorted: readonly CompiledField[]) {
       }
     },
     write(writer: Writer, values: Values): void {
-      const valueCodec = members.filter(({ name, field }) => !isDefault(field, values[name]));
-      writer.unsignedVarint(valueCodec.length);
-      for (const member of valueCodec) {
+      const nonDefaultFields = members.filter(({ name, field }) => !isDefault(field, values[name]));
+      writer.unsignedVarint(nonDefaultFields.length);
+      for (const member of nonDefaultFields) {
         const content = new Writer();
         member.codec.write(content, values[member.name]);
         writer.unsignedVarint(getTag(member));

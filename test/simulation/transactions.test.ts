@@ -17,15 +17,15 @@ describe('transaction simulation', function () {
   });
 
   it('processes messages during faults, and fences replaced processors', () => {
-    const lines = traces();
-    const duringFaults = lines.flatMap((trace) =>
+    const allTraces = traces();
+    const duringFaults = allTraces.flatMap((trace) =>
       trace.slice(
         0,
         trace.findIndex((line) => line.endsWith('the faults end')),
       ),
     );
     assert.ok(duringFaults.filter((line) => / processor\d+ commits /.test(line)).length > 10);
-    assert.ok(lines.flat().some((line) => / processor\d+ is rejected/.test(line)));
+    assert.ok(allTraces.flat().some((line) => / processor\d+ is rejected/.test(line)));
   });
 
   it('rejects commits from members that have lost their partitions', () => {

@@ -393,10 +393,10 @@ function typesByOffset(
 ): readonly (OffsetRun & { readonly type: number })[] {
   const [type = ackTypes.gap] = acknowledgeTypes;
   if (acknowledgeTypes.length === 1) return [{ firstOffset, lastOffset, type }];
-  const perOffset = acknowledgeTypes.map((current, index) => ({
+  const perOffset = acknowledgeTypes.map((acknowledgeType, index) => ({
     firstOffset: firstOffset + index,
     lastOffset: firstOffset + index,
-    type: current,
+    type: acknowledgeType,
   }));
   return mergeRuns(perOffset, (current, next) => current.type === next.type);
 }

@@ -95,7 +95,7 @@ export class TransactionShard implements CoordinatorShard {
    * Handles InitProducerId. Fences the previous producer with this transactional ID, and first aborts its
    * open transaction.
    */
-  initProducerId(request: InitProducerIdRequest, respond: (result: ProducerIdResult) => void): void {
+  initProducerId(request: InitProducerIdRequest, respond: (response: ProducerIdResult) => void): void {
     const fail = (errorCode: number): void => respond(errorResult(errorCode));
     const { transactionalId, timeoutMs } = request;
     if (timeoutMs <= 0 || timeoutMs > this.#options.maxTimeoutMs) {
@@ -157,7 +157,7 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /** Handles EndTxn. Responds when the prepare state is written, and sends the markers afterward. */
-  end(transactionalId: string, end: EndTxnRequest, respond: (result: ProducerIdResult) => void): void {
+  end(transactionalId: string, end: EndTxnRequest, respond: (response: ProducerIdResult) => void): void {
     const entry = this.#entries.get(transactionalId);
     const fail = (errorCode: number): void => respond(errorResult(errorCode));
     if (entry === undefined) {
@@ -199,7 +199,7 @@ export class TransactionShard implements CoordinatorShard {
     entry: TransactionEntry,
     { expected, timeoutMs }: InitProducerIdRequest,
     newProducerId: number | undefined,
-    respond: (result: ProducerIdResult) => void,
+    respond: (response: ProducerIdResult) => void,
   ): void {
     const result = (errorCode: number): void => {
       const { producerId, producerEpoch } = entry.transaction;

@@ -266,12 +266,12 @@ function readParametrizedValue(
     const [names, cases] = decoratorCall.kind === 'call' ? decoratorCall.arguments : [];
     if (names === undefined || cases === undefined) continue;
     const nameExpressions = names.value.kind === 'sequence' ? names.value.items : [names.value];
-    const texts = nameExpressions.flatMap((child) => (child.kind === 'text' ? child.value.split(',') : []));
-    const index = texts.findIndex((child) => child.trim() === name);
+    const texts = nameExpressions.flatMap((item) => (item.kind === 'text' ? item.value.split(',') : []));
+    const index = texts.findIndex((text) => text.trim() === name);
     if (index === -1) continue;
     const offset = decorator.startIndex;
-    const child = createElementAccess(cases.value, offset);
-    return texts.length === 1 ? child : createMember(child, String(index), offset);
+    const testCase = createElementAccess(cases.value, offset);
+    return texts.length === 1 ? testCase : createMember(testCase, String(index), offset);
   }
   return undefined;
 }
@@ -287,7 +287,7 @@ function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read
     child.name === undefined && child.value.kind === 'text' ? [child.value.value] : [],
   );
   const value = args.find((child) => child.name === 'default')?.value ?? unknownValue;
-  const longFlag = flags.find((child) => child.startsWith('--')) ?? flags[0] ?? '';
+  const longFlag = flags.find((flag) => flag.startsWith('--')) ?? flags[0] ?? '';
   // `arguments.topic` is a member of the result of `parse_args()`.
   const member = longFlag.replace(/^-+/, '').replaceAll('-', '_');
   for (const owner of ['parse_args', 'Namespace'])

@@ -31,7 +31,7 @@ const scopeFinder = new ScopeFinder({
 
 export const rustDeclarations: NodeTable<DeclarationReader> = {
   use_declaration: (node, collector) => {
-    for (const child of expandUse(field(node, 'argument'))) collectImport(child, node, collector);
+    for (const imported of expandUse(field(node, 'argument'))) collectImport(imported, node, collector);
   },
   mod_item: (node, collector) => {
     // `mod topics;` refers to a separate file.

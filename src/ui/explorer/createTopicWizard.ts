@@ -45,7 +45,7 @@ export async function promptForTopic(options: CreateTopicOptions): Promise<NewTo
 function nameStep(options: CreateTopicOptions): WizardStep<NewTopic> {
   return {
     run: async ({ name }, position) =>
-      mapStepResult(await promptForName(name, options, position), (result) => ({ name: result })),
+      mapStepResult(await promptForName(name, options, position), (newName) => ({ name: newName })),
   };
 }
 

@@ -29,8 +29,8 @@ export const transactionMutations: readonly Mutation[] = [
   {
     name: "new producer leaves its predecessor's transaction open",
     file: 'broker/transaction/transactionShard.ts',
-    find: "if (transaction.state !== 'Ongoing') {\n      this.#write(entry, next, result);",
-    replace: "if (next.transactionalId !== '') {\n      this.#write(entry, next, result);",
+    find: "if (transaction.state !== 'Ongoing') {\n      this.#write(entry, next, respondWith);",
+    replace: "if (next.transactionalId !== '') {\n      this.#write(entry, next, respondWith);",
   },
   {
     name: 'coordinator applies the offsets of aborted transactions',
