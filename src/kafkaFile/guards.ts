@@ -59,10 +59,13 @@ export function misattachedGuardProblems({ text, blocks }: KafkaFile): readonly 
     const next = blocks[index + 1];
     if (block.kind !== 'consumer' || next === undefined) return [];
     const trailingComments = /\n\r?\n((?:--.*\r?\n)+)$/.exec(text.slice(start, next.start))?.[1] ?? '';
-    const guard = /^--\s*@cluster\b/m.exec(trailingComments);
-    if (guard === null) return [];
+    const guardMatch = /^--\s*@cluster\b/m.exec(trailingComments);
+    if (guardMatch === null) return [];
     const commentsStart = next.start - trailingComments.length;
-    const span = { start: commentsStart + guard.index, end: commentsStart + guard.index + guard[0].length };
+    const span = {
+      start: commentsStart + guardMatch.index,
+      end: commentsStart + guardMatch.index + guardMatch[0].length,
+    };
     const template =
       '"@{0}" applies to the CONSUMER above. To apply it to the next block, add a ### line before it.';
     const fix = {

@@ -344,7 +344,7 @@ function readOptional<T>(
 
 function parseFieldTemplate(
   text: TextSpan | undefined,
-  report: (error: KafkaFileProblem) => void,
+  report: (problem: KafkaFileProblem) => void,
   functions: TemplateFunctions | undefined,
   hasVariables: boolean | undefined,
 ): Template | undefined {
@@ -353,8 +353,8 @@ function parseFieldTemplate(
   }
   const template = parseTemplate(text.text, hasVariables);
   const unknownCalls = functions === undefined ? [] : unknownCallProblems(template, functions);
-  for (const error of [...template.problems, ...unknownCalls]) {
-    report(relocateProblem(text, error));
+  for (const problem of [...template.problems, ...unknownCalls]) {
+    report(relocateProblem(text, problem));
   }
   return template;
 }

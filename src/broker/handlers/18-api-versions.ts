@@ -48,9 +48,9 @@ function isValidNameAndVersion(name: string, version: string): boolean {
 }
 
 function listApiKeys(
-  getHandlers: Iterable<Handler>,
+  handlers: Iterable<Handler>,
 ): { apiKey: number; minVersion: number; maxVersion: number }[] {
-  return [...getHandlers]
+  return [...handlers]
     .filter(({ isUnlisted }) => isUnlisted !== true)
     .map(({ api }) => ({
       apiKey: api.key,

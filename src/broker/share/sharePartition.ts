@@ -135,12 +135,12 @@ export class SharePartition {
     const [first] = batches;
     const last = batches.at(-1);
     if (first === undefined || last === undefined) return [];
-    const stored = this.endOffset;
-    const capacity = limits.maxRecordLocks - (stored - this.#startOffset);
+    const endOffset = this.endOffset;
+    const capacity = limits.maxRecordLocks - (endOffset - this.#startOffset);
     // At the record lock limit, only released records can be acquired.
-    const lastOffset = capacity > 0 ? last.lastOffset : Math.min(last.lastOffset, stored - 1);
+    const lastOffset = capacity > 0 ? last.lastOffset : Math.min(last.lastOffset, endOffset - 1);
     const maxRecords = capacity > 0 ? Math.min(request.maxRecords, capacity) : request.maxRecords;
-    const newRuns = lastOffset < stored ? [] : [newRun({ firstOffset: stored, lastOffset })];
+    const newRuns = lastOffset < endOffset ? [] : [newRun({ firstOffset: endOffset, lastOffset })];
     // Compaction removed the offsets before the first batch. Offsets between batches are still acquired, and
     // members acknowledge them as gaps.
     const compacted = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
@@ -171,7 +171,7 @@ export class SharePartition {
         firstBatchSize,
       };
     });
-    this.#runs = updated.filter(({ firstOffset }) => firstOffset < stored || firstOffset <= end);
+    this.#runs = updated.filter(({ firstOffset }) => firstOffset < endOffset || firstOffset <= end);
     this.#dropCompletedRuns();
     return acquired;
   }

@@ -169,17 +169,21 @@ export class TransactionShard implements CoordinatorShard {
       return;
     }
     const decision = validateEndTxn(entry.transaction, end);
-    const result = (errorCode: number): void => {
+    const respondWith = (errorCode: number): void => {
       if (errorCode === errorCodes.NONE) respond({ errorCode, ...states.nextProducer(entry.transaction) });
       else fail(errorCode);
     };
     if (decision !== 'end') {
-      result(decision.errorCode);
+      respondWith(decision.errorCode);
       return;
     }
     const { timers, allocateProducerId } = this.#options;
     if (end.version < 2 || !states.isEpochExhausted(entry.transaction)) {
-      this.#writePrepared(entry, states.prepareAbortOrCommit(entry.transaction, end, timers.now), result);
+      this.#writePrepared(
+        entry,
+        states.prepareAbortOrCommit(entry.transaction, end, timers.now),
+        respondWith,
+      );
       return;
     }
     entry.hasPendingTransition = true;
@@ -190,7 +194,7 @@ export class TransactionShard implements CoordinatorShard {
       this.#writePrepared(
         entry,
         states.prepareAbortOrCommit(entry.transaction, end, timers.now, producerId),
-        result,
+        respondWith,
       );
     });
   }
@@ -201,14 +205,14 @@ export class TransactionShard implements CoordinatorShard {
     newProducerId: number | undefined,
     respond: (response: ProducerIdResult) => void,
   ): void {
-    const result = (errorCode: number): void => {
+    const respondWith = (errorCode: number): void => {
       const { producerId, producerEpoch } = entry.transaction;
       const isSuccess = errorCode === errorCodes.NONE;
       respond(isSuccess ? { errorCode, producerId, producerEpoch } : errorResult(errorCode));
     };
     const { transaction } = entry;
     if (entry.hasPendingTransition || isPrepared(transaction)) {
-      result(errorCodes.CONCURRENT_TRANSACTIONS);
+      respondWith(errorCodes.CONCURRENT_TRANSACTIONS);
       return;
     }
     const { now } = this.#options.timers;
@@ -220,15 +224,15 @@ export class TransactionShard implements CoordinatorShard {
       newProducerId,
     );
     if (next === undefined) {
-      result(error);
+      respondWith(error);
       return;
     }
     if (transaction.state !== 'Ongoing') {
-      this.#write(entry, next, result);
+      this.#write(entry, next, respondWith);
       return;
     }
     this.#writePrepared(entry, states.prepareFenceProducer(transaction, now), (errorCode) =>
-      result(errorCode === errorCodes.NONE ? errorCodes.CONCURRENT_TRANSACTIONS : errorCode),
+      respondWith(errorCode === errorCodes.NONE ? errorCodes.CONCURRENT_TRANSACTIONS : errorCode),
     );
   }
 

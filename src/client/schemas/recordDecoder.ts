@@ -224,10 +224,10 @@ export class RecordDecoder {
     if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
       return undefined;
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
-    const frameResult = tryDecode(lookup, frame.body, frame).decoded;
-    const { subject, version, name } = frameResult.schema ?? {};
+    const decodedByFrame = tryDecode(lookup, frame.body, frame).decoded;
+    const { subject, version, name } = decodedByFrame.schema ?? {};
     // A chosen schema may decode the bytes differently from the schema in the frame.
-    const isSame = frameResult.json === decoded.json && name === decoded.schema?.name;
+    const isSame = decodedByFrame.json === decoded.json && name === decoded.schema?.name;
     return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
   }
 }

@@ -83,7 +83,7 @@ function pathSegment(name: string): string {
 }
 
 function completeCalls(data: ServiceData, hasArguments: boolean): readonly TemplateSuggestion[] {
-  const suggestion = (label: string, example: string | undefined): TemplateSuggestion => ({
+  const createSuggestion = (label: string, example: string | undefined): TemplateSuggestion => ({
     label,
     kind: 'function',
     insertText: hasArguments ? label : label + (sampleArguments[label] ?? ''),
@@ -92,12 +92,12 @@ function completeCalls(data: ServiceData, hasArguments: boolean): readonly Templ
   return [
     ...clockVariables.map(
       ({ text, description }): TemplateSuggestion => ({
-        ...suggestion(text, renderExample(`{{${text}}}`, data)),
+        ...createSuggestion(text, renderExample(`{{${text}}}`, data)),
         documentation: [description],
       }),
     ),
     ...Array.from(data.functions ? getFunctionExamples(data.functions) : [], ([name, example]) =>
-      suggestion(name, example),
+      createSuggestion(name, example),
     ),
   ];
 }

@@ -48,8 +48,8 @@ export function variableProblems(
     if (name === 'row') return usage === 'withRow' ? [] : [unknownReferenceProblem(use)];
     if (name === 'env') return path.length === 1 ? [] : [unknownReferenceProblem(use)];
     if (path.length === 0 || producerOffsetsByName(file).has(name)) return [];
-    const error = withFix(unknownReferenceProblem(use), use, name, [...producerOffsetsByName(file).keys()]);
-    return [mayBeText(use) ? { ...error, severity: 'warning' as const } : error];
+    const problem = withFix(unknownReferenceProblem(use), use, name, [...producerOffsetsByName(file).keys()]);
+    return [mayBeText(use) ? { ...problem, severity: 'warning' as const } : problem];
   });
   return [...definitionProblems, ...useProblems];
 }
@@ -71,10 +71,10 @@ export function undefinedVariableProblems(
     const names = [...externalNames, ...visibleDefinitions.map((item) => item.name.text)];
     if (names.includes(name)) return [];
     const template = '"{0}" is not a defined variable, so it is published as plain text.';
-    const error = mayBeText(use)
+    const problem = mayBeText(use)
       ? createProblem('variable', 'warning', use, template, name)
       : unknownReferenceProblem(use);
-    return [withFix({ ...error, severity: 'warning' }, use, name, names)];
+    return [withFix({ ...problem, severity: 'warning' }, use, name, names)];
   });
 }
 
@@ -100,15 +100,15 @@ export function unknownColumnProblems(
 }
 
 function withFix(
-  error: KafkaFileProblem,
+  problem: KafkaFileProblem,
   { start, end, source }: VariableReference,
   typed: string,
   names: readonly string[],
 ): KafkaFileProblem {
   const intended = findSimilarName(typed, names)?.name;
-  if (intended === undefined || /\s/.test(intended) || end - start !== `{{${source}}}`.length) return error;
+  if (intended === undefined || /\s/.test(intended) || end - start !== `{{${source}}}`.length) return problem;
   const newText = `{{${source.replace(typed, () => intended)}}}`;
-  return { ...error, fix: replacementFix({ start, end }, newText) };
+  return { ...problem, fix: replacementFix({ start, end }, newText) };
 }
 
 /** Returns the top of the file (as undefined) and the blocks that may define or use variables. */

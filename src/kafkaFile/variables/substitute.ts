@@ -102,18 +102,18 @@ export function bindVariables(
 /** Returns the problem for a reference that cannot be resolved. */
 export function unknownReferenceProblem(reference: VariableReference): KafkaFileProblem {
   const { name, path } = reference;
-  const error = (template: string): KafkaFileProblem =>
+  const createError = (template: string): KafkaFileProblem =>
     createProblem('variable', 'error', reference, template, name);
   if (name === 'row')
-    return error(
+    return createError(
       '"{0}" is not available here. Use it in the key and headers of a block with "-- @messages:", or in the value if that names a file.',
     );
-  if (name === 'env') return error('Write one name after "{0}", such as env.HOME.');
+  if (name === 'env') return createError('Write one name after "{0}", such as env.HOME.');
   return path.length === 0
-    ? error(
+    ? createError(
         'Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json.',
       )
-    : error('This file has no block "PRODUCER {0}". Check the name.');
+    : createError('This file has no block "PRODUCER {0}". Check the name.');
 }
 
 function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOrProblem<Template> {

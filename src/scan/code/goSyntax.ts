@@ -105,7 +105,7 @@ function findElementType(type: SyntaxNode | undefined): SyntaxNode | undefined {
 function findFieldNames(type: SyntaxNode): readonly string[] {
   const struct = type.type === 'struct_type' ? type : findDeclaredStruct(type);
   const fieldNodes = struct?.descendants(['field_declaration']) ?? [];
-  return fieldNodes.flatMap((child) => fields(child, 'name').map(({ text }) => text));
+  return fieldNodes.flatMap((fieldNode) => fields(fieldNode, 'name').map(({ text }) => text));
 }
 
 function findDeclaredStruct(type: SyntaxNode): SyntaxNode | undefined {
@@ -157,7 +157,7 @@ function collectImport(node: SyntaxNode, collector: DeclarationCollector): void 
  * `sarama`.
  */
 function getPackageName(path: string): string {
-  const last = path.split('/').findLast((child) => !/^v\d+$/.test(child)) ?? path;
+  const last = path.split('/').findLast((segment) => !/^v\d+$/.test(segment)) ?? path;
   return last.replace(/\.v\d+$/, '').replace(/^go-|-go$/, '');
 }
 
@@ -220,15 +220,15 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector): v
   let index = 0;
   for (const list of ['receiver', 'parameters', 'result']) {
     const isParameterList = list === 'parameters';
-    for (const child of namedChildren(field(node, list)).filter(({ type }) =>
+    for (const parameterNode of namedChildren(field(node, list)).filter(({ type }) =>
       type.endsWith('parameter_declaration'),
     ))
-      for (const nameNode of fields(child, 'name')) {
+      for (const nameNode of fields(parameterNode, 'name')) {
         const parameter = isParameterList ? { functionName, index } : undefined;
         collector.declare({
           name: nameNode.text,
           ...toScopeRange(node),
-          type: textAt(child, 'type'),
+          type: textAt(parameterNode, 'type'),
           parameter,
         });
         if (isParameterList) index += 1;
@@ -241,9 +241,9 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector): 
   if (struct === undefined) return;
   const owner = textAt(struct, 'name');
   const type = textAt(node, 'type');
-  for (const child of fields(node, 'name'))
+  for (const nameNode of fields(node, 'name'))
     collector.declare({
-      name: child.text,
+      name: nameNode.text,
       ...fileScope,
       owner,
       type,

@@ -149,10 +149,10 @@ function collectImportFrom(node: SyntaxNode, collector: DeclarationCollector): v
   const module = textAt(node, 'module_name');
   const names = fields(node, 'name');
   if (names.length === 0) collector.import({ module });
-  for (const child of names) {
-    const symbolName = (field(child, 'name') ?? child).text;
+  for (const nameNode of names) {
+    const symbolName = (field(nameNode, 'name') ?? nameNode).text;
     const path = module.endsWith('.') ? `${module}${symbolName}` : `${module}.${symbolName}`;
-    collector.import({ module: path, local: field(child, 'alias')?.text ?? symbolName });
+    collector.import({ module: path, local: field(nameNode, 'alias')?.text ?? symbolName });
   }
 }
 
@@ -184,7 +184,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
 function isGlobal(node: SyntaxNode, variable: SyntaxNode | undefined): boolean {
   const body = field(findAncestor(node, scopeFinder.functions), 'body');
   const statements = namedChildren(body).filter(({ type }) => type === 'global_statement');
-  return statements.some((child) => namedChildren(child).some(({ text }) => text === variable?.text));
+  return statements.some((statement) => namedChildren(statement).some(({ text }) => text === variable?.text));
 }
 
 function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
@@ -283,10 +283,10 @@ function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read
     collector.import({ module: 'spark.kafka' });
   if (method !== 'add_argument') return;
   const args = readArguments(node, read);
-  const flags = args.flatMap((child) =>
-    child.name === undefined && child.value.kind === 'text' ? [child.value.value] : [],
+  const flags = args.flatMap((argument) =>
+    argument.name === undefined && argument.value.kind === 'text' ? [argument.value.value] : [],
   );
-  const value = args.find((child) => child.name === 'default')?.value ?? unknownValue;
+  const value = args.find((argument) => argument.name === 'default')?.value ?? unknownValue;
   const longFlag = flags.find((flag) => flag.startsWith('--')) ?? flags[0] ?? '';
   // `arguments.topic` is a member of the result of `parse_args()`.
   const member = longFlag.replace(/^-+/, '').replaceAll('-', '_');

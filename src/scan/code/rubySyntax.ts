@@ -104,12 +104,12 @@ function readPair(node: SyntaxNode, read: ReadExpression): readonly MappingEntry
 function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   const offset = node.startIndex;
   const receiver = field(node, 'receiver');
-  const symbolName = field(node, 'method')?.text ?? node.type;
+  const methodName = field(node, 'method')?.text ?? node.type;
   if (receiver === undefined)
-    return createCall(createReference(symbolName, offset), readArguments(node, read), offset);
-  return symbolName === 'new'
+    return createCall(createReference(methodName, offset), readArguments(node, read), offset);
+  return methodName === 'new'
     ? createCall(read(receiver), readArguments(node, read), offset, 'new')
-    : createCall(createMember(read(receiver), symbolName, offset), readArguments(node, read), offset);
+    : createCall(createMember(read(receiver), methodName, offset), readArguments(node, read), offset);
 }
 
 /** Methods whose result contains the value of their block. */
@@ -193,19 +193,19 @@ function declareBlockParameters(
 
 /** Handles `require "kafka"`, `attr_reader :topic`, and RSpec's `let(:topic) { … }`. */
 function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
-  const symbolName = textAt(node, 'method');
+  const methodName = textAt(node, 'method');
   const args = namedChildren(field(node, 'arguments'));
   const [first] = args;
-  if (/^attr_(?:reader|accessor)$/.test(symbolName))
+  if (/^attr_(?:reader|accessor)$/.test(methodName))
     for (const child of args) {
       const attribute = child.text.slice(1);
       const value = createReference(`@${attribute}`, node.startIndex);
       collector.declare({ name: attribute, ...scopeFinder.enclosingClass(node), value });
     }
   // `require_relative "kafka/client"`
-  const required = /^require/.test(symbolName) ? read(first) : unknownValue;
+  const required = /^require/.test(methodName) ? read(first) : unknownValue;
   if (required.kind === 'text') collector.import({ module: required.value });
   const block = field(node, 'block');
-  if (/^let!?$/.test(symbolName) && block !== undefined && first?.type === 'simple_symbol')
+  if (/^let!?$/.test(methodName) && block !== undefined && first?.type === 'simple_symbol')
     collector.declare({ name: first.text.slice(1), ...scopeFinder.enclosingScope(node), value: read(block) });
 }

@@ -224,11 +224,11 @@ function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expressio
     const isKey = (text: string | undefined) =>
       text !== undefined && /^(?:default(?:_value(?:_t)?)?|serialize|to_string)$/.test(text);
     const keyIndex = tokens.findIndex(
-      (child, index) => isKey(child?.text) && tokens[index + 1]?.type === '=',
+      (token, index) => isKey(token?.text) && tokens[index + 1]?.type === '=',
     );
     if (keyIndex === -1) continue;
     const endIndex = tokens.findIndex(
-      (child, index) => index > keyIndex && (child?.type === ',' || index === tokens.length - 1),
+      (token, index) => index > keyIndex && (token?.type === ',' || index === tokens.length - 1),
     );
     const value = readExpressionEndingAt(tokens, endIndex - 1, read);
     if (tokens[keyIndex]?.text !== 'default' || value.kind !== 'text') return value;

@@ -214,8 +214,8 @@ export class AvroEncoder {
 
   /** Writes the value if it matches the type. Otherwise writes nothing and returns false. */
   #tryToWrite(type: AvroType, node: JsonNode): boolean {
-    const failures = this.#failedAttempts.get(node);
-    if (failures?.has(type)) return false;
+    const failuresByType = this.#failedAttempts.get(node);
+    if (failuresByType?.has(type)) return false;
     const { length } = this.#writer;
     const outerProblems = this.#problems;
     this.#problems = [];
@@ -224,7 +224,7 @@ export class AvroEncoder {
     this.#problems = outerProblems;
     if (problems.length === 0) return true;
     this.#writer.truncate(length);
-    this.#failedAttempts.set(node, (failures ?? new Map()).set(type, problems));
+    this.#failedAttempts.set(node, (failuresByType ?? new Map()).set(type, problems));
     return false;
   }
 

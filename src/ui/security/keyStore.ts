@@ -75,10 +75,10 @@ export class KeyStore {
 
   async #loadPasswords(users: readonly string[]): Promise<ReadonlyMap<string, string>> {
     const stored = await this.#readStoredPasswords();
-    const passwords = users.map((user) => [user, stored[user] ?? randomBytes(12).toString('hex')] as const);
-    if (passwords.some(([user]) => stored[user] === undefined))
-      await this.#secrets.store(secretKey, JSON.stringify({ ...stored, ...Object.fromEntries(passwords) }));
-    return new Map(passwords);
+    const entries = users.map((user) => [user, stored[user] ?? randomBytes(12).toString('hex')] as const);
+    if (entries.some(([user]) => stored[user] === undefined))
+      await this.#secrets.store(secretKey, JSON.stringify({ ...stored, ...Object.fromEntries(entries) }));
+    return new Map(entries);
   }
 
   async #readStoredPasswords(): Promise<Readonly<Record<string, string>>> {

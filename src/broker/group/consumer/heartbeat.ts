@@ -72,8 +72,8 @@ function joinOrUpdate(
   const owned = request.topicPartitions && partitionSet(request.topicPartitions);
   const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
   const replacesClassicGroup = shard.groups.has(groupId);
-  commitConsumerGroupChange(shard, change, (error) => {
-    const code = toCoordinatorError(error);
+  commitConsumerGroupChange(shard, change, (writeErrorCode) => {
+    const code = toCoordinatorError(writeErrorCode);
     respond(
       code === errorCodes.NONE
         ? buildResponse(shard, request, oldMember, member)

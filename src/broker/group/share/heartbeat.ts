@@ -70,8 +70,8 @@ function leave(
   const { groupId, memberId, memberEpoch } = request;
   const group = findShareGroup(shard, groupId, false);
   findShareMember(group, request);
-  commitShareGroupChange(shard, removeShareMember(group, memberId), (error) =>
-    respond({ errorCode: toCoordinatorError(error), memberId, memberEpoch, heartbeatIntervalMs: 0 }),
+  commitShareGroupChange(shard, removeShareMember(group, memberId), (writeErrorCode) =>
+    respond({ errorCode: toCoordinatorError(writeErrorCode), memberId, memberEpoch, heartbeatIntervalMs: 0 }),
   );
   shareTimers.onMemberLeft(shard, groupId, memberId);
 }
@@ -103,8 +103,8 @@ function joinOrUpdate(
     subscribedTopicNames: subscribedTopicNames?.toSorted() ?? oldMember.metadata.subscribedTopicNames,
   });
   const clientView = originalMember ?? oldMember;
-  commitShareGroupChange(shard, change, (error) => {
-    const code = toCoordinatorError(error);
+  commitShareGroupChange(shard, change, (writeErrorCode) => {
+    const code = toCoordinatorError(writeErrorCode);
     // A partition is assigned only after its share state is initialized. A second pass then assigns it
     // without waiting for the next heartbeat.
     const resume = (): void =>

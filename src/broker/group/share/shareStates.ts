@@ -169,10 +169,10 @@ function findUninitialized(
     const topicId = topics.topicId(name);
     if (topicId === undefined) return [];
     const topicState = states.initialized.get(topicId);
-    const initializedIds = new Set(topicState?.partitions);
+    const initializedPartitions = new Set(topicState?.partitions);
     const startOffset = topicState === undefined ? -1 : 0;
     return Array.from({ length: topics.partitionCount(name) }, (_, partition) => partition)
-      .filter((partition) => !initializedIds.has(partition))
+      .filter((partition) => !initializedPartitions.has(partition))
       .map((partition) => ({ groupId, topicId, partition, startOffset }));
   });
 }

@@ -80,8 +80,8 @@ function joinOrUpdate(
     update,
     topicCreationDetail,
   });
-  commitStreamsGroupChange(shard, change, (error) => {
-    const code = toCoordinatorError(error);
+  commitStreamsGroupChange(shard, change, (writeErrorCode) => {
+    const code = toCoordinatorError(writeErrorCode);
     respond(code === errorCodes.NONE ? response : streamsHeartbeatError(code));
   });
   // If the write failed, the member was not added and needs no timers.
