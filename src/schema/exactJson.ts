@@ -157,12 +157,12 @@ function print(node: JsonNode, newLine: string | undefined, parts: string[]): vo
       parts.push(JSON.stringify(node.value));
       return;
     case 'array':
-      printItems('[]', node.items, newLine, parts, (item, inner) => print(item, inner, parts));
+      printItems('[]', node.items, newLine, parts, (item, innerNewLine) => print(item, innerNewLine, parts));
       return;
     case 'object':
-      printItems('{}', node.members, newLine, parts, ({ name, value }, inner) => {
-        parts.push(JSON.stringify(name.value), inner === undefined ? ':' : ': ');
-        print(value, inner, parts);
+      printItems('{}', node.members, newLine, parts, ({ name, value }, innerNewLine) => {
+        parts.push(JSON.stringify(name.value), innerNewLine === undefined ? ':' : ': ');
+        print(value, innerNewLine, parts);
       });
   }
 }
@@ -174,12 +174,12 @@ function printItems<T>(
   parts: string[],
   printItem: (item: T, newLine: string | undefined) => void,
 ): void {
-  const inner = newLine === undefined ? undefined : `${newLine}  `;
+  const innerNewLine = newLine === undefined ? undefined : `${newLine}  `;
   parts.push(brackets.charAt(0));
   items.forEach((item, index) => {
     if (index > 0) parts.push(',');
-    if (inner !== undefined) parts.push(inner);
-    printItem(item, inner);
+    if (innerNewLine !== undefined) parts.push(innerNewLine);
+    printItem(item, innerNewLine);
   });
   if (newLine !== undefined && items.length > 0) parts.push(newLine);
   parts.push(brackets.charAt(1));
@@ -201,7 +201,7 @@ const maxDigits = 1000;
 class JsonParser {
   readonly #text: string;
   #position = 0;
-  #nodes = 0;
+  #nodeCount = 0;
 
   constructor(text: string) {
     this.#text = text;
@@ -217,7 +217,7 @@ class JsonParser {
   #parseValue(depth: number): JsonNode {
     this.#skipSpace();
     if (depth > schemaLimits.depth) this.#fail(`at most ${schemaLimits.depth} levels`);
-    if (++this.#nodes > schemaLimits.nodes) this.#fail(`at most ${schemaLimits.nodes} values`);
+    if (++this.#nodeCount > schemaLimits.nodes) this.#fail(`at most ${schemaLimits.nodes} values`);
     const start = this.#position;
     switch (this.#text[start]) {
       case '{':

@@ -14,7 +14,7 @@ import { subscribedTopics } from './subscribedTopics.ts';
  */
 type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable';
 
-const previousStates: Readonly<Record<GroupState, readonly GroupState[]>> = {
+const validPreviousStates: Readonly<Record<GroupState, readonly GroupState[]>> = {
   Empty: ['PreparingRebalance'],
   PreparingRebalance: ['Empty', 'CompletingRebalance', 'Stable'],
   CompletingRebalance: ['PreparingRebalance'],
@@ -81,7 +81,7 @@ export class ClassicGroup {
   }
 
   get canRebalance(): boolean {
-    return previousStates.PreparingRebalance.includes(this.#state);
+    return validPreviousStates.PreparingRebalance.includes(this.#state);
   }
 
   /** The time of the last state change in epoch milliseconds, or -1 if unknown. */
@@ -94,7 +94,10 @@ export class ClassicGroup {
   }
 
   transitionTo(state: GroupState, now: number): void {
-    assert(previousStates[state].includes(this.#state), `group ${this.groupId}: ${this.#state} to ${state}`);
+    assert(
+      validPreviousStates[state].includes(this.#state),
+      `group ${this.groupId}: ${this.#state} to ${state}`,
+    );
     this.#previousState = this.#state;
     this.#state = state;
     this.#stateTimestamp = now;
@@ -191,9 +194,10 @@ export class ClassicGroup {
 
   /** The longest rebalance timeout of any member. */
   get rebalanceTimeoutMs(): number {
-    let longest = 0;
-    for (const { terms } of this.members.values()) longest = Math.max(longest, terms.rebalanceTimeoutMs);
-    return longest;
+    let maxTimeoutMs = 0;
+    for (const { terms } of this.members.values())
+      maxTimeoutMs = Math.max(maxTimeoutMs, terms.rebalanceTimeoutMs);
+    return maxTimeoutMs;
   }
 
   /** Ensures that the leader is a member that has rejoined. Returns false if no member has. */

@@ -46,9 +46,9 @@ export function isWritten(error: number): boolean {
 
 export class CoordinatorLog {
   readonly #append: AppendRecords;
-  #sequence = 0;
+  #nextSequence = 0;
   /** The sequence numbers of the pending appends, in ascending order. */
-  readonly #outstanding = new Set<number>();
+  readonly #pendingSequences = new Set<number>();
   #waiters: { readonly until: number; readonly run: (error: number) => void; error: number }[] = [];
   #hasUnconfirmedWrites = false;
 
@@ -74,10 +74,10 @@ export class CoordinatorLog {
       done(0);
       return;
     }
-    const sequence = this.#sequence++;
-    this.#outstanding.add(sequence);
+    const sequence = this.#nextSequence++;
+    this.#pendingSequences.add(sequence);
     const onComplete = (error: number): void => {
-      assert(this.#outstanding.delete(sequence), 'an append completes only once');
+      assert(this.#pendingSequences.delete(sequence), 'an append completes only once');
       if (isWritten(error)) this.#hasUnconfirmedWrites = error !== errorCodes.NONE;
       for (const waiter of this.#waiters) if (waiter.until > sequence) waiter.error ||= error;
       done(error);
@@ -107,13 +107,13 @@ export class CoordinatorLog {
    * wait for this.
    */
   whenSettled(run: (error: number) => void): void {
-    if (this.#outstanding.size === 0) run(errorCodes.NONE);
-    else this.#waiters.push({ until: this.#sequence, run, error: errorCodes.NONE });
+    if (this.#pendingSequences.size === 0) run(errorCodes.NONE);
+    else this.#waiters.push({ until: this.#nextSequence, run, error: errorCodes.NONE });
   }
 
   #runWaiters(): void {
     if (this.#waiters.length === 0) return;
-    const [oldest = this.#sequence] = this.#outstanding;
+    const [oldest = this.#nextSequence] = this.#pendingSequences;
     const ready = this.#waiters.filter(({ until }) => until <= oldest);
     this.#waiters = this.#waiters.filter(({ until }) => until > oldest);
     for (const { run, error } of ready) run(error);

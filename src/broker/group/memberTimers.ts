@@ -44,7 +44,7 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
 
   /** Fences the member unless it sends a heartbeat within `timeoutMs`. */
   scheduleSessionTimeout(shard: ShardState, groupId: string, memberId: string, timeoutMs: number): void {
-    shard.timers.schedule(groupId, sessionTimer(memberId), timeoutMs, () =>
+    shard.timers.schedule(groupId, sessionTimerName(memberId), timeoutMs, () =>
       this.fence(shard, groupId, memberId, 'sessionTimeout'),
     );
   }
@@ -59,7 +59,7 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     { memberId, epoch }: TimedMember,
     timeoutMs: number,
   ): void {
-    shard.timers.schedule(groupId, revocationTimer(memberId), timeoutMs, () => {
+    shard.timers.schedule(groupId, revocationTimerName(memberId), timeoutMs, () => {
       const isEpochUnchanged =
         this.#operations.getGroups(shard).get(groupId)?.members.get(memberId)?.epoch === epoch;
       if (isEpochUnchanged) this.fence(shard, groupId, memberId, 'revocationTimeout');
@@ -92,15 +92,15 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
   }
 }
 
-function sessionTimer(memberId: string): string {
+function sessionTimerName(memberId: string): string {
   return `session ${memberId}`;
 }
 
-export function revocationTimer(memberId: string): string {
+export function revocationTimerName(memberId: string): string {
   return `revocation ${memberId}`;
 }
 
 export function cancelMemberTimers({ timers }: ShardState, groupId: string, memberId: string): void {
-  timers.cancel(groupId, sessionTimer(memberId));
-  timers.cancel(groupId, revocationTimer(memberId));
+  timers.cancel(groupId, sessionTimerName(memberId));
+  timers.cancel(groupId, revocationTimerName(memberId));
 }

@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetFetchGroup } from './messageTypes.ts';
 
 /** The first OffsetCommit version that supports member epochs. */
-const memberEpochVersion = 9;
+const firstVersionWithMemberEpoch = 9;
 
 interface Topic {
   readonly name: string;
@@ -49,7 +49,7 @@ export function createCommitValidator<Member extends { readonly epoch: number }>
   const member = group.members.get(memberId);
   if (member === undefined) return () => errorCodes.UNKNOWN_MEMBER_ID;
   const isClassic = group.usesClassicProtocol(member);
-  if (!isTransactional && !isClassic && apiVersion < memberEpochVersion)
+  if (!isTransactional && !isClassic && apiVersion < firstVersionWithMemberEpoch)
     return () => errorCodes.UNSUPPORTED_VERSION;
   const staleEpochError =
     isTransactional || isClassic ? errorCodes.ILLEGAL_GENERATION : errorCodes.STALE_MEMBER_EPOCH;

@@ -13,8 +13,8 @@ import { groupMetadataRecord } from './records.ts';
 import { removeMember, rescheduleHeartbeat } from './session.ts';
 import { isCurrentGroup, type ShardState } from './shardState.ts';
 
-const joinTimer = 'join';
-const syncTimer = 'sync';
+const joinTimerName = 'join';
+const syncTimerName = 'sync';
 
 /**
  * Starts a rebalance. If one is already in its join phase, completes that phase when all members have joined.
@@ -31,7 +31,7 @@ export function rebalanceOrCompleteJoin(
 /** Starts the join phase. Heartbeat responses now instruct the members to rejoin. */
 export function prepareRebalance(shard: ShardState, group: ClassicGroup, reason: RebalanceReason): void {
   if (group.state === 'CompletingRebalance') resetAssignments(shard, group, errorCodes.REBALANCE_IN_PROGRESS);
-  shard.timers.cancel(group.groupId, syncTimer);
+  shard.timers.cancel(group.groupId, syncTimerName);
   const { now } = shard.timers;
   shard.onEvent({ type: 'rebalance', at: now, groupId: group.groupId, generation: group.generation, reason });
   const wasEmpty = group.state === 'Empty';
@@ -58,7 +58,7 @@ export function completeJoinPhaseWhenReady(shard: ShardState, group: ClassicGrou
  * member rejoined, the group keeps waiting until the session timeouts have emptied it.
  */
 export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void {
-  shard.timers.cancel(group.groupId, joinTimer);
+  shard.timers.cancel(group.groupId, joinTimerName);
   const removedMemberIds = removeAbsentMembers(shard, group);
   if (!group.electJoinedLeader() && group.members.size > 0) {
     scheduleJoinTimeout(shard, group);
@@ -81,7 +81,9 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     return;
   }
   completeJoins(shard, group);
-  shard.timers.schedule(group.groupId, syncTimer, group.rebalanceTimeoutMs, () => expireSync(shard, group));
+  shard.timers.schedule(group.groupId, syncTimerName, group.rebalanceTimeoutMs, () =>
+    expireSync(shard, group),
+  );
 }
 
 /** Clears the assignments of the current generation and fails the pending SyncGroup requests. */
@@ -96,7 +98,7 @@ export function resetAssignments(shard: ShardState, group: ClassicGroup, error: 
 /** Records a member's SyncGroup, and cancels the sync timeout after the last one. */
 export function markSynced(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   group.pendingSync.delete(member.id);
-  if (group.pendingSync.size === 0) shard.timers.cancel(group.groupId, syncTimer);
+  if (group.pendingSync.size === 0) shard.timers.cancel(group.groupId, syncTimerName);
 }
 
 /**
@@ -109,7 +111,7 @@ function scheduleInitialDelay(
   delayMs: number,
   remainingMs: number,
 ): void {
-  shard.timers.schedule(group.groupId, joinTimer, delayMs, () => {
+  shard.timers.schedule(group.groupId, joinTimerName, delayMs, () => {
     if (!isCurrentGroup(shard, group)) return;
     if (!group.newMemberAdded || remainingMs === 0) {
       completeJoinPhase(shard, group);
@@ -123,17 +125,17 @@ function scheduleInitialDelay(
 
 function scheduleJoinTimeout(shard: ShardState, group: ClassicGroup): void {
   // A client can request a timeout of 0. A timer that is always due would starve the other timers.
-  shard.timers.schedule(group.groupId, joinTimer, Math.max(group.rebalanceTimeoutMs, 1), () => {
+  shard.timers.schedule(group.groupId, joinTimerName, Math.max(group.rebalanceTimeoutMs, 1), () => {
     if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
   });
 }
 
 function removeAbsentMembers(shard: ShardState, group: ClassicGroup): string[] {
-  const absent = [...group.members.values()].filter(
+  const absentMembers = [...group.members.values()].filter(
     (member) => !member.isAwaitingJoin && member.identity.groupInstanceId === null,
   );
-  for (const member of absent) removeMember(shard, group, member);
-  return absent.map(({ id }) => id);
+  for (const member of absentMembers) removeMember(shard, group, member);
+  return absentMembers.map(({ id }) => id);
 }
 
 function completeJoins(shard: ShardState, group: ClassicGroup): void {

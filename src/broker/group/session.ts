@@ -33,7 +33,7 @@ export function addPendingMember(
 }
 
 export function cancelHeartbeat(shard: ShardState, group: ClassicGroup, memberId: string): void {
-  shard.timers.cancel(group.groupId, heartbeatTimer(memberId));
+  shard.timers.cancel(group.groupId, heartbeatTimerName(memberId));
 }
 
 /**
@@ -48,11 +48,11 @@ export function removeMember(shard: ShardState, group: ClassicGroup, member: Cla
 }
 
 function schedule(shard: ShardState, group: ClassicGroup, memberId: string, timeoutMs: number): void {
-  shard.timers.schedule(group.groupId, heartbeatTimer(memberId), timeoutMs, () =>
+  shard.timers.schedule(group.groupId, heartbeatTimerName(memberId), timeoutMs, () =>
     shard.onSessionTimeout(group, memberId),
   );
 }
 
-function heartbeatTimer(memberId: string): string {
+function heartbeatTimerName(memberId: string): string {
   return `heartbeat ${memberId}`;
 }

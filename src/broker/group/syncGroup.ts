@@ -59,13 +59,13 @@ function validateSync(
   const memberError = group.memberError(memberId, groupInstanceId);
   if (memberError !== errorCodes.NONE) return memberError;
   if (generationId !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  if (differs(protocolType, group.protocolType) || differs(protocolName, group.protocolName)) {
+  if (isMismatch(protocolType, group.protocolType) || isMismatch(protocolName, group.protocolName)) {
     return errorCodes.INCONSISTENT_GROUP_PROTOCOL;
   }
   return group.state === 'PreparingRebalance' ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }
 
-function differs(requested: string | null, actual: string | null): boolean {
+function isMismatch(requested: string | null, actual: string | null): boolean {
   return requested !== null && actual !== null && requested !== actual;
 }
 

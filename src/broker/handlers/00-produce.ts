@@ -72,12 +72,12 @@ export const produce = handler({
       appendAll(broker, request, context, respond, noRejections);
       return;
     }
-    let retained = request;
+    let requestToAppend = request;
     const copyBuffers = (): void => {
-      retained = copyRequest(retained);
+      requestToAppend = copyRequest(requestToAppend);
     };
     broker.transactionalWrites.verify({ ...write, copyBuffers }, (rejections) =>
-      appendAll(broker, retained, context, respond, rejections),
+      appendAll(broker, requestToAppend, context, respond, rejections),
     );
   },
   failed: failedProduce,
@@ -209,7 +209,7 @@ function append(
 
 /** Checks only the first batch, because the log rejects a produce with more than one batch per partition. */
 function isZstd(records: Buffer): boolean {
-  return hasBatchAt(records, 0) && (readAttributes(records, 0) & compressionMask) === zstd;
+  return hasBatchAt(records, 0) && (readAttributes(records, 0) & compressionMask) === zstdCodec;
 }
 
 function delayedProduce(statuses: readonly PartitionStatus[], sendResponse: () => void): DelayedOperation {
@@ -284,5 +284,5 @@ function failedProduce({ acks, topicData }: Request, errorCode: number): Respons
 
 /** The first version that supports zstd (KIP-110). */
 const zstdVersion = 7;
-const zstd = 4;
+const zstdCodec = 4;
 const emptyRecords = Buffer.alloc(0);

@@ -34,17 +34,17 @@ export const fetch = handler({
       broker.quorum.handleFetch(request, respond);
       return;
     }
-    const opened = broker.fetchSessions.open(request, broker.timers.now);
-    if ('error' in opened) {
-      respond({ errorCode: opened.error, responses: [] });
+    const openResult = broker.fetchSessions.open(request, broker.timers.now);
+    if ('error' in openResult) {
+      respond({ errorCode: openResult.error, responses: [] });
       return;
     }
-    const { session } = opened;
+    const { session } = openResult;
     const { epoch } = session;
     const quotaMaxBytes = broker.quotaManager.maxBurstBytes(context);
     const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
-    const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
-    const read = new FetchRead(broker, bounded, session, {
+    const limitedRequest = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
+    const read = new FetchRead(broker, limitedRequest, session, {
       includesLeaderHints: context.apiVersion >= leaderHintVersion,
       permissions: context.permissions,
     });

@@ -65,13 +65,13 @@ function listPartition(
   const topic = findTopic(broker, name, zeroUuid);
   const lookup = findLeaderPartition(broker, topic, zeroUuid, partitionIndex, currentLeaderEpoch);
   if (lookup.partition === undefined) return { partitionIndex, errorCode: lookup.error };
-  const bound = upperBound(lookup.partition, request);
+  const maxOffset = upperBound(lookup.partition, request);
   const isClient = request.replicaId < 0;
   const {
     offset = -1,
     timestamp: foundTimestamp = -1,
     leaderEpoch,
-  } = findOffset(lookup.partition, timestamp, bound);
+  } = findOffset(lookup.partition, timestamp, maxOffset);
   if (isClient && lookup.partition.isHighWatermarkStale && (timestamp === latest || offset === -1)) {
     const errorCode = apiVersion >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE;
     return { partitionIndex, errorCode };
@@ -88,21 +88,21 @@ function upperBound(partition: Partition, { replicaId, isolationLevel }: Request
 function findOffset(
   partition: Partition,
   timestamp: number,
-  bound: number,
+  maxOffset: number,
 ): Pick<PartitionResponse, 'timestamp' | 'offset' | 'leaderEpoch'> {
   const { log } = partition;
   switch (timestamp) {
     case latest:
-      return { offset: bound, leaderEpoch: partition.leaderEpoch };
+      return { offset: maxOffset, leaderEpoch: partition.leaderEpoch };
     case earliest:
     case earliestLocal:
       return { offset: log.logStartOffset, leaderEpoch: log.epochs.epochForOffset(log.logStartOffset) ?? -1 };
     case maxTimestamp:
-      return log.maxTimestampOffset(bound) ?? {};
+      return log.maxTimestampOffset(maxOffset) ?? {};
     case latestTiered:
     case earliestPendingUpload:
       return {};
     default:
-      return log.offsetForTimestamp(timestamp, bound) ?? {};
+      return log.offsetForTimestamp(timestamp, maxOffset) ?? {};
   }
 }

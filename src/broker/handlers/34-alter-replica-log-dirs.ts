@@ -39,8 +39,8 @@ function buildResponse(
   getErrorCode: (path: string, topic: string, partition: number) => number,
 ): Response {
   const topics = new Map<string, Map<number, number>>();
-  for (const { path, topics: moved } of dirs) {
-    for (const { name, partitions } of moved) {
+  for (const { path, topics: topicsToMove } of dirs) {
+    for (const { name, partitions } of topicsToMove) {
       const errors = topics.get(name) ?? new Map<number, number>();
       for (const index of partitions) errors.set(index, getErrorCode(path, name, index));
       topics.set(name, errors);

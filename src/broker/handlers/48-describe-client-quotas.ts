@@ -39,8 +39,8 @@ export const describeClientQuotas = handler({
 
 function validateFilter({ components }: Request): string | undefined {
   const types = components.map(({ entityType }) => entityType);
-  const unknown = types.find((type) => !entityTypes.includes(type));
-  if (unknown !== undefined) return `Unsupported entity type ${unknown}`;
+  const unknownType = types.find((type) => !entityTypes.includes(type));
+  if (unknownType !== undefined) return `Unsupported entity type ${unknownType}`;
   if (new Set(types).size < types.length) return 'An entity type cannot appear more than once in the filter.';
   if (types.includes('ip') && types.length > 1) return 'Invalid entity filter component combination.';
   const isValid = components.every(

@@ -26,7 +26,7 @@ export const listTransactions = handler({
     const pattern = compilePattern(transactionalIdPattern);
     if (pattern === undefined) return fail(errorCodes.INVALID_REGULAR_EXPRESSION);
     const all = [...broker.transactions.shards()].flatMap((shard) => [...shard.transactions]);
-    const listed = all.filter(
+    const matchingTransactions = all.filter(
       ({ transactionalId, producerId, state, startedAt }) =>
         (stateFilters.length === 0 || stateFilters.includes(state)) &&
         (producerIdFilters.length === 0 || producerIdFilters.includes(producerId)) &&
@@ -38,7 +38,7 @@ export const listTransactions = handler({
       unknownStateFilters: stateFilters.filter(
         (state) => !transactionStates.some((validState) => validState === state),
       ),
-      transactionStates: listed.map(({ transactionalId, producerId, state }) => ({
+      transactionStates: matchingTransactions.map(({ transactionalId, producerId, state }) => ({
         transactionalId,
         producerId,
         transactionState: state,

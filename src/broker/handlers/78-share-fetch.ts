@@ -60,9 +60,9 @@ export const shareFetch = handler({
         acknowledged = partitions;
         sendResponse();
       });
-      acquireRecords(broker, request, session, context, (partitions, waitMs) => {
+      acquireRecords(broker, request, session, context, (partitions, fetchThrottleMs) => {
         acquired = partitions;
-        throttleTimeMs = waitMs;
+        throttleTimeMs = fetchThrottleMs;
         sendResponse();
       });
     } catch (error) {
@@ -138,7 +138,7 @@ function acquireRecords(
   const { groupId, memberId } = session;
   const minBytes = Math.min(request.minBytes, maxBytes);
   const isRecordLimit = request.shareAcquireMode === recordLimitMode;
-  const bounded = {
+  const readRequest = {
     groupId,
     memberId,
     maxBytes,
@@ -150,7 +150,7 @@ function acquireRecords(
   // Rotate the first partition with each request, so that no partition starves.
   const first = Math.max(0, epoch) % partitions.length;
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
-  const read = new ShareRead(broker, bounded, order, context.permissions);
+  const read = new ShareRead(broker, readRequest, order, context.permissions);
   const finish = (): void => {
     const throttleTimeMs = broker.quotaManager.recordFetch(context, read.bytes, broker.timers.now);
     done(throttleTimeMs > 0 ? [] : read.acquire(), throttleTimeMs);

@@ -13,8 +13,8 @@ export function withFeature(name: string, inner: Handler): Handler {
     ...inner,
     handle(broker, request, context, respond) {
       const defaultLevel = enabledByDefault.has(name) ? 1 : 0;
-      const isOff = (broker.image.featureLevels.get(name) ?? defaultLevel) === 0;
-      if (isOff) respond(inner.failed(request, errorCodes.UNSUPPORTED_VERSION, context.apiVersion));
+      const isDisabled = (broker.image.featureLevels.get(name) ?? defaultLevel) === 0;
+      if (isDisabled) respond(inner.failed(request, errorCodes.UNSUPPORTED_VERSION, context.apiVersion));
       else inner.handle(broker, request, context, respond);
     },
   };

@@ -69,8 +69,9 @@ export class Authenticator {
   /** Starts an authentication or re-authentication. After an error, the caller closes the connection. */
   handshake(mechanism: string, version: number): HandshakeResult {
     const mechanisms = this.#options.mechanisms.map(({ name }) => name);
-    const chosen = this.#options.mechanisms.find(({ name }) => name === mechanism);
-    if (chosen === undefined) return { errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM, mechanisms };
+    const selectedMechanism = this.#options.mechanisms.find(({ name }) => name === mechanism);
+    if (selectedMechanism === undefined)
+      return { errorCode: errorCodes.UNSUPPORTED_SASL_MECHANISM, mechanisms };
     const isReauthentication = this.#session !== undefined;
     const expires = this.#session !== undefined && this.#session.expiresAt < Number.POSITIVE_INFINITY;
     const mayReauthenticate = expires && this.#session?.mechanism === mechanism && version > 0;
@@ -79,7 +80,7 @@ export class Authenticator {
     }
     this.#exchange = {
       mechanism,
-      saslExchange: chosen.start(this.#options.findCredential),
+      saslExchange: selectedMechanism.start(this.#options.findCredential),
       usesRawTokens: version === 0,
     };
     return { errorCode: errorCodes.NONE, mechanisms };

@@ -62,15 +62,19 @@ export function checkToken(
 
 function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0): TokenValidationResult {
   const { issuer, audience, scope = [], principalClaim = 'sub', scopeClaim = 'scope' } = rules;
-  const [expiry, issued, notBefore] = [claims.exp, claims.iat, claims.nbf].map(asNumber);
-  if (expiry === undefined) return invalid('it has no expiration time (exp)');
+  const [expiresAtSeconds, issuedAtSeconds, notBeforeSeconds] = [claims.exp, claims.iat, claims.nbf].map(
+    asNumber,
+  );
+  if (expiresAtSeconds === undefined) return invalid('it has no expiration time (exp)');
   const principal = claims[principalClaim];
   if (typeof principal !== 'string' || principal.trim() === '')
     return invalid(`it has no claim "${principalClaim}", which names the user`);
-  if (now - skewMs >= expiry * 1_000) return invalid(`it expired at ${formatTime(expiry)}`);
-  if ((issued ?? 0) * 1_000 > now + skewMs) return invalid('it was issued in the future (iat)');
-  if (issued !== undefined && expiry <= issued) return invalid('it expired before it was issued');
-  if ((notBefore ?? 0) * 1_000 > now + skewMs) return invalid('it is not valid yet (nbf)');
+  if (now - skewMs >= expiresAtSeconds * 1_000)
+    return invalid(`it expired at ${formatTime(expiresAtSeconds)}`);
+  if ((issuedAtSeconds ?? 0) * 1_000 > now + skewMs) return invalid('it was issued in the future (iat)');
+  if (issuedAtSeconds !== undefined && expiresAtSeconds <= issuedAtSeconds)
+    return invalid('it expired before it was issued');
+  if ((notBeforeSeconds ?? 0) * 1_000 > now + skewMs) return invalid('it is not valid yet (nbf)');
   if (issuer !== undefined && claims.iss !== issuer)
     return invalid(`its issuer is ${formatClaim(claims.iss)}, not ${issuer}`);
   if (audience !== undefined && !audience.some((value) => asStringList(claims.aud).includes(value)))
@@ -81,7 +85,7 @@ function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0)
     const reason = `the token lacks the scope ${missing.join(', ')}`;
     return { status: 'insufficient_scope', scope: `[${scope.join(', ')}]`, reason };
   }
-  return { principal: principal.trim(), expiresAt: Math.round(expiry * 1_000) };
+  return { principal: principal.trim(), expiresAt: Math.round(expiresAtSeconds * 1_000) };
 }
 
 function invalid(reason: string): TokenValidationResult {

@@ -53,8 +53,8 @@ export function alterQuotas(
  */
 function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
   const types = entity.map(({ entityType }) => entityType);
-  const unknown = types.find((type) => type !== 'user' && type !== 'client-id' && type !== 'ip');
-  if (unknown !== undefined) reject(`Unhandled client quota entity type: ${unknown}`);
+  const unknownType = types.find((type) => type !== 'user' && type !== 'client-id' && type !== 'ip');
+  if (unknownType !== undefined) reject(`Unhandled client quota entity type: ${unknownType}`);
   const isMixed = types.includes('ip') && types.length > 1;
   if (types.length === 0 || new Set(types).size < types.length || isMixed) {
     reject('Invalid empty client quota entity');

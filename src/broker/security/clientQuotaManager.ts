@@ -18,14 +18,14 @@ export class ClientQuotaManager {
   readonly #quotas: Quotas;
   /** The number of samples in the window. The last one is incomplete. */
   readonly #sampleCount: number;
-  readonly #sampleMs: number;
+  readonly #sampleDurationMs: number;
   /** The samples by shared quota key, least recently used first. */
   readonly #samples = new Map<string, Sample[]>();
 
   constructor(quotas: Quotas, configs: BrokerConfigs) {
     this.#quotas = quotas;
     this.#sampleCount = configs.number('quota.window.num');
-    this.#sampleMs = configs.number('quota.window.size.seconds') * 1_000;
+    this.#sampleDurationMs = configs.number('quota.window.size.seconds') * 1_000;
   }
 
   /** The number of quota keys that have samples. */
@@ -49,7 +49,7 @@ export class ClientQuotaManager {
   recordRequestTime(client: QuotaClient, processingMs: number, now: number): number {
     const limit = this.#quotas.findLimit('request_percentage', client);
     const percent = (processingMs / 1_000) * 100;
-    return limit === undefined ? 0 : Math.min(this.#record(limit, percent, now), this.#sampleMs);
+    return limit === undefined ? 0 : Math.min(this.#record(limit, percent, now), this.#sampleDurationMs);
   }
 
   /**
@@ -67,52 +67,54 @@ export class ClientQuotaManager {
    */
   recordConnection(address: string, now: number): number {
     const limit = this.#quotas.findConnectionLimit(address);
-    return limit === undefined ? 0 : Math.min(this.#recordUnlessThrottled(limit, 1, now), this.#sampleMs);
+    return limit === undefined
+      ? 0
+      : Math.min(this.#recordUnlessThrottled(limit, 1, now), this.#sampleDurationMs);
   }
 
   /** The length of the complete samples, which determines the allowed burst. */
   get #windowMs(): number {
-    return (this.#sampleCount - 1) * this.#sampleMs;
+    return (this.#sampleCount - 1) * this.#sampleDurationMs;
   }
 
   #recordUnlessThrottled(limit: QuotaLimit, amount: number, now: number): number {
     const throttleMs = this.#record(limit, amount, now);
     if (throttleMs === 0) return 0;
-    const recent = this.#samples.get(limit.sharedKey) ?? [];
+    const recentSamples = this.#samples.get(limit.sharedKey) ?? [];
     // An amount far above the burst limit would be throttled forever, so allow it if there is no other usage
     // in the window.
-    const isOnlyUsage = recent.reduce((sum, sample) => sum + sample.amount, 0) === amount;
-    if (isOnlyUsage && throttleMs > this.#sampleMs) return 0;
-    const last = recent.at(-1);
+    const isOnlyUsage = recentSamples.reduce((sum, sample) => sum + sample.amount, 0) === amount;
+    if (isOnlyUsage && throttleMs > this.#sampleDurationMs) return 0;
+    const last = recentSamples.at(-1);
     if (last !== undefined) last.amount -= amount;
     return throttleMs;
   }
 
   #record(limit: QuotaLimit, amount: number, now: number): number {
-    const [samples, sampleMs] = [this.#sampleCount, this.#sampleMs];
-    const recent = (this.#samples.get(limit.sharedKey) ?? []).filter(
+    const [samples, sampleMs] = [this.#sampleCount, this.#sampleDurationMs];
+    const recentSamples = (this.#samples.get(limit.sharedKey) ?? []).filter(
       ({ startMs }) => now - startMs < samples * sampleMs,
     );
     this.#samples.delete(limit.sharedKey);
     this.#evictIdle(now);
-    this.#samples.set(limit.sharedKey, recent);
-    const last = recent.at(-1);
+    this.#samples.set(limit.sharedKey, recentSamples);
+    const last = recentSamples.at(-1);
     if (last !== undefined && now - last.startMs < sampleMs) last.amount += amount;
-    else recent.push({ startMs: now, amount });
-    const used = recent.reduce((sum, sample) => sum + sample.amount, 0);
+    else recentSamples.push({ startMs: now, amount });
+    const totalAmount = recentSamples.reduce((sum, sample) => sum + sample.amount, 0);
     // The throttle time is the time that this usage would take at the quota's rate, minus the elapsed time.
     // Missing samples count as fully elapsed, as in Kafka's Rate.
-    const elapsedMs = now - (recent[0]?.startMs ?? now);
+    const elapsedMs = now - (recentSamples[0]?.startMs ?? now);
     const missing = Math.max(0, samples - 1 - Math.floor(elapsedMs / sampleMs));
-    const throttleMs = Math.round((used / limit.perSecond) * 1_000 - elapsedMs - missing * sampleMs);
+    const throttleMs = Math.round((totalAmount / limit.perSecond) * 1_000 - elapsedMs - missing * sampleMs);
     return Math.min(Math.max(0, throttleMs), maxThrottleMs);
   }
 
   /** Removes idle entries. Clients choose their own IDs, so the map could otherwise grow without limit. */
   #evictIdle(now: number): void {
-    const [samples, sampleMs] = [this.#sampleCount, this.#sampleMs];
-    for (const [key, recent] of this.#samples) {
-      if (recent.some(({ startMs }) => now - startMs < samples * sampleMs)) return;
+    const [samples, sampleMs] = [this.#sampleCount, this.#sampleDurationMs];
+    for (const [key, recentSamples] of this.#samples) {
+      if (recentSamples.some(({ startMs }) => now - startMs < samples * sampleMs)) return;
       this.#samples.delete(key);
     }
   }

@@ -22,7 +22,7 @@ export function filterAuthorizedOffsets(
   request: OffsetFetchRequest,
   resolveTopicName: TopicNameResolver,
 ): OffsetFetchResponse {
-  const visible = <T extends Topic>(topics: readonly T[], isAllTopics: boolean): T[] =>
+  const filterTopics = <T extends Topic>(topics: readonly T[], isAllTopics: boolean): T[] =>
     topics.flatMap((topic) => {
       const { topicId = zeroUuid } = topic;
       const name = topicId === zeroUuid ? topic.name : resolveTopicName(topicId);
@@ -35,10 +35,10 @@ export function filterAuthorizedOffsets(
     });
   return {
     ...response,
-    topics: visible(response.topics ?? [], request.topics === null),
+    topics: filterTopics(response.topics ?? [], request.topics === null),
     groups: (response.groups ?? []).map((group) => {
       const requested = request.groups.find(({ groupId }) => groupId === group.groupId);
-      return { ...group, topics: visible(group.topics, requested?.topics === null) };
+      return { ...group, topics: filterTopics(group.topics, requested?.topics === null) };
     }),
   };
 }

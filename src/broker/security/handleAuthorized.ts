@@ -58,9 +58,9 @@ export function handleAuthorized(
   }
   const { acls } = handler;
   const sendMerged = (responses: readonly (Response | undefined)[]): void => {
-    const present = responses.filter((response) => response !== undefined);
-    if (present.length < responses.length) context.closeConnection();
-    else respond(mergeResponses(acls, present));
+    const definedResponses = responses.filter((response) => response !== undefined);
+    if (definedResponses.length < responses.length) context.closeConnection();
+    else respond(mergeResponses(acls, definedResponses));
   };
   const requestErrors = (acls.request?.(request, apiVersion) ?? []).map((required) =>
     authorizationError(permissions, required),
@@ -104,7 +104,10 @@ function splitByPermission(
 ): SplitRequest {
   const fields = request as Fields;
   const lists = itemAcls(acls).filter(({ requestField }) => Array.isArray(fields[requestField]));
-  const emptied = { ...request, ...Object.fromEntries(lists.map(({ requestField }) => [requestField, []])) };
+  const requestWithoutItems = {
+    ...request,
+    ...Object.fromEntries(lists.map(({ requestField }) => [requestField, []])),
+  };
   const errorResponses: (Response | undefined)[] = [];
   const authorizedLists = lists.map(
     ({ requestField, responseField, required, allOrNothing, errorItem }): [string, unknown[]] => {
@@ -121,7 +124,7 @@ function splitByPermission(
         if (error === undefined) return true;
         errorResponses.push(
           errorItem === undefined
-            ? failed({ ...emptied, [requestField]: [item] }, error, apiVersion)
+            ? failed({ ...requestWithoutItems, [requestField]: [item] }, error, apiVersion)
             : { [responseField]: [errorItem(item, error)] },
         );
         return false;

@@ -37,7 +37,7 @@ export class LeaderSharePartition {
    * Called when the cached state is no longer valid, for example after a leader change or an offset reset.
    */
   readonly #onStale: () => void;
-  #deliveries: SharePartition | undefined;
+  #sharePartition: SharePartition | undefined;
   #lockTimer: Timer | undefined;
   #isClosed = false;
   #errorCode: number = errorCodes.NONE;
@@ -52,7 +52,7 @@ export class LeaderSharePartition {
 
   /** True if a member can acquire more records. False until the state is loaded. */
   get canAcquire(): boolean {
-    return !this.#isClosed && this.#deliveries?.canAcquire(this.configs) === true;
+    return !this.#isClosed && this.#sharePartition?.canAcquire(this.configs) === true;
   }
 
   get configs(): ShareGroupConfigs {
@@ -62,9 +62,9 @@ export class LeaderSharePartition {
   /** The range of the log to read next. */
   get nextFetch(): { readonly offset: number; readonly upperBound: number } {
     const { log, lastStableOffset, highWatermark } = this.partition;
-    this.#deliveries?.advanceStartOffset(log.logStartOffset);
+    this.#sharePartition?.advanceStartOffset(log.logStartOffset);
     return {
-      offset: this.#deliveries?.nextFetchOffset ?? log.logStartOffset,
+      offset: this.#sharePartition?.nextFetchOffset ?? log.logStartOffset,
       upperBound: this.configs.readsCommitted ? lastStableOffset : highWatermark,
     };
   }
@@ -84,7 +84,7 @@ export class LeaderSharePartition {
           storedOffset === -1
             ? startingOffset(this.partition, this.configs.autoOffsetReset, timers.now)
             : storedOffset;
-        this.#deliveries = new SharePartition({ stateEpoch, startOffset, stateBatches });
+        this.#sharePartition = new SharePartition({ stateEpoch, startOffset, stateBatches });
         purgatory.touch(this);
       } else {
         this.#errorCode = toMemberError(response.errorCode);
@@ -94,7 +94,7 @@ export class LeaderSharePartition {
   }
 
   acquire(request: AcquireRequest): readonly AcquiredRecords[] {
-    const acquired = this.#deliveries?.acquire(request, this.configs, this.#host.timers.now) ?? [];
+    const acquired = this.#sharePartition?.acquire(request, this.configs, this.#host.timers.now) ?? [];
     this.#scheduleLockExpiry();
     return acquired;
   }
@@ -108,9 +108,9 @@ export class LeaderSharePartition {
     try {
       const now = this.#host.timers.now;
       // Before the state is loaded, no member can have acquired any record.
-      if (this.#deliveries === undefined)
+      if (this.#sharePartition === undefined)
         throw new ApiError(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
-      const change = this.#deliveries.acknowledge(memberId, acknowledgements, this.configs, now);
+      const change = this.#sharePartition.acknowledge(memberId, acknowledgements, this.configs, now);
       this.#scheduleLockExpiry();
       this.#write(change, done);
     } catch (error) {
@@ -121,7 +121,7 @@ export class LeaderSharePartition {
 
   /** Releases the records of a member that left. */
   release(memberId: string, done: AcknowledgeCallback): void {
-    this.#write(this.#deliveries?.release(memberId, this.configs), done);
+    this.#write(this.#sharePartition?.release(memberId, this.configs), done);
   }
 
   close(): void {
@@ -137,16 +137,16 @@ export class LeaderSharePartition {
   }
 
   #write(change: StateWrite | undefined, done: AcknowledgeCallback): void {
-    const deliveries = this.#deliveries;
-    if (change === undefined || deliveries === undefined || this.#isClosed) {
+    const sharePartition = this.#sharePartition;
+    if (change === undefined || sharePartition === undefined || this.#isClosed) {
       done(this.#errorCode, null);
       return;
     }
     const { id, ...written } = change;
     const { states, timers, purgatory } = this.#host;
-    const state = { ...written, stateEpoch: deliveries.stateEpoch, leaderEpoch: this.leaderEpoch };
+    const state = { ...written, stateEpoch: sharePartition.stateEpoch, leaderEpoch: this.leaderEpoch };
     states.write(this.#id, state, ({ errorCode, errorMessage = null }) => {
-      deliveries.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.now);
+      sharePartition.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.now);
       if (!this.#isClosed) this.#scheduleLockExpiry();
       purgatory.touch(this);
       const code = toMemberError(errorCode);
@@ -158,12 +158,12 @@ export class LeaderSharePartition {
   /** Schedules the release of the records whose acquisition lock expires next. */
   #scheduleLockExpiry(): void {
     const { timers, purgatory } = this.#host;
-    const deliveries = this.#deliveries;
+    const sharePartition = this.#sharePartition;
     this.#lockTimer?.cancel();
-    const expiryMs = deliveries?.nextLockExpiryMs ?? Infinity;
-    if (deliveries === undefined || this.#isClosed || expiryMs === Infinity) return;
+    const expiryMs = sharePartition?.nextLockExpiryMs ?? Infinity;
+    if (sharePartition === undefined || this.#isClosed || expiryMs === Infinity) return;
     this.#lockTimer = timers.scheduleExpiry(expiryMs, () => {
-      this.#write(deliveries.expireLocks(this.configs, timers.now), () => {});
+      this.#write(sharePartition.expireLocks(this.configs, timers.now), () => {});
       this.#scheduleLockExpiry();
       purgatory.touch(this);
     });

@@ -99,8 +99,8 @@ export class SharePartition {
     }));
     const lastOffset = stored.at(-1)?.lastOffset ?? -1;
     // Gaps are records that were still acquired at the previous leader's last write.
-    const unwritten = gapsBetween(stored, { firstOffset: startOffset, lastOffset }).map(newRun);
-    this.#runs = [...stored, ...unwritten].toSorted((a, b) => a.firstOffset - b.firstOffset);
+    const gapRuns = gapsBetween(stored, { firstOffset: startOffset, lastOffset }).map(newRun);
+    this.#runs = [...stored, ...gapRuns].toSorted((a, b) => a.firstOffset - b.firstOffset);
     this.#dropCompletedRuns();
   }
 
@@ -143,9 +143,9 @@ export class SharePartition {
     const newRuns = lastOffset < endOffset ? [] : [newRun({ firstOffset: endOffset, lastOffset })];
     // Compaction removed the offsets before the first batch. Offsets between batches are still acquired, and
     // members acknowledge them as gaps.
-    const compacted = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
+    const compactedRanges = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
-    const runs = [...compacted, ...aborted].reduce<readonly InFlightRun[]>(
+    const runs = [...compactedRanges, ...aborted].reduce<readonly InFlightRun[]>(
       (current, range) =>
         updateRuns(current, range, (run) =>
           isAvailable(run) ? { ...run, state: deliveryStates.archived } : run,

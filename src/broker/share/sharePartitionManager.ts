@@ -39,10 +39,12 @@ export class SharePartitionManager {
     this.#groups.set(groupId, group);
     const existing = group.get(partition.key);
     if (existing !== undefined) return existing;
-    const opened = new LeaderSharePartition(this.#host, groupId, partition, () => this.#close(opened));
-    group.set(partition.key, opened);
-    opened.load();
-    return opened;
+    const sharePartition = new LeaderSharePartition(this.#host, groupId, partition, () =>
+      this.#close(sharePartition),
+    );
+    group.set(partition.key, sharePartition);
+    sharePartition.load();
+    return sharePartition;
   }
 
   /**

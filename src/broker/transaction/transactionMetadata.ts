@@ -148,13 +148,22 @@ export function prepareAbortOrCommit(
   now: number,
   nextProducerId = -1,
 ): TransactionMetadata {
-  const bump =
+  const bumpedEpochs =
     version >= 2 ? { producerEpoch: current.producerEpoch + 1, previousEpoch: current.producerEpoch } : {};
   // A transaction without partitions has no start time yet.
   const startedAt = current.state === 'Ongoing' ? current.startedAt : now;
   const partitions = current.state === 'Ongoing' ? current.partitions : noPartitions;
   const state = isCommit ? 'PrepareCommit' : 'PrepareAbort';
-  return { ...current, ...bump, state, startedAt, partitions, updatedAt: now, version, nextProducerId };
+  return {
+    ...current,
+    ...bumpedEpochs,
+    state,
+    startedAt,
+    partitions,
+    updatedAt: now,
+    version,
+    nextProducerId,
+  };
 }
 
 /** Bumps the epoch and aborts the transaction, because it timed out or another producer took over the ID. */

@@ -94,8 +94,8 @@ export class AvroWriter {
   }
 
   byte(byte: number): void {
-    const at = this.#grow(1);
-    this.#buffer[at] = byte;
+    const offset = this.#grow(1);
+    this.#buffer[offset] = byte;
   }
 
   long(value: number | bigint): void {
@@ -112,13 +112,13 @@ export class AvroWriter {
   }
 
   float(value: number): void {
-    const at = this.#grow(4);
-    this.#buffer.writeFloatLE(value, at);
+    const offset = this.#grow(4);
+    this.#buffer.writeFloatLE(value, offset);
   }
 
   double(value: number): void {
-    const at = this.#grow(8);
-    this.#buffer.writeDoubleLE(value, at);
+    const offset = this.#grow(8);
+    this.#buffer.writeDoubleLE(value, offset);
   }
 
   bytes(bytes: Buffer): void {
@@ -127,18 +127,18 @@ export class AvroWriter {
   }
 
   fixed(bytes: Buffer): void {
-    const at = this.#grow(bytes.length);
-    this.#buffer.set(bytes, at);
+    const offset = this.#grow(bytes.length);
+    this.#buffer.set(bytes, offset);
   }
 
   #grow(length: number): number {
-    const at = this.#length;
+    const offset = this.#length;
     this.#length += length;
     if (this.#length > this.#buffer.length) {
-      const larger = Buffer.allocUnsafe(Math.max(this.#length, 2 * this.#buffer.length));
-      larger.set(this.#buffer);
-      this.#buffer = larger;
+      const newBuffer = Buffer.allocUnsafe(Math.max(this.#length, 2 * this.#buffer.length));
+      newBuffer.set(this.#buffer);
+      this.#buffer = newBuffer;
     }
-    return at;
+    return offset;
   }
 }

@@ -11,8 +11,8 @@ export function formatDecimal(bytes: Buffer, scale: number): string | undefined 
   const value =
     bytes.length === 0 ? 0n : BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString('hex')}`));
   const digits = String(value < 0n ? -value : value).padStart(scale + 1, '0');
-  const point = digits.length - scale;
-  const text = scale === 0 ? digits : `${digits.slice(0, point)}.${digits.slice(point)}`;
+  const pointIndex = digits.length - scale;
+  const text = scale === 0 ? digits : `${digits.slice(0, pointIndex)}.${digits.slice(pointIndex)}`;
   return value < 0n ? `-${text}` : text;
 }
 

@@ -28,7 +28,7 @@ class AvroDecoder {
   readonly #encoder = new AvroEncoder();
   /** The field names, map keys and array indexes that lead to the current value. */
   readonly #path: (string | number)[] = [];
-  #nodes = 0;
+  #nodeCount = 0;
 
   constructor(bytes: Uint8Array) {
     this.#reader = new AvroReader(bytes);
@@ -47,7 +47,7 @@ class AvroDecoder {
   }
 
   #read(type: AvroType): JsonNode {
-    if (++this.#nodes > schemaLimits.nodes)
+    if (++this.#nodeCount > schemaLimits.nodes)
       throw new SchemaError(`has more than ${schemaLimits.nodes} values`);
     switch (type.type) {
       case 'array': {
@@ -179,8 +179,8 @@ function bytesNode(type: AvroPrimitive | AvroFixed, bytes: Buffer): JsonNode {
 /** Returns the shortest decimal that yields the same float, such as 0.1 instead of 0.10000000149011612. */
 function shortestFloat(value: number): number {
   for (let digits = 6; digits < 9; digits++) {
-    const short = Number(value.toPrecision(digits));
-    if (Object.is(Math.fround(short), value)) return short;
+    const rounded = Number(value.toPrecision(digits));
+    if (Object.is(Math.fround(rounded), value)) return rounded;
   }
   return value;
 }

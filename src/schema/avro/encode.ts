@@ -48,7 +48,7 @@ export class AvroEncoder {
    * wrappers.
    */
   #defaultDepth = 0;
-  #steps = 0;
+  #stepCount = 0;
   #depth = 0;
 
   /** @throws {SchemaError} If encoding exceeds the step or depth limit. */
@@ -112,8 +112,8 @@ export class AvroEncoder {
   }
 
   #addSteps(steps: number): void {
-    this.#steps += steps;
-    if (this.#steps > maxSteps) throw new SchemaError('has too many possible matches for its unions');
+    this.#stepCount += steps;
+    if (this.#stepCount > maxSteps) throw new SchemaError('has too many possible matches for its unions');
   }
 
   #writeScalar(type: AvroScalar, node: JsonNode): void {
@@ -200,16 +200,18 @@ export class AvroEncoder {
 
   #unionCandidates(union: AvroUnion, node: JsonNode): readonly UnionCandidate[] {
     this.#addSteps(union.branches.length);
-    const plain = union.branches
+    const plainCandidates = union.branches
       .filter((branch) => mayMatch(branch, node))
       .map((branch) => ({ branch, node }));
     const [member, other] = node.type === 'object' && this.#defaultDepth === 0 ? node.members : [];
-    if (member === undefined || other !== undefined) return plain;
+    if (member === undefined || other !== undefined) return plainCandidates;
     const name = member.name.value;
-    const wrapped =
+    const wrappedBranch =
       union.branches.find((branch) => avroTypeName(branch) === name) ??
       union.branches.find((branch) => 'name' in branch && withoutNamespace(branch.name) === name);
-    return wrapped === undefined ? plain : [{ branch: wrapped, node: member.value }, ...plain];
+    return wrappedBranch === undefined
+      ? plainCandidates
+      : [{ branch: wrappedBranch, node: member.value }, ...plainCandidates];
   }
 
   /** Writes the value if it matches the type. Otherwise writes nothing and returns false. */

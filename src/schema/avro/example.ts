@@ -23,16 +23,16 @@ export function createAvroExample(type: AvroType): JsonNode {
 
 /** A larger example would not be readable. */
 const maxNodes = 10_000;
-const maxRecords = 50;
+const maxNestedRecords = 50;
 
 class ExampleBuilder {
   readonly #encoder = new AvroEncoder();
   readonly #enclosingRecords = new Set<AvroRecord>();
-  #nodes = 0;
+  #nodeCount = 0;
 
   /** Returns undefined if a record would contain itself infinitely. */
   build(type: AvroType): JsonNode | undefined {
-    if (++this.#nodes > maxNodes) throw new SchemaError(`would have more than ${maxNodes} values`);
+    if (++this.#nodeCount > maxNodes) throw new SchemaError(`would have more than ${maxNodes} values`);
     switch (type.type) {
       case 'array': {
         const item = this.build(type.items);
@@ -43,7 +43,7 @@ class ExampleBuilder {
         return objectNode(value === undefined ? [] : [{ name: stringNode('key'), value }]);
       }
       case 'record':
-        return this.#record(type);
+        return this.#buildRecord(type);
       case 'union': {
         const nullsLast = type.branches.toSorted(
           (a, b) => Number(a.type === 'null') - Number(b.type === 'null'),
@@ -64,10 +64,10 @@ class ExampleBuilder {
     }
   }
 
-  #record(type: AvroRecord): JsonNode | undefined {
+  #buildRecord(type: AvroRecord): JsonNode | undefined {
     if (this.#enclosingRecords.has(type)) return undefined;
-    if (this.#enclosingRecords.size > maxRecords)
-      throw new SchemaError(`would have more than ${maxRecords} nested records`);
+    if (this.#enclosingRecords.size > maxNestedRecords)
+      throw new SchemaError(`would have more than ${maxNestedRecords} nested records`);
     this.#enclosingRecords.add(type);
     const values = type.fields.map((field) => this.#defaultValue(field) ?? this.build(field.type));
     this.#enclosingRecords.delete(type);

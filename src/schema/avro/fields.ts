@@ -6,13 +6,13 @@ export function avroFieldsAt(root: AvroType, path: readonly string[]): readonly 
   return path
     .reduce(
       (types, name) => [...new Set(types.flatMap((type) => childTypes(type, name)))],
-      alternatives(root),
+      unwrapUnionsAndArrays(root),
     )
     .flatMap((type) => (type.type === 'record' ? type.fields : []))
     .map(({ name, type }) => ({
       name,
       type: formatType(type),
-      symbols: alternatives(type).flatMap((candidate) =>
+      symbols: unwrapUnionsAndArrays(type).flatMap((candidate) =>
         candidate.type === 'enum' ? candidate.symbols : [],
       ),
     }));
@@ -20,16 +20,16 @@ export function avroFieldsAt(root: AvroType, path: readonly string[]): readonly 
 
 /** Returns the types below a name, which can be a field name, a map key or a union branch. */
 function childTypes(type: AvroType, name: string): readonly AvroType[] {
-  if (type.type === 'map') return alternatives(type.values);
+  if (type.type === 'map') return unwrapUnionsAndArrays(type.values);
   if (type.type !== 'record') return [];
   const field = type.fields.find((candidate) => candidate.name === name);
-  if (field !== undefined) return alternatives(field.type);
+  if (field !== undefined) return unwrapUnionsAndArrays(field.type);
   return type.name === name ? [type] : [];
 }
 
-function alternatives(type: AvroType): readonly AvroType[] {
-  if (type.type === 'union') return type.branches.flatMap(alternatives);
-  return type.type === 'array' ? alternatives(type.items) : [type];
+function unwrapUnionsAndArrays(type: AvroType): readonly AvroType[] {
+  if (type.type === 'union') return type.branches.flatMap(unwrapUnionsAndArrays);
+  return type.type === 'array' ? unwrapUnionsAndArrays(type.items) : [type];
 }
 
 function formatType(type: AvroType): string {

@@ -18,7 +18,7 @@ export class NameQualifier {
   readonly node: JsonNode;
   /** The types that the schema uses but does not define. */
   readonly externalNames: string[] = [];
-  readonly #defined = new Set<string>(primitives);
+  readonly #definedNames = new Set<string>(primitives);
 
   constructor(schema: JsonNode) {
     this.node = this.#qualifyType(schema, '');
@@ -47,10 +47,10 @@ export class NameQualifier {
   }
 
   #resolveName(name: string, namespace: string): string {
-    const full = fullName(name, namespace);
-    const known = [full, name].find((candidate) => this.#defined.has(candidate));
-    if (known === undefined) this.externalNames.push(full);
-    return known ?? full;
+    const qualifiedName = fullName(name, namespace);
+    const definedName = [qualifiedName, name].find((candidate) => this.#definedNames.has(candidate));
+    if (definedName === undefined) this.externalNames.push(qualifiedName);
+    return definedName ?? qualifiedName;
   }
 
   #qualifyDefinition(node: JsonObject, enclosingNamespace: string): JsonNode {
@@ -59,10 +59,10 @@ export class NameQualifier {
       stringValue(getMember(node, 'namespace')) ?? enclosingNamespace,
     );
     const namespace = name.slice(0, Math.max(0, name.lastIndexOf('.')));
-    this.#defined.add(name);
-    const bare = objectNode(node.members.filter((member) => member.name.value !== 'namespace'));
-    const named = mapMember(bare, 'name', () => stringNode(name));
-    return mapMember(named, 'fields', (fields) =>
+    this.#definedNames.add(name);
+    const withoutNamespace = objectNode(node.members.filter((member) => member.name.value !== 'namespace'));
+    const withQualifiedName = mapMember(withoutNamespace, 'name', () => stringNode(name));
+    return mapMember(withQualifiedName, 'fields', (fields) =>
       fields.type === 'array'
         ? arrayNode(fields.items.map((field) => this.#qualifyMember(field, 'type', namespace)))
         : fields,

@@ -103,12 +103,12 @@ class SchemaParser {
     const name = node.value;
     const primitive = primitives.find((known) => known === name);
     if (primitive !== undefined) return { type: primitive };
-    const full = fullName(name, namespace);
+    const qualifiedName = fullName(name, namespace);
     for (;;) {
-      const resolved = this.#types.get(full) ?? this.#types.get(name);
+      const resolved = this.#types.get(qualifiedName) ?? this.#types.get(name);
       if (resolved !== undefined) return resolved;
       const matchIndex = this.#references.findIndex(
-        (candidate) => candidate.name === full || candidate.name === name,
+        (candidate) => candidate.name === qualifiedName || candidate.name === name,
       );
       const [reference] = this.#references.splice(Math.max(matchIndex, 0), 1);
       if (reference === undefined)
@@ -131,9 +131,9 @@ class SchemaParser {
       this.#requireString(node, 'name'),
       stringValue(getMember(node, 'namespace')) ?? outerScope.namespace,
     );
-    const other = outerScope.defined.get(name);
+    const previousDefinition = outerScope.defined.get(name);
     // Apache Avro allows a definition to be repeated if it is identical.
-    if (other && printJson(other) !== printJson(node))
+    if (previousDefinition && printJson(previousDefinition) !== printJson(node))
       this.#fail(`${name} has two different definitions`, this.#requireMember(node, 'name'));
     outerScope.defined.set(name, node);
     const namespace = name.slice(0, Math.max(0, name.lastIndexOf('.')));
@@ -148,23 +148,28 @@ class SchemaParser {
     return parsed;
   }
 
-  #parseEnum(node: JsonNode, named: TypeNames): AvroType {
+  #parseEnum(node: JsonNode, typeNames: TypeNames): AvroType {
     const symbols = stringItems(this.#requireMember(node, 'symbols'));
     const indexes = new Map(symbols.map((symbol, index) => [symbol, index]));
-    return { type: 'enum', ...named, symbols, indexes, default: stringValue(getMember(node, 'default')) };
+    return { type: 'enum', ...typeNames, symbols, indexes, default: stringValue(getMember(node, 'default')) };
   }
 
-  #parseFixed(node: JsonNode, named: TypeNames): AvroType {
+  #parseFixed(node: JsonNode, typeNames: TypeNames): AvroType {
     const size = this.#requireMember(node, 'size');
     if (size.type !== 'number' || typeof size.value !== 'number' || !/^\d+$/.test(size.text)) {
       this.#fail('"size" must be a whole number', size);
     }
-    return { type: 'fixed', ...named, size: size.value, logical: readLogicalType(node, 'fixed', size.value) };
+    return {
+      type: 'fixed',
+      ...typeNames,
+      size: size.value,
+      logical: readLogicalType(node, 'fixed', size.value),
+    };
   }
 
-  #parseRecord(node: JsonNode, named: TypeNames, scope: ParseScope): AvroType {
-    const record: AvroRecord = { type: 'record', ...named, fields: [] };
-    this.#types.set(named.name, record);
+  #parseRecord(node: JsonNode, typeNames: TypeNames, scope: ParseScope): AvroType {
+    const record: AvroRecord = { type: 'record', ...typeNames, fields: [] };
+    this.#types.set(typeNames.name, record);
     record.fields = this.#parseFields(node, scope);
     return record;
   }

@@ -5,10 +5,10 @@ import type { LogicalType } from './types.ts';
 export function formatTime(value: number | bigint, logical: LogicalType): string | undefined {
   if (logical.name === 'date') return formatDateTime(BigInt(value) * secondsPerDay)?.slice(0, -9);
   if (!('digits' in logical)) return undefined;
-  const unit = 10n ** BigInt(logical.digits);
-  const part = ((BigInt(value) % unit) + unit) % unit;
-  const seconds = (BigInt(value) - part) / unit;
-  const fraction = `.${String(part).padStart(logical.digits, '0')}`;
+  const unitsPerSecond = 10n ** BigInt(logical.digits);
+  const fractionUnits = ((BigInt(value) % unitsPerSecond) + unitsPerSecond) % unitsPerSecond;
+  const seconds = (BigInt(value) - fractionUnits) / unitsPerSecond;
+  const fraction = `.${String(fractionUnits).padStart(logical.digits, '0')}`;
   if (logical.name === 'time') {
     const isInDay = seconds >= 0n && seconds < secondsPerDay;
     return isInDay ? `${formatDateTime(seconds)?.slice(-8)}${fraction}` : undefined;
@@ -30,8 +30,8 @@ export function parseTime(text: string, logical: LogicalType): bigint | undefine
   if ((zone === undefined) === (logical.name === 'timestamp')) return undefined;
   const seconds = toEpochSeconds(date, time.length === 5 ? `${time}:00` : time);
   if (seconds === undefined) return undefined;
-  const unit = 10n ** BigInt(logical.digits);
-  return (seconds - zoneOffsetSeconds(zone)) * unit + BigInt(fraction.padEnd(logical.digits, '0'));
+  const unitsPerSecond = 10n ** BigInt(logical.digits);
+  return (seconds - zoneOffsetSeconds(zone)) * unitsPerSecond + BigInt(fraction.padEnd(logical.digits, '0'));
 }
 
 /** Returns an example that `parseTime` accepts, or undefined if the logical type is not a date or time. */

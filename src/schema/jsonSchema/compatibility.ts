@@ -37,15 +37,15 @@ const coupledKeywords = ['patternProperties', 'prefixItems', 'minContains'];
 class CompatibilityChecker {
   readonly #validator = new JsonSchemaValidator();
   /** A pair counts as compatible while it is being compared, which terminates cycles. */
-  readonly #compatible = new SubschemaPairs();
+  readonly #compatiblePairs = new SubschemaPairs();
 
   compare(reader: Subschema, writer: Subschema, parentLocation: SchemaLocation): Incompatibilities {
     if (writer.isFalse || reader === anySchema) return [];
-    const before = this.#compatible.size;
-    if (!this.#compatible.add(reader, writer)) return [];
+    const previousPairCount = this.#compatiblePairs.size;
+    if (!this.#compatiblePairs.add(reader, writer)) return [];
     const at = { path: parentLocation.path, range: reader.range ?? parentLocation.range };
     const incompatibilities = this.#validator.budget.nested(() => this.#differences(reader, writer, at));
-    if (incompatibilities.length > 0) this.#compatible.truncate(before);
+    if (incompatibilities.length > 0) this.#compatiblePairs.truncate(previousPairCount);
     return incompatibilities.slice(0, maxIncompatibilities);
   }
 
@@ -55,9 +55,9 @@ class CompatibilityChecker {
       return [
         incompatibility('VALUE_NOT_ALLOWED', at, 'The writer allows a value here, and the reader does not.'),
       ];
-    const [only = '', ...others] = writer.keywords;
-    if (others.length === 0 && ['$ref', 'anyOf', 'oneOf'].includes(only)) {
-      return writer.list(only).flatMap((branch) => this.compare(reader, branch, at));
+    const [onlyKeyword = '', ...others] = writer.keywords;
+    if (others.length === 0 && ['$ref', 'anyOf', 'oneOf'].includes(onlyKeyword)) {
+      return writer.list(onlyKeyword).flatMap((branch) => this.compare(reader, branch, at));
     }
     const types = writer.types.filter((type) => !reader.allows(type));
     return (
@@ -102,9 +102,11 @@ class CompatibilityChecker {
   #compareProperties(reader: Subschema, writer: Subschema, at: SchemaLocation): Incompatibilities {
     const required = new Set(reader.strings('required'));
     for (const name of writer.strings('required')) required.delete(name);
-    const declared = [reader, writer].flatMap(({ parts }) => [...(parts.get('properties')?.keys() ?? [])]);
-    this.#validator.budget.spend(declared.length + required.size + writer.items('required').length);
-    const incompatibilities = [...new Set([...declared, ...required])].flatMap((name) => {
+    const declaredNames = [reader, writer].flatMap(({ parts }) => [
+      ...(parts.get('properties')?.keys() ?? []),
+    ]);
+    this.#validator.budget.spend(declaredNames.length + required.size + writer.items('required').length);
+    const incompatibilities = [...new Set([...declaredNames, ...required])].flatMap((name) => {
       const propertyLocation = {
         path: [...at.path, name],
         range: reader.part('properties', name)?.range ?? at.range,
@@ -126,8 +128,10 @@ class CompatibilityChecker {
     writer: Subschema,
     at: SchemaLocation,
   ): Incompatibilities {
-    const other = writer.parts.has('patternProperties') ? undefined : writer.part('additionalProperties');
-    const writerSchema = writer.part('properties', name) ?? other;
+    const additionalSchema = writer.parts.has('patternProperties')
+      ? undefined
+      : writer.part('additionalProperties');
+    const writerSchema = writer.part('properties', name) ?? additionalSchema;
     const readerSchema = reader.part('properties', name) ?? reader.part('additionalProperties');
     const incompatibilities = this.compare(readerSchema ?? anySchema, writerSchema ?? anySchema, at);
     if (incompatibilities.length === 0 || writerSchema !== undefined) return incompatibilities;
@@ -169,9 +173,9 @@ class CompatibilityChecker {
       const results = branches
         .filter((branch) => writer.types.some((type) => (branch.part('$ref') ?? branch).allows(type)))
         .map((branch) => this.compare(branch, writer, at));
-      const [nearest] = results.sort((a, b) => a.length - b.length);
+      const [closestResult] = results.sort((a, b) => a.length - b.length);
       return (
-        nearest ??
+        closestResult ??
         incompatibility('TYPE_CHANGED', at, `No schema of "${keyword}" can read ${writer.types.join(', ')}.`)
       );
     });
@@ -179,14 +183,14 @@ class CompatibilityChecker {
 
   /**
    * Returns true if two subschemas and everything they refer to are equal.
-   * @param only Limits the top-level comparison to these keywords.
+   * @param onlyKeywords Limits the top-level comparison to these keywords.
    */
-  #areSame(first: Subschema, second: Subschema, only?: readonly string[]): boolean {
+  #areSame(first: Subschema, second: Subschema, onlyKeywords?: readonly string[]): boolean {
     const pairs = new SubschemaPairs();
     const isSame = (left: Subschema, right: Subschema, keywords = [...left.keywords, ...right.keywords]) =>
       left.isFalse === right.isFalse &&
       keywords.every((keyword) => this.#isSameKeyword(keyword, left, right, pairs));
-    if (!isSame(first, second, only && [...only])) return false;
+    if (!isSame(first, second, onlyKeywords && [...onlyKeywords])) return false;
     for (const [left, right] of pairs.all) if (!isSame(left, right)) return false;
     return true;
   }
@@ -241,12 +245,13 @@ function narrowedBounds(reader: Subschema, writer: Subschema, at: SchemaLocation
   return bounds.flatMap((bound) => {
     const limit = reader.number(bound.keyword);
     if (limit === undefined || !writer.allows(bound.type === 'number' ? 'integer' : bound.type)) return [];
-    const before = writer.number(bound.keyword);
-    if (before !== undefined && (before === limit || isWithin(before, bound, limit))) return [];
+    const writerLimit = writer.number(bound.keyword);
+    if (writerLimit !== undefined && (writerLimit === limit || isWithin(writerLimit, bound, limit)))
+      return [];
     return incompatibility(
       'BOUND_NARROWED',
       at,
-      `"${bound.keyword}" is ${limit} for the reader, and ${before ?? 'not set'} for the writer.`,
+      `"${bound.keyword}" is ${limit} for the reader, and ${writerLimit ?? 'not set'} for the writer.`,
     );
   });
 }

@@ -12,18 +12,18 @@ export function createJsonSchemaExample(schema: Subschema): JsonNode {
 }
 
 /** After this many subschemas, only required properties are added. */
-const maxOptional = 500;
+const maxSubschemasWithOptional = 500;
 const maxLength = 1000;
 
 class ExampleBuilder {
   readonly #validator = new JsonSchemaValidator();
   readonly #inProgress = new Set<Subschema>();
-  #count = 0;
+  #subschemaCount = 0;
 
   /** Returns undefined if the schema contains itself. */
   build(schema: Subschema): JsonNode | undefined {
     if (this.#inProgress.has(schema)) return undefined;
-    this.#count++;
+    this.#subschemaCount++;
     this.#inProgress.add(schema);
     const example = this.#validator.budget.nested(() => this.#firstValidCandidate(schema));
     this.#inProgress.delete(schema);
@@ -85,7 +85,8 @@ class ExampleBuilder {
     this.#validator.budget.spend(names.size);
     return objectNode(
       [...names].flatMap((name) => {
-        if (!required.has(name) && !(withOptional && this.#count < maxOptional)) return [];
+        if (!required.has(name) && !(withOptional && this.#subschemaCount < maxSubschemasWithOptional))
+          return [];
         const part = schema.part('properties', name) ?? schema.part('additionalProperties') ?? anySchema;
         const value = this.build(part);
         const isIncluded = value && (required.has(name) || this.#validator.accepts(part, value));
@@ -95,10 +96,15 @@ class ExampleBuilder {
   }
 
   #buildArray(schema: Subschema): JsonNode {
-    const first = schema.list('prefixItems');
-    const rest = schema.part('contains') ?? schema.part('items') ?? anySchema;
-    const length = Math.min(Math.max(first.length, Number(schema.number('minItems') ?? 0), 1), maxLength);
-    return arrayNode(Array.from({ length }).flatMap((_, index) => this.build(first[index] ?? rest) ?? []));
+    const prefixSchemas = schema.list('prefixItems');
+    const itemSchema = schema.part('contains') ?? schema.part('items') ?? anySchema;
+    const length = Math.min(
+      Math.max(prefixSchemas.length, Number(schema.number('minItems') ?? 0), 1),
+      maxLength,
+    );
+    return arrayNode(
+      Array.from({ length }).flatMap((_, index) => this.build(prefixSchemas[index] ?? itemSchema) ?? []),
+    );
   }
 }
 
@@ -117,7 +123,7 @@ function numberCandidates(schema: Subschema): readonly (number | bigint)[] {
   const low = schema.number('minimum') ?? schema.number('exclusiveMinimum') ?? 0;
   const high = schema.number('maximum') ?? schema.number('exclusiveMaximum') ?? 0;
   const step = Number(schema.number('multipleOf') ?? 1);
-  const above = (Math.floor(Number(low) / step) + 1) * step;
-  const below = (Math.ceil(Number(high) / step) - 1) * step;
-  return [0, low, above, high, below, (Number(low) + Number(high)) / 2];
+  const multipleAboveLow = (Math.floor(Number(low) / step) + 1) * step;
+  const multipleBelowHigh = (Math.ceil(Number(high) / step) - 1) * step;
+  return [0, low, multipleAboveLow, high, multipleBelowHigh, (Number(low) + Number(high)) / 2];
 }

@@ -134,7 +134,7 @@ export class ParsedJsonSchema {
     const [anchor, ...steps] = decodeFragment(fragment).split('/');
     if (anchor) return anchors.get(anchor);
     return steps.reduce<JsonNode | undefined>(
-      (at, step) => at && this.#child(at, step.replaceAll('~1', '/').replaceAll('~0', '~')),
+      (parent, step) => parent && this.#child(parent, step.replaceAll('~1', '/').replaceAll('~0', '~')),
       node,
     );
   }

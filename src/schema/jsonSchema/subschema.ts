@@ -37,8 +37,8 @@ export class Subschema {
 
   /** The values of `const` or `enum`. */
   get choices(): readonly JsonNode[] | undefined {
-    const only = this.values.get('const');
-    return only ? [only] : this.values.has('enum') ? this.items('enum') : undefined;
+    const constant = this.values.get('const');
+    return constant ? [constant] : this.values.has('enum') ? this.items('enum') : undefined;
   }
 
   part(keyword: string, name = ''): Subschema | undefined {

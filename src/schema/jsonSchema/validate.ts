@@ -141,14 +141,15 @@ export class JsonSchemaValidator {
         result,
       );
     }
-    const not = schema.part('not');
-    if (not && this.accepts(not, node)) result.reject(node, 'The schema excludes this value with "not".');
-    const test = schema.part('if');
-    if (test === undefined) return;
-    const tested = this.#check(test, node);
-    if (tested.isValid) result.merge(tested);
-    const next = schema.part(tested.isValid ? 'then' : 'else');
-    if (next) result.merge(this.#check(next, node));
+    const notSchema = schema.part('not');
+    if (notSchema && this.accepts(notSchema, node))
+      result.reject(node, 'The schema excludes this value with "not".');
+    const ifSchema = schema.part('if');
+    if (ifSchema === undefined) return;
+    const ifResult = this.#check(ifSchema, node);
+    if (ifResult.isValid) result.merge(ifResult);
+    const branchSchema = schema.part(ifResult.isValid ? 'then' : 'else');
+    if (branchSchema) result.merge(this.#check(branchSchema, node));
   }
 
   #checkString(schema: Subschema, node: JsonString, result: ValidationResult): void {
@@ -169,8 +170,8 @@ export class JsonSchemaValidator {
     const unique = schema.values.get('uniqueItems');
     const seen = new Set<string>();
     for (const [index, item] of node.items.entries()) {
-      const rest = result.evaluated.has(item) ? undefined : schema.part('unevaluatedItems');
-      const part = schema.part('prefixItems', String(index)) ?? schema.part('items') ?? rest;
+      const unevaluatedSchema = result.evaluated.has(item) ? undefined : schema.part('unevaluatedItems');
+      const part = schema.part('prefixItems', String(index)) ?? schema.part('items') ?? unevaluatedSchema;
       if (part) this.#checkChild(part, item, result);
       if (unique?.type !== 'boolean' || !unique.value) continue;
       const identity = this.identity(item);
@@ -210,8 +211,8 @@ export class JsonSchemaValidator {
   #checkProperty(schema: Subschema, { name, value }: JsonMember, result: ValidationResult): void {
     for (const names of schema.list('propertyNames')) result.add(this.#check(names, name).problems);
     const parts = this.#declaredSchemas(schema, name.value);
-    const rest = result.evaluated.has(value) ? undefined : schema.part('unevaluatedProperties');
-    const fallback = schema.part('additionalProperties') ?? rest;
+    const unevaluatedSchema = result.evaluated.has(value) ? undefined : schema.part('unevaluatedProperties');
+    const fallback = schema.part('additionalProperties') ?? unevaluatedSchema;
     for (const part of parts.length === 0 && fallback ? [fallback] : parts) {
       if (part.isFalse)
         result.reject(name, `The schema has no property "${name.value}". Remove or rename it.`);
@@ -249,10 +250,10 @@ function mergeBranches(
     result.reject(node, `The value matches ${valid.length} schemas of "oneOf". It must match exactly one.`);
   }
   if (valid.length > 0) return;
-  const [nearest] = branches
+  const [closestBranch] = branches
     .filter(({ expectedTypes }) => expectedTypes === undefined)
     .sort((a, b) => a.problems.length - b.problems.length);
-  if (nearest) result.merge(nearest);
+  if (closestBranch) result.merge(closestBranch);
   else result.rejectType(node, [...new Set(branches.flatMap(({ expectedTypes }) => expectedTypes ?? []))]);
 }
 

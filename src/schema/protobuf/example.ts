@@ -17,14 +17,14 @@ export function createProtobufExample(desc: DescMessage): JsonNode {
 
 class ExampleBuilder {
   readonly #enclosingMessages = new Set<DescMessage>();
-  #nodes = 0;
+  #nodeCount = 0;
 
   message(desc: DescMessage): JsonNode {
     const form = getJsonForm(desc);
     const text = sampleStrings[desc.name];
     if (form === 'text' && text !== undefined) return stringNode(text);
-    const [only] = desc.fields;
-    if (form === 'wrapper' && only !== undefined) return this.#singleValue(only);
+    const [wrappedField] = desc.fields;
+    if (form === 'wrapper' && wrappedField !== undefined) return this.#buildSingleValue(wrappedField);
     if (form === 'value') return toJsonNode(null);
     if (form === 'list') return toJsonNode([]);
     if (form !== 'message') return toJsonNode({});
@@ -32,7 +32,7 @@ class ExampleBuilder {
     const members = desc.fields
       .filter((field) => field.oneof === undefined || field.oneof.fields[0] === field)
       .filter((field) => !this.#shouldOmit(field))
-      .map((field) => ({ name: stringNode(field.jsonName), value: this.#field(field) }));
+      .map((field) => ({ name: stringNode(field.jsonName), value: this.#buildField(field) }));
     this.#enclosingMessages.delete(desc);
     return objectNode(members);
   }
@@ -42,20 +42,20 @@ class ExampleBuilder {
     return (
       this.#enclosingMessages.has(message) ||
       this.#enclosingMessages.size >= maxDepth ||
-      this.#nodes > maxNodes
+      this.#nodeCount > maxNodes
     );
   }
 
-  #field(field: DescField): JsonNode {
-    const value = this.#singleValue(field);
+  #buildField(field: DescField): JsonNode {
+    const value = this.#buildSingleValue(field);
     if (field.fieldKind === 'list') return arrayNode([value]);
     if (field.fieldKind !== 'map') return value;
     const name = stringNode(sampleKeys.get(field.mapKey) ?? '1');
     return objectNode([{ name, value }]);
   }
 
-  #singleValue(field: DescField): JsonNode {
-    this.#nodes++;
+  #buildSingleValue(field: DescField): JsonNode {
+    this.#nodeCount++;
     if (field.message !== undefined) return this.message(field.message);
     if (field.enum !== undefined) {
       return toJsonNode(

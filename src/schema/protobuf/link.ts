@@ -25,14 +25,14 @@ export function linkTypes(
   { descriptor, typeRanges }: ProtoFile,
   files: ReadonlyMap<string, FileDescriptorProto>,
 ): readonly SchemaProblem[] {
-  const names = collectSymbols(visibleFrom(descriptor, files));
+  const symbols = collectSymbols(visibleFrom(descriptor, files));
   const problems: SchemaProblem[] = [];
   const typeRange = (node: object): SourceRange => {
     const { start, end } = typeRanges.get(node) ?? { start: 0, end: 0 };
     return { start, end };
   };
   const find = (scope: string, name: string, node: object): string => {
-    const fullName = findType(names, scope, name);
+    const fullName = findType(symbols, scope, name);
     if (fullName !== undefined) return fullName;
     problems.push({
       ...typeRange(node),
@@ -44,17 +44,17 @@ export function linkTypes(
     if (field.extendee !== '') field.extendee = find(scope, field.extendee, field);
     if (field.typeName === '') return;
     field.typeName = find(scope, field.typeName, field);
-    if (field.type !== Type.GROUP) field.type = names.types.get(field.typeName) ?? Type.MESSAGE;
+    if (field.type !== Type.GROUP) field.type = symbols.types.get(field.typeName) ?? Type.MESSAGE;
     const { defaultValue } = field;
-    const values = names.enums.get(field.typeName)?.value;
+    const values = symbols.enums.get(field.typeName)?.value;
     if (Object.hasOwn(field, 'defaultValue') && values?.some(({ name }) => name === defaultValue) === false) {
       problems.push({ ...typeRange(field), message: `${defaultValue} is not a value of this enum.` });
     }
   };
   const linkMessage = (scope: string, message: DescriptorProto): void => {
-    const full = `${scope}.${message.name}`;
-    for (const field of [...message.field, ...message.extension]) linkField(full, field);
-    for (const nested of message.nestedType) linkMessage(full, nested);
+    const qualifiedName = `${scope}.${message.name}`;
+    for (const field of [...message.field, ...message.extension]) linkField(qualifiedName, field);
+    for (const nested of message.nestedType) linkMessage(qualifiedName, nested);
   };
   const scope = packageScope(descriptor);
   for (const message of descriptor.messageType) linkMessage(scope, message);
@@ -73,16 +73,16 @@ export function linkTypes(
  * imported types include their package.
  */
 export function createNameShortener(file: FileDescriptorProto): (scope: string, fullName: string) => string {
-  const names = collectSymbols(new Set([file]));
-  const localTypes = new Set(names.types.keys());
+  const symbols = collectSymbols(new Set([file]));
+  const localTypes = new Set(symbols.types.keys());
   return (scope, fullName) => {
     const parts = fullName.slice(1).split('.');
     if (localTypes.has(fullName)) {
       const candidates = parts.map((_, index) => parts.slice(-1 - index).join('.'));
-      return candidates.find((name) => findType(names, scope, name) === fullName) ?? fullName;
+      return candidates.find((name) => findType(symbols, scope, name) === fullName) ?? fullName;
     }
-    names.types.set(fullName, Type.MESSAGE);
-    return findType(names, scope, parts.join('.')) === fullName ? parts.join('.') : fullName;
+    symbols.types.set(fullName, Type.MESSAGE);
+    return findType(symbols, scope, parts.join('.')) === fullName ? parts.join('.') : fullName;
   };
 }
 
@@ -106,40 +106,42 @@ function visibleFrom(
 }
 
 function collectSymbols(files: ReadonlySet<FileDescriptorProto>): SymbolTable {
-  const names: SymbolTable = { types: new Map(), enums: new Map(), packages: new Set() };
+  const symbols: SymbolTable = { types: new Map(), enums: new Map(), packages: new Set() };
   const declare = (
     scope: string,
     messages: readonly DescriptorProto[],
     enums: readonly EnumDescriptorProto[],
   ): void => {
     for (const type of enums) {
-      names.types.set(`${scope}.${type.name}`, Type.ENUM);
-      names.enums.set(`${scope}.${type.name}`, type);
+      symbols.types.set(`${scope}.${type.name}`, Type.ENUM);
+      symbols.enums.set(`${scope}.${type.name}`, type);
     }
     for (const message of messages) {
-      const full = `${scope}.${message.name}`;
-      names.types.set(full, Type.MESSAGE);
-      declare(full, message.nestedType, message.enumType);
+      const qualifiedName = `${scope}.${message.name}`;
+      symbols.types.set(qualifiedName, Type.MESSAGE);
+      declare(qualifiedName, message.nestedType, message.enumType);
     }
   };
   for (const file of files) {
     const scope = packageScope(file);
-    for (let at = scope; at !== ''; at = parentScope(at)) names.packages.add(at);
+    for (let currentScope = scope; currentScope !== ''; currentScope = parentScope(currentScope))
+      symbols.packages.add(currentScope);
     declare(scope, file.messageType, file.enumType);
   }
-  return names;
+  return symbols;
 }
 
 function findType({ types, packages }: SymbolTable, scope: string, name: string): string | undefined {
   if (name.startsWith('.')) return types.has(name) ? name : undefined;
   const [first = name] = name.split('.', 1);
-  for (let at = scope; ; at = parentScope(at)) {
-    const full = `${at}.${name}`;
-    if (types.has(full)) return full;
+  for (let currentScope = scope; ; currentScope = parentScope(currentScope)) {
+    const qualifiedName = `${currentScope}.${name}`;
+    if (types.has(qualifiedName)) return qualifiedName;
     // The innermost match of the first name component shadows outer scopes, even if it does not contain the
     // rest of the name.
-    const isShadowed = first !== name && (types.has(`${at}.${first}`) || packages.has(`${at}.${first}`));
-    if (isShadowed || at === '') return undefined;
+    const isShadowed =
+      first !== name && (types.has(`${currentScope}.${first}`) || packages.has(`${currentScope}.${first}`));
+    if (isShadowed || currentScope === '') return undefined;
   }
 }
 

@@ -104,12 +104,12 @@ class ProtoPrinter {
       const isMap = this.#style === 'reader' && nested.options?.mapEntry;
       if (!isMap && !groups.has(nested.name)) this.#printMessage(nested, scope);
     }
-    const printed = new Set<number>();
+    const printedOneofIndexes = new Set<number>();
     for (const field of message.field) {
       if (!isInOneof(field)) {
         this.#printField(field, message.nestedType, scope);
-      } else if (!printed.has(field.oneofIndex)) {
-        printed.add(field.oneofIndex);
+      } else if (!printedOneofIndexes.has(field.oneofIndex)) {
+        printedOneofIndexes.add(field.oneofIndex);
         this.#printOneof(message, field.oneofIndex, scope);
       }
     }

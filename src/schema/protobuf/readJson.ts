@@ -117,9 +117,9 @@ export class ProtoJsonReader {
   }
 
   /** Calls `put` with the value if it matches the field's type, and reports a problem otherwise. */
-  #readValue(field: DescField, node: JsonNode, put: (value: unknown) => void): void {
+  #readValue(field: DescField, node: JsonNode, store: (value: unknown) => void): void {
     if (field.message !== undefined) {
-      put(this.message(field.message, node));
+      store(this.message(field.message, node));
       return;
     }
     const scalar = field.scalar ?? ScalarType.INT32;
@@ -127,7 +127,7 @@ export class ProtoJsonReader {
     if (value === undefined) {
       this.#report(node, `Expected ${field.enum ? formatEnumNames(field.enum) : describeScalar(scalar)}.`);
     } else {
-      put(value);
+      store(value);
     }
   }
 
@@ -166,8 +166,8 @@ export class ProtoJsonReader {
   #anyBytes(url: JsonString, members: readonly JsonMember[], node: JsonNode): Uint8Array | undefined {
     const name = typeNameFromUrl(url.value);
     const type = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
-    const [only] = members;
-    const value = members.length === 1 && only?.name.value === 'value' ? only.value : undefined;
+    const [firstMember] = members;
+    const value = members.length === 1 && firstMember?.name.value === 'value' ? firstMember.value : undefined;
     if (type === undefined) {
       const bytes = value && parseScalar(ScalarType.BYTES, value);
       if (bytes instanceof Uint8Array) return bytes;
@@ -177,12 +177,12 @@ export class ProtoJsonReader {
       );
       return undefined;
     }
-    const before = this.problems.length;
+    const previousProblemCount = this.problems.length;
     let message = reflect(type);
     if (getJsonForm(type) === 'message') this.#readMembers(message, members, node);
     else if (value !== undefined) message = this.message(type, value);
     else this.#report(node, `Expected "value" next to "@type", because ${type.typeName} requires it.`);
-    return this.problems.length > before ? undefined : toBinary(type, message.message);
+    return this.problems.length > previousProblemCount ? undefined : toBinary(type, message.message);
   }
 }
 
@@ -196,9 +196,9 @@ const expectedTexts: Readonly<Record<string, string>> = {
 
 function findOverflowingNumber(node: JsonNode): JsonNode | undefined {
   if (node.type === 'number') return Number.isFinite(Number(node.text)) ? undefined : node;
-  const inner =
+  const children =
     node.type === 'array' ? node.items : node.type === 'object' ? node.members.map(({ value }) => value) : [];
-  for (const item of inner) {
+  for (const item of children) {
     const overflow = findOverflowingNumber(item);
     if (overflow !== undefined) return overflow;
   }

@@ -100,12 +100,12 @@ function readOneof(context: ProtoParseContext, message: DescriptorProto, depth: 
 
 /** Adds a synthetic oneof for each proto3 `optional` field. They come after the explicit oneofs. */
 function addSyntheticOneofs(message: DescriptorProto): void {
-  const taken = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
+  const usedNames = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
   for (const field of message.field) {
     if (!field.proto3Optional) continue;
     let name = field.name.startsWith('_') ? `X${field.name}` : `_${field.name}`;
-    while (taken.has(name)) name = `X${name}`;
-    taken.add(name);
+    while (usedNames.has(name)) name = `X${name}`;
+    usedNames.add(name);
     field.oneofIndex = message.oneofDecl.push(create(OneofDescriptorProtoSchema, { name })) - 1;
   }
 }

@@ -19,8 +19,8 @@ const maxFloat = (2 - 2 ** -23) * 2 ** 127;
 function shortestFloat(value: number): number {
   if (!Number.isFinite(value) || value === 0) return value;
   for (let digits = 6; digits < 9; digits++) {
-    const short = Number(value.toPrecision(digits));
-    if (Math.fround(short) === value && Math.abs(short) <= maxFloat) return short;
+    const rounded = Number(value.toPrecision(digits));
+    if (Math.fround(rounded) === value && Math.abs(rounded) <= maxFloat) return rounded;
   }
   return value;
 }

@@ -53,10 +53,10 @@ export class ProtoTokenizer {
   }
 
   take(): Token {
-    const taken = this.current;
-    this.end = taken.end;
-    if (taken.kind !== 'end') this.current = this.#read(taken.end);
-    return taken;
+    const token = this.current;
+    this.end = token.end;
+    if (token.kind !== 'end') this.current = this.#read(token.end);
+    return token;
   }
 
   /** Returns true if the current token is one of these names or symbols. A quoted string never matches. */
@@ -164,14 +164,18 @@ const stringPiece =
 
 function unescapeString(quoted: string): number[] {
   const encoder = new TextEncoder();
-  return [...quoted.slice(1, -1).matchAll(stringPiece)].flatMap(([all, hex, octal, short, long, single]) => {
-    if (hex !== undefined) return Number.parseInt(hex, 16);
-    if (octal !== undefined) return Number.parseInt(octal, 8) & 0xff;
-    const code = short ?? long;
-    if (code !== undefined) {
-      const point = Number.parseInt(code, 16);
-      return [...encoder.encode(String.fromCodePoint(point > 0x10ffff ? 0xfffd : point))];
-    }
-    return single === undefined ? [...encoder.encode(all)] : (escapes[single] ?? [...encoder.encode(single)]);
-  });
+  return [...quoted.slice(1, -1).matchAll(stringPiece)].flatMap(
+    ([all, hex, octal, shortUnicode, longUnicode, escapedCharacter]) => {
+      if (hex !== undefined) return Number.parseInt(hex, 16);
+      if (octal !== undefined) return Number.parseInt(octal, 8) & 0xff;
+      const code = shortUnicode ?? longUnicode;
+      if (code !== undefined) {
+        const codePoint = Number.parseInt(code, 16);
+        return [...encoder.encode(String.fromCodePoint(codePoint > 0x10ffff ? 0xfffd : codePoint))];
+      }
+      return escapedCharacter === undefined
+        ? [...encoder.encode(all)]
+        : (escapes[escapedCharacter] ?? [...encoder.encode(escapedCharacter)]);
+    },
+  );
 }

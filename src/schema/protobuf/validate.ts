@@ -49,9 +49,10 @@ function checkMessage(message: DescriptorProto, isProto3: boolean, report: Repor
   for (const candidate of field) {
     const problem =
       numberProblem(candidate) ?? (isProto3 ? proto3Problem(candidate) : defaultProblem(candidate));
-    const other = byNumber.get(candidate.number);
+    const otherName = byNumber.get(candidate.number);
     if (problem !== undefined) report(candidate, problem);
-    else if (other !== undefined) report(candidate, `${other} already uses the number ${candidate.number}.`);
+    else if (otherName !== undefined)
+      report(candidate, `${otherName} already uses the number ${candidate.number}.`);
     byNumber.set(candidate.number, candidate.name);
   }
   const usedOneofs = new Set(
@@ -138,8 +139,8 @@ function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report)
   if (type.options?.allowAlias) return;
   const byNumber = new Map<number, string>();
   for (const value of type.value) {
-    const other = byNumber.get(value.number);
-    if (other !== undefined) report(value, `${other} already uses the number ${value.number}.`);
+    const otherName = byNumber.get(value.number);
+    if (otherName !== undefined) report(value, `${otherName} already uses the number ${value.number}.`);
     byNumber.set(value.number, value.name);
   }
 }

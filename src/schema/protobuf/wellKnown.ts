@@ -46,7 +46,7 @@ export type JsonForm =
   | 'any'
   | 'message';
 
-const wrapped = ['Double', 'Float', 'Int64', 'UInt64', 'Int32', 'UInt32', 'Bool', 'String', 'Bytes'];
+const wrappedTypeNames = ['Double', 'Float', 'Int64', 'UInt64', 'Int32', 'UInt32', 'Bool', 'String', 'Bytes'];
 
 const forms: ReadonlyMap<string, JsonForm> = new Map<string, JsonForm>([
   ['google.protobuf.Any', 'any'],
@@ -56,7 +56,7 @@ const forms: ReadonlyMap<string, JsonForm> = new Map<string, JsonForm>([
   ['google.protobuf.Struct', 'struct'],
   ['google.protobuf.ListValue', 'list'],
   ['google.protobuf.Value', 'value'],
-  ...wrapped.map((name) => [`google.protobuf.${name}Value`, 'wrapper'] as const),
+  ...wrappedTypeNames.map((name) => [`google.protobuf.${name}Value`, 'wrapper'] as const),
 ]);
 
 export function getJsonForm({ typeName }: DescMessage): JsonForm {

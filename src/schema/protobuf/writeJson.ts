@@ -27,7 +27,7 @@ import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
 export class ProtoJsonWriter {
   readonly #registry: Registry;
-  #nodes = 0;
+  #nodeCount = 0;
   /** The number of fields that the schema does not define. */
   unknownFieldCount = 0;
 
@@ -40,67 +40,67 @@ export class ProtoJsonWriter {
     this.#checkLimits(depth);
     switch (getJsonForm(message.desc)) {
       case 'any':
-        return this.#any(message, depth);
+        return this.#writeAny(message, depth);
       case 'text':
-        return textNode(message) ?? this.#fields(message, depth);
+        return textNode(message) ?? this.#writeFields(message, depth);
       case 'wrapper':
       case 'list':
-        return this.#onlyField(message, depth) ?? toJsonNode(null);
+        return this.#writeOnlyField(message, depth) ?? toJsonNode(null);
       case 'value':
-        return this.#value(message, depth);
+        return this.#writeValueMessage(message, depth);
       case 'struct':
-        return this.#onlyField(message, depth) ?? objectNode([]);
+        return this.#writeOnlyField(message, depth) ?? objectNode([]);
       default:
-        return this.#fields(message, depth);
+        return this.#writeFields(message, depth);
     }
   }
 
   #checkLimits(depth: number): void {
     if (depth > schemaLimits.depth)
       throw new SchemaError(`The value has more than ${schemaLimits.depth} levels.`);
-    if (++this.#nodes > schemaLimits.nodes)
+    if (++this.#nodeCount > schemaLimits.nodes)
       throw new SchemaError(`The value has more than ${schemaLimits.nodes} parts.`);
   }
 
-  #fields(message: ReflectMessage, depth: number): JsonNode {
-    return objectNode(this.#members(message, depth));
+  #writeFields(message: ReflectMessage, depth: number): JsonNode {
+    return objectNode(this.#writeMembers(message, depth));
   }
 
-  #members(message: ReflectMessage, depth: number): readonly JsonMember[] {
+  #writeMembers(message: ReflectMessage, depth: number): readonly JsonMember[] {
     const members: JsonMember[] = [];
     for (const field of message.fields) {
       if (!shouldWrite(message, field)) continue;
-      members.push({ name: stringNode(field.jsonName), value: this.#field(message, field, depth) });
+      members.push({ name: stringNode(field.jsonName), value: this.#writeField(message, field, depth) });
     }
-    if (message.message.$unknown !== undefined) members.push(...this.#extensions(message));
+    if (message.message.$unknown !== undefined) members.push(...this.#writeExtensions(message));
     return members;
   }
 
-  #onlyField(message: ReflectMessage, depth: number): JsonNode | undefined {
+  #writeOnlyField(message: ReflectMessage, depth: number): JsonNode | undefined {
     const [field] = message.fields;
-    return field && this.#field(message, field, depth);
+    return field && this.#writeField(message, field, depth);
   }
 
-  #field(message: ReflectMessage, field: DescField, depth: number): JsonNode {
+  #writeField(message: ReflectMessage, field: DescField, depth: number): JsonNode {
     switch (field.fieldKind) {
       case 'list': {
-        const items = Array.from(message.get(field), (item) => this.#singleValue(field, item, depth));
+        const items = Array.from(message.get(field), (item) => this.#writeSingleValue(field, item, depth));
         return arrayNode(items);
       }
       case 'map':
         return objectNode(
           Array.from(message.get(field), ([key, value]) => ({
             name: stringNode(String(key)),
-            value: this.#singleValue(field, value, depth),
+            value: this.#writeSingleValue(field, value, depth),
           })),
         );
       default:
-        return this.#singleValue(field, message.get(field), depth);
+        return this.#writeSingleValue(field, message.get(field), depth);
     }
   }
 
   /** Converts one value. The casts are safe because the library checks field types at run time. */
-  #singleValue(field: DescField, value: unknown, depth: number): JsonNode {
+  #writeSingleValue(field: DescField, value: unknown, depth: number): JsonNode {
     if (field.message !== undefined) return this.message(value as ReflectMessage, depth + 1);
     this.#checkLimits(depth);
     if (field.enum !== undefined) return enumNode(field.enum, value as number);
@@ -108,12 +108,12 @@ export class ProtoJsonWriter {
   }
 
   /** Converts a `google.protobuf.Value`, using the field that is set. */
-  #value(message: ReflectMessage, depth: number): JsonNode {
+  #writeValueMessage(message: ReflectMessage, depth: number): JsonNode {
     const field = message.fields.find((candidate) => message.isSet(candidate));
-    return field === undefined ? toJsonNode(null) : this.#field(message, field, depth);
+    return field === undefined ? toJsonNode(null) : this.#writeField(message, field, depth);
   }
 
-  #any(message: ReflectMessage, depth: number): JsonNode {
+  #writeAny(message: ReflectMessage, depth: number): JsonNode {
     const [url, bytes] = message.fields.map((field) => message.get(field)) as [string, Uint8Array];
     if (url === '' && bytes.length === 0) return objectNode([]);
     const type = { name: stringNode('@type'), value: stringNode(url) };
@@ -123,7 +123,7 @@ export class ProtoJsonWriter {
       return objectNode([type, { name: stringNode('value'), value: scalarNode(ScalarType.BYTES, bytes) }]);
     }
     const inner = reflect(desc, fromBinary(desc, bytes));
-    if (getJsonForm(desc) === 'message') return objectNode([type, ...this.#members(inner, depth + 1)]);
+    if (getJsonForm(desc) === 'message') return objectNode([type, ...this.#writeMembers(inner, depth + 1)]);
     return objectNode([type, { name: stringNode('value'), value: this.message(inner, depth + 1) }]);
   }
 
@@ -131,13 +131,15 @@ export class ProtoJsonWriter {
    * Converts the extensions. The library stores them as unknown fields, and names them like `[shop.ratio]` in
    * JSON.
    */
-  #extensions({ desc, message }: ReflectMessage): readonly JsonMember[] {
+  #writeExtensions({ desc, message }: ReflectMessage): readonly JsonMember[] {
     const numbers = new Set(message.$unknown?.map(({ no }) => no));
-    const known = [...numbers].filter((no) => this.#registry.getExtensionFor(desc, no) !== undefined);
-    this.unknownFieldCount += numbers.size - known.length;
-    if (known.length === 0) return [];
-    const all = toJson(desc, message, { registry: this.#registry }) as Readonly<Record<string, never>>;
-    return Object.entries(all)
+    const extensionNumbers = [...numbers].filter(
+      (no) => this.#registry.getExtensionFor(desc, no) !== undefined,
+    );
+    this.unknownFieldCount += numbers.size - extensionNumbers.length;
+    if (extensionNumbers.length === 0) return [];
+    const json = toJson(desc, message, { registry: this.#registry }) as Readonly<Record<string, never>>;
+    return Object.entries(json)
       .filter(([name]) => name.startsWith('['))
       .map(([name, value]) => ({ name: stringNode(name), value: toJsonNode(value) }));
   }

@@ -69,14 +69,14 @@ export function joinConsumerGroup(
   }
   const change = new ConsumerGroupChange(group);
   try {
-    const joining = {
+    const requester = {
       memberId,
       instanceId: groupInstanceId,
       memberEpoch: 0,
       topicPartitions: null,
       isClassic: true,
     };
-    const oldMember = getOrCreateConsumerMember(change, joining);
+    const oldMember = getOrCreateConsumerMember(change, requester);
     const owned = toPartitionKeys(subscription.ownedPartitions, shard.topics);
     const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
     commitConsumerGroupChange(shard, change, (error) => {
@@ -149,9 +149,10 @@ export function leaveConsumerGroup(
   { apiVersion }: RequestContext,
   respond: Respond<LeaveGroupResponse>,
 ): void {
-  const leaving = apiVersion >= 3 ? request.members : [{ memberId: request.memberId, groupInstanceId: null }];
+  const leavingMembers =
+    apiVersion >= 3 ? request.members : [{ memberId: request.memberId, groupInstanceId: null }];
   const removedIds = new Set<string>();
-  const members = leaving.map(({ memberId, groupInstanceId }) => {
+  const members = leavingMembers.map(({ memberId, groupInstanceId }) => {
     const member =
       groupInstanceId === null ? group.members.get(memberId) : group.staticMember(groupInstanceId);
     const isFenced = member !== undefined && memberId !== noMemberId && member.memberId !== memberId;

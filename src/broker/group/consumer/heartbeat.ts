@@ -59,12 +59,13 @@ export function consumerHeartbeatError(
 
 function joinOrUpdate(
   shard: ShardState,
-  received: ConsumerHeartbeatRequest,
+  receivedRequest: ConsumerHeartbeatRequest,
   context: RequestContext,
   respond: Respond<ConsumerHeartbeatResponse>,
 ): void {
-  const memberId = received.memberId === '' ? shard.newMemberId(context.clientId) : received.memberId;
-  const request = { ...received, memberId };
+  const memberId =
+    receivedRequest.memberId === '' ? shard.newMemberId(context.clientId) : receivedRequest.memberId;
+  const request = { ...receivedRequest, memberId };
   const { groupId } = request;
   const change = getOrCreateConsumerGroup(shard, request);
   const oldMember = getOrCreateConsumerMember(change, request);

@@ -24,22 +24,22 @@ function assignTopic(
   topicSubscribers: readonly Subscriber[],
 ): ReadonlyMap<string, readonly number[]> {
   const indexes = Array.from({ length: count }, (_, index) => index);
-  const quota = Math.floor(count / topicSubscribers.length);
+  const minPartitionsPerMember = Math.floor(count / topicSubscribers.length);
   let extraPartitions = count % topicSubscribers.length;
-  const shares = new Map<string, number[]>();
+  const partitionsByMember = new Map<string, number[]>();
   for (const { memberId, previousTarget } of topicSubscribers) {
     const previous = indexes.filter((index) => previousTarget.has(partitionKey(id, index)));
-    const keepsOneMore = previous.length > quota && extraPartitions > 0;
+    const keepsOneMore = previous.length > minPartitionsPerMember && extraPartitions > 0;
     if (keepsOneMore) extraPartitions -= 1;
-    shares.set(memberId, previous.slice(0, quota + (keepsOneMore ? 1 : 0)));
+    partitionsByMember.set(memberId, previous.slice(0, minPartitionsPerMember + (keepsOneMore ? 1 : 0)));
   }
-  const retained = new Set([...shares.values()].flat());
+  const retained = new Set([...partitionsByMember.values()].flat());
   const unassigned = indexes.filter((index) => !retained.has(index));
-  for (const share of shares.values()) {
-    if (share.length > quota) continue;
-    const size = quota + (extraPartitions > 0 ? 1 : 0);
+  for (const share of partitionsByMember.values()) {
+    if (share.length > minPartitionsPerMember) continue;
+    const size = minPartitionsPerMember + (extraPartitions > 0 ? 1 : 0);
     if (extraPartitions > 0) extraPartitions -= 1;
     share.push(...unassigned.splice(0, size - share.length));
   }
-  return shares;
+  return partitionsByMember;
 }

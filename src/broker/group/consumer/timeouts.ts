@@ -1,6 +1,6 @@
 /** Schedules the session, revocation and rejoin timeouts of consumer group members. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
-import { MemberTimers, revocationTimer } from '../memberTimers.ts';
+import { MemberTimers, revocationTimerName } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroup } from './consumerGroup.ts';
 import { ConsumerGroupChange, commitConsumerGroupChange } from './consumerGroupChange.ts';
@@ -45,9 +45,9 @@ export function scheduleRejoinTimeout(
   groupId: string,
   { memberId, metadata }: ConsumerMember,
 ): void {
-  const timer = revocationTimer(memberId);
-  if (shard.timers.isScheduled(groupId, timer)) return;
-  shard.timers.schedule(groupId, timer, metadata.rebalanceTimeoutMs, () =>
+  const timerName = revocationTimerName(memberId);
+  if (shard.timers.isScheduled(groupId, timerName)) return;
+  shard.timers.schedule(groupId, timerName, metadata.rebalanceTimeoutMs, () =>
     consumerTimers.fence(shard, groupId, memberId, 'revocationTimeout'),
   );
 }
@@ -56,7 +56,7 @@ export function scheduleRejoinTimeout(
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: ConsumerMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked' || isClassicMember(member))
-    shard.timers.cancel(groupId, revocationTimer(memberId));
+    shard.timers.cancel(groupId, revocationTimerName(memberId));
   else consumerTimers.scheduleRevocationTimeout(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 

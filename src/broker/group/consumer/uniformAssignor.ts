@@ -41,15 +41,15 @@ export const assignUniformly: Assignor = (subscribers) => {
 };
 
 function findLeastLoaded(assignments: Assignments, members: readonly Subscriber[]): string {
-  let best = '';
+  let leastLoadedId = '';
   let minSize = Number.POSITIVE_INFINITY;
   for (const { memberId } of members) {
     const size = assignments.get(memberId)?.size ?? 0;
     if (size >= minSize) continue;
-    best = memberId;
+    leastLoadedId = memberId;
     minSize = size;
   }
-  return best;
+  return leastLoadedId;
 }
 
 /**

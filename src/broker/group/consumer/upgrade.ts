@@ -17,9 +17,13 @@ import { type ConsumerMemberMetadata, emptyAssignment } from './member.ts';
 /** @throws GROUP_ID_NOT_FOUND if the members are not consumers or the group is too large */
 export function upgradeClassicGroup(shard: ShardState, classic: ClassicGroup): ConsumerGroupChange {
   const { groupId, generation, members } = classic;
-  throwIf(!classic.usesConsumerProtocol, groupId, 'the group does not use the consumer embedded protocol');
+  rejectUpgradeIf(
+    !classic.usesConsumerProtocol,
+    groupId,
+    'the group does not use the consumer embedded protocol',
+  );
   const isTooLarge = members.size >= shard.configs.consumerMaxSize;
-  throwIf(isTooLarge, groupId, 'the group size exceeds the consumer group maximum size');
+  rejectUpgradeIf(isTooLarge, groupId, 'the group size exceeds the consumer group maximum size');
   const change = new ConsumerGroupChange(new ConsumerGroup(groupId), [groupTombstone(groupId)]);
   for (const member of members.values()) {
     const { id: memberId } = member;
@@ -67,7 +71,7 @@ export function toConsumerMemberMetadata({
   };
 }
 
-function throwIf(condition: boolean, groupId: string, reason: string): void {
+function rejectUpgradeIf(condition: boolean, groupId: string, reason: string): void {
   if (condition) throw upgradeError(groupId, reason);
 }
 

@@ -102,7 +102,7 @@ function joinOrUpdate(
     clientHost: context.clientHost,
     subscribedTopicNames: subscribedTopicNames?.toSorted() ?? oldMember.metadata.subscribedTopicNames,
   });
-  const clientView = originalMember ?? oldMember;
+  const memberKnownToClient = originalMember ?? oldMember;
   commitShareGroupChange(shard, change, (writeErrorCode) => {
     const code = toCoordinatorError(writeErrorCode);
     // A partition is assigned only after its share state is initialized. A second pass then assigns it
@@ -111,12 +111,18 @@ function joinOrUpdate(
       respondOnError(respond, () => {
         const groupExists = shard.shareGroups.has(groupId);
         if (groupExists)
-          joinOrUpdate(shard, { ...request, memberEpoch: member.epoch }, context, respond, clientView);
+          joinOrUpdate(
+            shard,
+            { ...request, memberEpoch: member.epoch },
+            context,
+            respond,
+            memberKnownToClient,
+          );
         else respond(shareHeartbeatError(errorCodes.NOT_COORDINATOR));
       });
     if (code !== errorCodes.NONE) respond(shareHeartbeatError(code));
     else if (originalMember !== undefined || !initializeMissingShareStates(shard, groupId, resume)) {
-      respond(buildResponse(shard, request, clientView, member));
+      respond(buildResponse(shard, request, memberKnownToClient, member));
     }
   });
   // If the write failed, the member was not added and needs no timer.

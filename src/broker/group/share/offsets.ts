@@ -33,7 +33,7 @@ export function alterShareOffsets(
 ): void {
   try {
     const group = requireEmptyGroup(shard, groupId, true);
-    const starts = topics.flatMap(({ topicName, partitions }) =>
+    const partitionStarts = topics.flatMap(({ topicName, partitions }) =>
       partitions
         .filter(({ partitionIndex }) => shard.topics.hasPartition(topicName, partitionIndex))
         .map(({ partitionIndex: partition, startOffset }) => {
@@ -41,7 +41,7 @@ export function alterShareOffsets(
           return { groupId, topicId, partition, startOffset };
         }),
     );
-    initializeShareStates(shard, group, starts, (results, logError) => {
+    initializeShareStates(shard, group, partitionStarts, (results, logError) => {
       const responses = topics.map(({ topicName, partitions }) => {
         const topicId = shard.topics.topicId(topicName) ?? zeroUuid;
         return {
@@ -49,7 +49,7 @@ export function alterShareOffsets(
           topicId,
           partitions: partitions.map(({ partitionIndex }) => ({
             partitionIndex,
-            ...withMessage(findErrorCode(results, topicId, partitionIndex) || toCoordinatorError(logError)),
+            ...toErrorFields(findErrorCode(results, topicId, partitionIndex) || toCoordinatorError(logError)),
           })),
         };
       });
@@ -93,7 +93,7 @@ export function deleteShareOffsets(
         return {
           topicName,
           topicId,
-          ...withMessage(unknownTopicError || failure?.errorCode || toCoordinatorError(logError)),
+          ...toErrorFields(unknownTopicError || failure?.errorCode || toCoordinatorError(logError)),
         };
       });
       respond({ errorCode: errorCodes.NONE, responses });
@@ -135,7 +135,7 @@ function findErrorCode(results: ShareStateResults, topicId: string, partition: n
   return result?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function withMessage(errorCode: number): {
+function toErrorFields(errorCode: number): {
   readonly errorCode: number;
   readonly errorMessage: string | null;
 } {

@@ -49,12 +49,12 @@ export function initializeMissingShareStates(shard: ShardState, groupId: string,
 export function initializeShareStates(
   shard: ShardState,
   group: ShareGroup,
-  starts: readonly PartitionStart[],
+  partitionStarts: readonly PartitionStart[],
   done: (results: ShareStateResults, error: number) => void,
 ): void {
   const { groupId, epoch: stateEpoch } = group;
   gather<PartitionStart, ShareStateResults[number]>(
-    starts,
+    partitionStarts,
     ({ startOffset, ...id }, onResult) =>
       shard.shareStates.initialize(id, { stateEpoch, startOffset }, ({ errorCode }) =>
         onResult({ id, errorCode }),
@@ -91,14 +91,14 @@ export function deleteShareStates(
     const partitions = states.initialized.get(topicId)?.partitions ?? all;
     return partitions.map((partition) => ({ groupId, topicId, partition }));
   });
-  const mark = ({ initialized, deleting }: ShareStateMetadata): ShareStateMetadata => ({
+  const markAsDeleting = ({ initialized, deleting }: ShareStateMetadata): ShareStateMetadata => ({
     initialized: omitTopics(initialized, topicIds),
     deleting: new Map([
       ...deleting,
       ...Array.from(topicIds, (id) => [id, shard.topics.topicName(id) ?? ''] as const),
     ]),
   });
-  updateStates(shard, groupId, group, mark, (error) => {
+  updateStates(shard, groupId, group, markAsDeleting, (error) => {
     if (!isWritten(error)) {
       done([], error);
       return;
@@ -111,11 +111,11 @@ export function deleteShareStates(
           results.filter(({ errorCode }) => errorCode !== 0).map(({ id }) => id.topicId),
         );
         const removedIds = new Set([...topicIds].filter((id) => !failedTopicIds.has(id)));
-        const unmark = (current: ShareStateMetadata): ShareStateMetadata => ({
+        const clearDeleting = (current: ShareStateMetadata): ShareStateMetadata => ({
           ...current,
           deleting: omitTopics(current.deleting, removedIds),
         });
-        updateStates(shard, groupId, group, unmark, (unmarkError) => done(results, unmarkError));
+        updateStates(shard, groupId, group, clearDeleting, (clearError) => done(results, clearError));
       },
     );
   });

@@ -1,6 +1,6 @@
 /** Schedules the session and revocation timeouts of streams group members. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
-import { MemberTimers, revocationTimer } from '../memberTimers.ts';
+import { MemberTimers, revocationTimerName } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
 import type { StreamsMember } from './member.ts';
 import type { StreamsGroup } from './streamsGroup.ts';
@@ -31,7 +31,7 @@ export function startStreamsGroups(shard: ShardState): void {
 /** Starts the rebalance timeout of a member that must revoke tasks. Cancels it for any other member. */
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: StreamsMember): void {
   const { memberId, state, metadata } = member;
-  if (state !== 'unrevoked') shard.timers.cancel(groupId, revocationTimer(memberId));
+  if (state !== 'unrevoked') shard.timers.cancel(groupId, revocationTimerName(memberId));
   else streamsTimers.scheduleRevocationTimeout(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 

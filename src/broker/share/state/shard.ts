@@ -73,7 +73,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     done: ShareStateCallback,
   ): void {
     this.#catchErrors(done, () => {
-      this.#check(id, { stateEpoch });
+      this.#validateRequest(id, { stateEpoch });
       const current = this.#find(id);
       const state = {
         snapshotEpoch: (current?.snapshotEpoch ?? -1) + 1,
@@ -93,7 +93,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     done: ShareStateCallback,
   ): void {
     this.#catchErrors(done, () => {
-      this.#check(id, update);
+      this.#validateRequest(id, update);
       const current = this.#requireState(id, 'Write');
       const next = applyStateUpdate(current, update);
       this.#write(id, next, updateRecord(id, current.snapshotEpoch, update), done);
@@ -108,7 +108,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     onState: (state: ShareState) => void,
   ): void {
     this.#catchErrors(done, () => {
-      this.#check(id, { leaderEpoch });
+      this.#validateRequest(id, { leaderEpoch });
       const current = this.#requireState(id, 'Read');
       const finish: ShareStateCallback = (errorCode, errorMessage) =>
         errorCode === errorCodes.NONE ? onState(current) : done(errorCode, errorMessage);
@@ -129,7 +129,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     onState: (state: Omit<ShareState, 'stateBatches'> | undefined) => void,
   ): void {
     this.#catchErrors(done, () => {
-      this.#check(id, {});
+      this.#validateRequest(id, {});
       const current = this.#find(id);
       this.#whenSettled((errorCode, message) =>
         errorCode === errorCodes.NONE ? onState(current) : done(errorCode, message),
@@ -139,7 +139,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
 
   delete(id: SharePartitionId, done: ShareStateCallback): void {
     this.#catchErrors(done, () => {
-      this.#check(id, {});
+      this.#validateRequest(id, {});
       if (this.#find(id) === undefined) this.#whenSettled(done);
       else this.#write(id, null, snapshotRecord(id, null, 0), done);
     });
@@ -170,7 +170,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
   }
 
   /** @throws INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH or UNKNOWN_TOPIC_OR_PARTITION */
-  #check(
+  #validateRequest(
     id: SharePartitionId,
     { leaderEpoch, stateEpoch }: { readonly leaderEpoch?: number; readonly stateEpoch?: number },
   ): void {
@@ -178,10 +178,14 @@ export class ShareCoordinatorShard implements CoordinatorShard {
       if (condition) throw new ApiError(code, message);
     };
     const { INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH } = errorCodes;
-    const negative = (field: string): string => `The ${field} cannot be a negative number.`;
-    throwIf(id.partition < 0, INVALID_REQUEST, negative('partition id'));
-    throwIf(leaderEpoch !== undefined && leaderEpoch < 0, INVALID_REQUEST, negative('leader epoch'));
-    throwIf(stateEpoch !== undefined && stateEpoch < 0, INVALID_REQUEST, negative('state epoch'));
+    const negativeValueMessage = (field: string): string => `The ${field} cannot be a negative number.`;
+    throwIf(id.partition < 0, INVALID_REQUEST, negativeValueMessage('partition id'));
+    throwIf(
+      leaderEpoch !== undefined && leaderEpoch < 0,
+      INVALID_REQUEST,
+      negativeValueMessage('leader epoch'),
+    );
+    throwIf(stateEpoch !== undefined && stateEpoch < 0, INVALID_REQUEST, negativeValueMessage('state epoch'));
     const current = this.#find(id);
     throwIf((current?.leaderEpoch ?? 0) > (leaderEpoch ?? Infinity), FENCED_LEADER_EPOCH);
     throwIf((current?.stateEpoch ?? 0) > (stateEpoch ?? Infinity), FENCED_STATE_EPOCH);

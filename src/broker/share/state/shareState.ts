@@ -28,13 +28,13 @@ export function applyStateUpdate(state: ShareState, update: ShareStateUpdate): S
     ...state,
     leaderEpoch: Math.max(state.leaderEpoch, update.leaderEpoch),
     startOffset,
-    deliveryCompleteCount: completeCount(state, update),
+    deliveryCompleteCount: mergeDeliveryCompleteCount(state, update),
     // A late write can contain records before the start offset.
     stateBatches: runsFrom(update.stateBatches.reduce(mergeBatch, state.stateBatches), startOffset),
   };
 }
 
-function completeCount(state: ShareState, update: ShareStateUpdate): number {
+function mergeDeliveryCompleteCount(state: ShareState, update: ShareStateUpdate): number {
   if (update.startOffset > state.startOffset) return update.deliveryCompleteCount;
   if (update.startOffset < state.startOffset) return state.deliveryCompleteCount;
   return Math.max(state.deliveryCompleteCount, update.deliveryCompleteCount);
