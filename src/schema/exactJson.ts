@@ -1,6 +1,6 @@
 /**
  * A lossless JSON parser and printer. `JSON.parse` would lose the digits of large integers, the source
- * positions, and the order of names such as "10".
+ * positions, and the order of numeric property names such as "10".
  */
 import { type SchemaProblem, schemaLimits } from './schema.ts';
 

@@ -5,9 +5,12 @@
 import type { SchemaKind } from './schema.ts';
 
 export type SchemaOrigin =
-  /** A local file. No registry is used, and the bytes have no frame. */
+  /** A local file. No registry is used, and the bytes contain no schema ID. */
   | { readonly type: 'file'; readonly path: string }
-  /** A file that is looked up in the topic's subject. The frame contains the ID from the registry. */
+  /**
+   * A file whose schema is looked up in the topic's subject. The bytes start with the schema ID from the
+   * registry.
+   */
   | { readonly type: 'registeredFile'; readonly path: string }
   /** A registry subject. Defaults to the topic's subject. */
   | { readonly type: 'subject'; readonly subject: string | undefined; readonly version: number | 'latest' };

@@ -1,6 +1,7 @@
 /**
- * Reads the schema identifier and the body of a key or value, in the wire formats of Confluent, Apicurio, AWS
- * Glue and Azure. Detection is heuristic: bytes that only resemble a frame yield an ID that no registry has.
+ * Reads the frame of a key or value, which is its schema identifier and its body, in the wire formats of
+ * Confluent, Apicurio, AWS Glue and Azure. Detection is heuristic: bytes that only resemble a frame yield an
+ * ID that no registry has.
  */
 import { SchemaError } from './schema.ts';
 
@@ -141,8 +142,8 @@ function readAzureHeader(
 }
 
 /**
- * Must run before the Confluent check, which would read the zeros and the first digit as an ID from 48 to
- * 102.
+ * Reads Azure's prefix: four zero bytes and 32 hex digits. It must run before the Confluent check, which
+ * would read the zeros and the first digit as an ID from 48 to 102.
  */
 function readAzurePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   if (bytes.length < 36 || bytes.subarray(0, 4).some((byte) => byte !== 0)) return undefined;

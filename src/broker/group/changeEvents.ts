@@ -25,8 +25,8 @@ interface GroupTransition<Member> {
   readonly reason: RebalanceReason | undefined;
   readonly assignorName: string;
   /**
-   * Returns a string that identifies a member's subscription. A different value means that a new assignment
-   * is due.
+   * Returns a string that identifies a member's subscription. When the string changes, the group needs a new
+   * assignment.
    */
   subscriptionKey(member: Member): string;
 }

@@ -34,7 +34,7 @@ interface InitialGroupState {
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly leaderId: string | null;
-  /** -1 if the record is too old to contain it. */
+  /** The time of the last state change, or -1 if the stored record has an old version without this field. */
   readonly stateTimestamp: number;
 }
 

@@ -34,8 +34,8 @@ export class ClassicMember {
   /** The assignment in the protocol's encoding. The coordinator forwards it without parsing it. */
   assignment: Buffer;
   /**
-   * True until the member's first JoinGroup completes. Only a new member can time out while its request is
-   * pending.
+   * True until the member's first JoinGroup completes. A new member can time out while its JoinGroup is
+   * pending, but other members cannot.
    */
   isNew = false;
   #awaitingJoin: Respond<JoinGroupResponse> | undefined;
@@ -60,8 +60,8 @@ export class ClassicMember {
   }
 
   /**
-   * A pending request counts as a heartbeat. The first JoinGroup does not, because that client may have
-   * disconnected.
+   * True if the member has a pending request, which counts as a heartbeat. The first JoinGroup of a new
+   * member does not count, because its client may have disconnected.
    */
   get hasSatisfiedHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);

@@ -103,8 +103,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * Calls `run` when all earlier appends have committed or failed, with the first error or 0. Stable reads
-   * wait for this.
+   * Calls `run` when all earlier appends have committed or failed, with the first error or 0. Requests that
+   * must not return uncommitted state use this method.
    */
   whenSettled(run: (error: number) => void): void {
     if (this.#pendingSequences.size === 0) run(errorCodes.NONE);

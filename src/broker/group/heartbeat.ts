@@ -9,8 +9,9 @@ import { rescheduleHeartbeat } from './session.ts';
 import type { ShardState } from './shardState.ts';
 
 /**
+ * Handles a heartbeat. REBALANCE_IN_PROGRESS makes the member rejoin, but its session is still renewed.
  * @returns NONE, INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION or
- * REBALANCE_IN_PROGRESS. The last one makes the member rejoin, and also renews its session.
+ * REBALANCE_IN_PROGRESS
  */
 export function heartbeat(shard: ShardState, request: HeartbeatRequest): number {
   const { groupId, memberId, groupInstanceId, generationId } = request;

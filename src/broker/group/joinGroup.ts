@@ -98,8 +98,8 @@ function admitMember(shard: ShardState, group: ClassicGroup, join: JoinContext):
   } else if (memberId === noMemberId) {
     joinWithoutId(shard, group, join);
   } else if (group.pendingJoin.has(memberId)) {
-    // Only dynamic members receive an ID in advance. As in Kafka, a pending ID with an instance ID is a
-    // client bug.
+    // Only dynamic members receive a member ID before they join. As in Kafka, a request that has both such an
+    // ID and an instance ID is treated as a client bug.
     if (groupInstanceId === null) addMember(shard, group, memberId, join);
     else respond(joinGroupError(errorCodes.UNKNOWN_SERVER_ERROR, memberId));
   } else {
@@ -117,8 +117,8 @@ function validateRequest(shard: ShardState, { groupId, sessionTimeoutMs }: JoinG
 }
 
 /**
- * Copies the subscription bytes, because decoded bytes are views of a network buffer that the member
- * outlives.
+ * Extracts the join parameters. The subscription bytes are copied, because they point into a network buffer
+ * and the member needs them after the request has ended.
  */
 function toJoinParameters(request: JoinGroupRequest, { apiVersion }: RequestContext): JoinParameters {
   const { sessionTimeoutMs, rebalanceTimeoutMs } = request;

@@ -26,7 +26,8 @@ interface ChangeWithReason {
 interface GroupOperations<Group extends TimedGroup, Change extends ChangeWithReason> {
   getGroups(shard: ShardState): ReadonlyMap<string, Group>;
   /**
-   * Returns a change that removes the member and bumps the group epoch. Later heartbeats reassign its work.
+   * Returns a change that removes the member and bumps the group epoch. Later heartbeats reassign its
+   * partitions or tasks.
    */
   removeMember(group: Group, memberId: string): Change;
   commit(shard: ShardState, change: Change, done: (error: number) => void): void;

@@ -165,8 +165,8 @@ function validateClassicCommit(
   const error = group.memberError(memberId, groupInstanceId);
   if (error !== errorCodes.NONE) return error;
   if (generation !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  // The member has the new generation but not its assignment yet. Producers are exempt, because they treat
-  // this error as fatal.
+  // The member has the new generation but not its assignment yet. Transactional commits skip this check,
+  // because producers treat REBALANCE_IN_PROGRESS as fatal.
   const isAwaitingAssignment = group.state === 'CompletingRebalance' && !isTransactional;
   return isAwaitingAssignment ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }

@@ -54,8 +54,8 @@ export function completeJoinPhaseWhenReady(shard: ShardState, group: ClassicGrou
 }
 
 /**
- * Completes the join phase. Dynamic members that did not rejoin are removed, and static members stay. If no
- * member rejoined, the group keeps waiting until the session timeouts have emptied it.
+ * Completes the join phase. Dynamic members that did not rejoin are removed, and static members stay. If only
+ * static members remain and none has rejoined, the group waits until they rejoin or their sessions expire.
  */
 export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void {
   shard.timers.cancel(group.groupId, joinTimerName);
@@ -76,7 +76,8 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     removedMemberIds,
   });
   if (group.state === 'Empty') {
-    // If the write fails, the next coordinator loads the previous generation, and its members time out there.
+    // If the write fails, the next coordinator loads the previous generation and removes its members when
+    // their sessions expire.
     shard.log.append([groupMetadataRecord(group, new Map())], () => {});
     return;
   }

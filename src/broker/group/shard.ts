@@ -270,7 +270,10 @@ export class GroupCoordinatorShard {
     return listGroups(this.#state, filter);
   }
 
-  /** @param groupIds the requested groups that belong to this shard */
+  /**
+   * Deletes empty groups with their offsets and share state.
+   * @param groupIds the requested groups that belong to this shard
+   */
   deleteGroups(
     groupIds: readonly string[],
     respond: messages.Respond<readonly messages.DeletedGroup[]>,

@@ -42,8 +42,8 @@ export function replaceStaticMember(
   if (group.state === 'Stable' && group.selectProtocol() === group.protocolName) {
     storeNewId(shard, group, { member, oldMemberId, oldLeaderId, oldTerms }, join);
   } else if (group.canRebalance) {
-    // This includes CompletingRebalance, where the leader's assignment refers to the old ID and has nothing
-    // for the new one.
+    // A group in CompletingRebalance must also rebalance, because the leader's assignment refers to the old
+    // member ID and has nothing for the new one.
     prepareRebalance(shard, group, reason);
   } else {
     completeJoinPhaseWhenReady(shard, group);

@@ -79,7 +79,10 @@ function buildResults(topics: TransactionRequest['topics'], getErrorCode: GetErr
   }));
 }
 
-/** Adds all partitions or none. If one is unknown, the client retries with the others. */
+/**
+ * Adds all partitions or none. If a partition is unknown, the others fail with OPERATION_NOT_ATTEMPTED, so
+ * that the client can retry them.
+ */
 function addPartitions(
   broker: Broker,
   transaction: TransactionRequest,

@@ -49,7 +49,8 @@ export const txnOffsetCommit = handler({
     broker.transactionalWrites.verify(write, (rejections) => {
       const rejection = rejections.get(partition?.key ?? '');
       if (rejection !== undefined) return respond(offsetCommitError(rejection, commit));
-      // Map to the matching OffsetCommit version. Only the use of topic IDs matters here.
+      // Use the equivalent OffsetCommit version. The only relevant difference is that v10 identifies topics
+      // by ID.
       const apiVersion = context.apiVersion >= topicIdVersion ? 10 : 9;
       shard.commitOffsets(commit, { ...context, apiVersion }, respond, { producerId, producerEpoch });
     });

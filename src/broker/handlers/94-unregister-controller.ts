@@ -1,6 +1,6 @@
 /**
- * UnregisterController: removes the registration of a decommissioned controller (KIP-1312). As in Kafka, a
- * voter registers again immediately.
+ * UnregisterController: removes the registration of a decommissioned controller (KIP-1312). For a voter the
+ * request succeeds but changes nothing, because in Kafka a voter registers again immediately.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';

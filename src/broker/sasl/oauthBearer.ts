@@ -1,7 +1,7 @@
 /**
  * OAUTHBEARER (RFC 7628, KIP-255): the client presents a token. If it is invalid, the server first sends the
- * reason as a JSON challenge. The authentication fails only after the client has acknowledged that with one
- * byte.
+ * error as a JSON challenge. The authentication fails only after the client has acknowledged the challenge
+ * with one byte.
  */
 import { invalidCredentials, type SaslExchange, SaslFailure, type SaslMechanism } from './mechanism.ts';
 
@@ -70,7 +70,7 @@ function parseInitialResponse(text: string): { readonly token: string; readonly 
   return { token, ...(authorizationId === undefined ? {} : { authorizationId }) };
 }
 
-/** Uses the same whitespace as Kafka. */
+/** Formats the JSON error challenge, with the same whitespace as Kafka. */
 function formatErrorJson(status: string, scope: string | undefined): string {
   return `{"status":"${status}"${scope === undefined ? '' : `, "scope":"${scope}"`}}`;
 }

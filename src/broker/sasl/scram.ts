@@ -17,7 +17,7 @@ export interface ScramHash {
 
 export type ScramMechanismName = 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
 
-/** The hash functions, which the host provides. */
+/** The hash functions by mechanism. The code that starts the broker provides them. */
 export type ScramHashes = Readonly<Record<ScramMechanismName, ScramHash>>;
 
 /** The stored form of a password. */
@@ -31,7 +31,10 @@ export interface ScramCredential {
 export interface ScramOptions {
   readonly name: ScramMechanismName;
   readonly hash: ScramHash;
-  /** Looks up a user that the host has configured. Credentials in the cluster metadata take precedence. */
+  /**
+   * Looks up a user that was configured when the broker started. Credentials in the cluster metadata take
+   * precedence.
+   */
   credential(user: string): ScramCredential | undefined;
   /** Returns a new printable nonce without commas. */
   nonce(): string;

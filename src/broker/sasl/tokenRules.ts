@@ -1,7 +1,7 @@
 /**
- * Validates the claims of a JSON Web Token (RFC 7519). Without keys it follows Kafka's
- * OAuthBearerUnsecuredValidatorCallbackHandler, and with keys its BrokerJwtValidator. The host verifies
- * signatures, which keeps this file pure.
+ * Validates the claims of a JSON Web Token (RFC 7519). Without verification keys, it follows Kafka's
+ * OAuthBearerUnsecuredValidatorCallbackHandler. With keys, it follows Kafka's BrokerJwtValidator. The caller
+ * provides the signature check, which keeps this file pure.
  */
 import type { TokenValidationResult } from './oauthBearer.ts';
 

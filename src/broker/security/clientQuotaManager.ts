@@ -72,7 +72,7 @@ export class ClientQuotaManager {
       : Math.min(this.#recordUnlessThrottled(limit, 1, now), this.#sampleDurationMs);
   }
 
-  /** The length of the complete samples, which determines the allowed burst. */
+  /** The total duration of the complete samples, which determines the allowed burst. */
   get #windowMs(): number {
     return (this.#sampleCount - 1) * this.#sampleDurationMs;
   }

@@ -1,7 +1,7 @@
 /**
  * Limits the rate at which a client creates and deletes partitions (KIP-599). Clients that share a quota
- * share a token bucket, which refills at the quota's rate. An operation runs in full unless the balance is
- * negative, so it can leave a debt.
+ * share a token bucket, which refills at the quota's rate. An operation is allowed as long as the token count
+ * is not negative, even if it takes more tokens than the bucket has. The count then becomes negative.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';

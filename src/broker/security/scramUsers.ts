@@ -1,4 +1,7 @@
-/** The SCRAM credentials from the metadata log. The host manages users that are given on the command line. */
+/**
+ * The SCRAM credentials from the metadata log. Users that are given on the command line are not stored here
+ * (see `ScramOptions.credential`).
+ */
 import type { userScramCredentialRecord } from '../../protocol/messages/userScramCredentialRecord.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ScramMechanismName } from '../sasl/scram.ts';

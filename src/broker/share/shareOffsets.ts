@@ -41,8 +41,8 @@ export class ShareOffsets {
       }
       const { startOffset, leaderEpoch, deliveryCompleteCount = -1 } = summary;
       const described = { partitionIndex, startOffset, leaderEpoch, errorCode: errorCodes.NONE };
-      // The lag is unknown if the group has no start offset yet, or if the state is too old to have a
-      // completed count.
+      // The lag is unknown if the group has no start offset yet, or if the state was stored in an old version
+      // without `deliveryCompleteCount`.
       if (startOffset === -1 || deliveryCompleteCount === -1) {
         done(described);
         return;

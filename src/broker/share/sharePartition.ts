@@ -98,7 +98,8 @@ export class SharePartition {
       firstBatchSize: batch.lastOffset - batch.firstOffset + 1,
     }));
     const lastOffset = stored.at(-1)?.lastOffset ?? -1;
-    // Gaps are records that were still acquired at the previous leader's last write.
+    // A gap between the stored batches contains records that were still acquired when the previous leader
+    // last wrote its state. They become available again.
     const gapRuns = gapsBetween(stored, { firstOffset: startOffset, lastOffset }).map(newRun);
     this.#runs = [...stored, ...gapRuns].toSorted((a, b) => a.firstOffset - b.firstOffset);
     this.#dropCompletedRuns();
@@ -319,9 +320,9 @@ function canMerge(run: InFlightRun, next: InFlightRun): boolean {
 }
 
 /**
- * Returns the last offset to acquire. Records that were redelivered several times are acquired in ever
- * smaller batches, and finally one at a time. This keeps one bad record from pushing the others over the
- * delivery limit.
+ * Returns the last offset to acquire. Records that were redelivered several times are acquired in smaller
+ * batches with each attempt, and finally one at a time. This prevents one bad record from making the other
+ * records of its batch reach the delivery limit.
  */
 function lastOffsetToAcquire(
   runs: readonly InFlightRun[],

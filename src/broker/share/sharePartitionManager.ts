@@ -64,7 +64,7 @@ export class SharePartitionManager {
   closeSession(session: ShareSession): void {
     if (!this.sessions.end(session)) return;
     const { groupId, memberId, partitions } = session;
-    // The extra count keeps the group open until all releases have been started.
+    // The count starts one too high, so that it cannot reach 0 before all releases have been started.
     let pending = partitions.size + 1;
     const onReleased = (): void => {
       pending -= 1;

@@ -27,8 +27,8 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
       return 'end';
     case 'PrepareCommit':
     case 'PrepareAbort': {
-      // In version 2, every transaction has its own epoch. A request with the new epoch has no transaction to
-      // end yet.
+      // With transaction version 2, preparing the transaction has already bumped the epoch. A request with
+      // that new epoch is not a retry, and it has no transaction to end yet.
       if (transaction.version >= 2 && !isRetry) return { errorCode: errorCodes.PRODUCER_FENCED };
       const isSameResult = request.isCommit === (transaction.state === 'PrepareCommit');
       return { errorCode: isSameResult ? errorCodes.CONCURRENT_TRANSACTIONS : errorCodes.INVALID_TXN_STATE };
@@ -45,8 +45,8 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
 }
 
 /**
- * A producer whose first write failed aborts a transaction that the coordinator has never seen, in order to
- * get a new epoch.
+ * Validates an EndTxn without an ongoing transaction. Only an abort with transaction version 2 is valid: a
+ * producer whose first write failed sends it to get a new epoch.
  */
 function validateEmptyEndTxn({ isCommit, version }: EndTxnRequest): EndTxnDecision {
   return version >= 2 && !isCommit ? 'end' : { errorCode: errorCodes.INVALID_TXN_STATE };

@@ -28,7 +28,8 @@ export interface TransactionMetadata extends ProducerIdAndEpoch {
   /** The producer ID for the next transaction if this one exhausts the epochs, or -1. */
   readonly nextProducerId: number;
   /**
-   * The epoch before the last bump that the producer requested, or -1. It identifies a retry of that request.
+   * The epoch before the last bump that the producer requested, or -1. A request that still has this epoch is
+   * a retry of that bump.
    */
   readonly previousEpoch: number;
   readonly timeoutMs: number;

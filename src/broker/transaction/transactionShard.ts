@@ -259,8 +259,8 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /**
-   * Writes the completed state and retries until it succeeds, because the producer cannot start another
-   * transaction before that.
+   * Writes the CompleteCommit or CompleteAbort state. It retries until the write succeeds, because the
+   * producer cannot start another transaction until then.
    */
   #complete(entry: TransactionEntry): void {
     const { timers } = this.#options;
@@ -292,7 +292,7 @@ export class TransactionShard implements CoordinatorShard {
     if (state !== 'Ongoing' || this.#isClosed) return;
     const abort = (): void => {
       if (entry.transaction.state !== 'Ongoing') return;
-      // The pending write may add a partition, which also needs a marker.
+      // Wait for the pending write, because it may add a partition that also needs an abort marker.
       if (entry.hasPendingTransition) entry.timer = timers.schedule(timers.now + retryDelayMs, abort);
       else
         this.#writePrepared(entry, states.prepareFenceProducer(entry.transaction, timers.now), () =>

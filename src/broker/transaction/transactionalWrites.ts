@@ -1,6 +1,7 @@
 /**
- * Verifies with the coordinator a producer's first write to a partition in a transaction (KIP-890). Without
- * this check, a delayed message could start a transaction that never ends.
+ * Before a producer's first transactional write to a partition, checks with the coordinator that the
+ * partition belongs to the transaction (KIP-890). Without this check, a delayed Produce request could start a
+ * transaction that never ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';

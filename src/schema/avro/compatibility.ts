@@ -46,8 +46,8 @@ const promotions: Readonly<Partial<Record<AvroType['type'], readonly AvroType['t
 
 class CompatibilityChecker {
   /**
-   * Results by reader and writer. A pair counts as compatible while it is being compared, which terminates
-   * cycles.
+   * The results by reader and writer. A pair counts as compatible while it is being compared, so that
+   * recursive types do not cause an endless loop.
    */
   readonly #cache = new Map<AvroType, Map<AvroType, readonly AvroIncompatibility[]>>();
   #depth = 0;
@@ -120,7 +120,8 @@ class CompatibilityChecker {
     if (type !== undefined) return this.compare(field.type, type, `${path}/type`);
     if (field.default !== undefined) return [];
     const message = `The field "${field.name}" has no default, and the writer does not have it.`;
-    // In this case Apache Avro considers the enum's own default and reports a type mismatch.
+    // If the field is an enum that has its own default, Apache Avro reports a type mismatch instead of a
+    // missing default.
     if (field.type.type === 'enum' && field.type.default !== undefined) {
       return [incompatibility('TYPE_MISMATCH', `${path}/type`, message)];
     }

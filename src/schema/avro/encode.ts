@@ -32,9 +32,15 @@ interface UnionCandidate {
 
 /** More problems than this would not help the user. */
 const maxProblems = 100;
-/** Each JSON level adds two levels if it has a union. Only defaults can nest deeper. */
+/**
+ * One level of JSON counts as two levels if its type is a union. A value therefore stays below this limit,
+ * and only nested defaults can exceed it.
+ */
 const maxDepth = 3 * schemaLimits.depth;
-/** Enough for a value of the maximum size, if its unions are small. */
+/**
+ * Limits the work for one value. It is enough for a value of the maximum size, as long as its unions have few
+ * branches.
+ */
 const maxSteps = 5 * schemaLimits.nodes;
 
 /** Encodes values. The messages of thrown errors continue the sentence "The value …". */

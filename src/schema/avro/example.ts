@@ -79,8 +79,8 @@ class ExampleBuilder {
   }
 
   /**
-   * Returns a field's default in the notation of values. A schema writes decimal and date defaults as bytes
-   * and numbers.
+   * Returns a field's default as a decoded value would show it. The two can differ, because a schema writes
+   * decimal defaults as bytes and date defaults as numbers.
    */
   #defaultValue(field: AvroField): JsonNode | undefined {
     const bytes = field.default && this.#encoder.encodeDefault(field.type, field.default);

@@ -18,7 +18,10 @@ export function avroFieldsAt(root: AvroType, path: readonly string[]): readonly 
     }));
 }
 
-/** Returns the types below a name, which can be a field name, a map key or a union branch. */
+/**
+ * Returns the types that a path segment selects. The segment can be a field name, a map key or the name of a
+ * union branch.
+ */
 function childTypes(type: AvroType, name: string): readonly AvroType[] {
   if (type.type === 'map') return unwrapUnionsAndArrays(type.values);
   if (type.type !== 'record') return [];

@@ -45,7 +45,7 @@ export function sampleTime(logical: LogicalType | undefined): string | undefined
 }
 
 const secondsPerDay = 86_400n;
-/** The range of a JavaScript date in either direction. */
+/** The maximum distance of a JavaScript date from 1970, in seconds. */
 const maxEpochSeconds = 8_640_000_000_000n;
 const dateTimePattern =
   /^(\d{4}-\d\d-\d\d|[+-]\d{6}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d{1,9}))?(Z|[+-]\d\d:?\d\d)?$/;

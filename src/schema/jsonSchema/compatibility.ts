@@ -36,7 +36,10 @@ const coupledKeywords = ['patternProperties', 'prefixItems', 'minContains'];
 
 class CompatibilityChecker {
   readonly #validator = new JsonSchemaValidator();
-  /** A pair counts as compatible while it is being compared, which terminates cycles. */
+  /**
+   * The pairs that are known to be compatible. A pair also counts as compatible while it is being compared,
+   * so that recursive schemas do not cause an endless loop.
+   */
   readonly #compatiblePairs = new SubschemaPairs();
 
   compare(reader: Subschema, writer: Subschema, parentLocation: SchemaLocation): Incompatibilities {

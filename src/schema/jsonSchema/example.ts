@@ -34,7 +34,8 @@ class ExampleBuilder {
     let first: JsonNode | undefined;
     for (const candidate of this.#candidates(schema)) {
       if (candidate === undefined) continue;
-      // Charge for the size of a default, because it is printed once per use.
+      // Count the candidate's text length against the budget, because a default is printed again for each
+      // use.
       this.#validator.budget.spend(candidate.end - candidate.start);
       if (this.#validator.accepts(schema, candidate)) return candidate;
       first ??= candidate;

@@ -47,8 +47,8 @@ export class ParsedJsonSchema {
       if (node === undefined) this.#report(problem, reference.name, problem.message);
       else this.#parseDocument(node, reference.name);
     }
-    // The list can grow during the loop, because a pointer may target a part that was not parsed as a
-    // keyword.
+    // The list can grow during the loop, because a `$ref` may point to a part of the document that has not
+    // been parsed yet and contains another `$ref`.
     for (const { from, target, within } of this.#links) {
       from.parts.set('$ref', new Map([['', this.#resolveReference(target, within)]]));
     }

@@ -28,7 +28,8 @@ export function jsonSchemaType(node: JsonNode): string {
 export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
   const [digits, exponent] = toDecimal(value);
   const [step, stepExponent] = toDecimal(divisor);
-  // Adding more zeros than the divisor has bits does not change the result.
+  // The number of zeros is capped, because more zeros than the divisor has bits cannot change whether it
+  // divides the value.
   const zeros = Math.min(exponent - stepExponent, 4 * divisor.text.length);
   return digits === 0n || (zeros >= 0 && (digits * 10n ** BigInt(zeros)) % step === 0n);
 }

@@ -9,8 +9,8 @@ import type { ProtoFile } from './readFile.ts';
 type MessageFilter = (message: DescriptorProto) => boolean;
 
 /**
- * Returns the full names of the candidate messages. The first is counted as the schema was registered, and
- * the others as other clients count.
+ * Returns the full names of the messages that the indexes can refer to. The first name results from counting
+ * as in the registered schema, and the others from the ways in which other clients count.
  */
 export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonly string[] {
   const filters: readonly MessageFilter[] = [
@@ -23,7 +23,7 @@ export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonl
 }
 
 /**
- * Returns the indexes of a message, counted as the schema was registered. Returns undefined for a message of
+ * Returns the indexes of a message, counted as in the registered schema. Returns undefined for a message of
  * another file.
  */
 export function findMessageIndexes(file: ProtoFile, fullName: string): readonly number[] | undefined {

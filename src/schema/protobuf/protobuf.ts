@@ -139,8 +139,8 @@ class MessageSchema implements ProtobufSchema {
 }
 
 /**
- * The library prepares a message recursively, with one call per referenced message. The stack can hold three
- * times this depth.
+ * Limits chains of message references, because the Protobuf library makes one recursive call per referenced
+ * message. The call stack can hold three times this depth.
  */
 const maxReferenceDepth = 1000;
 

@@ -116,7 +116,7 @@ export class ProtoJsonReader {
     this.#readValue(field, node, (value) => message.set(field, value));
   }
 
-  /** Calls `put` with the value if it matches the field's type, and reports a problem otherwise. */
+  /** Calls `store` with the value if it matches the field's type, and reports a problem otherwise. */
   #readValue(field: DescField, node: JsonNode, store: (value: unknown) => void): void {
     if (field.message !== undefined) {
       store(this.message(field.message, node));

@@ -1,6 +1,7 @@
 /**
- * Converts a message to ProtoJSON. Fields are written in schema order, including empty fields without
- * presence. Unknown fields are counted, and an `Any` of an unknown type keeps its raw bytes.
+ * Converts a message to ProtoJSON. Fields are written in schema order. A field that does not track presence
+ * is written even if it has its default value. Unknown fields are counted, and an `Any` of an unknown type
+ * keeps its raw bytes.
  */
 import {
   arrayNode,

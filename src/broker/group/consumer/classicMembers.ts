@@ -119,8 +119,8 @@ export function syncConsumerGroup(
 }
 
 /**
- * Handles Heartbeat. Returns REBALANCE_IN_PROGRESS if the member must rejoin to revoke partitions or to
- * receive released ones.
+ * Handles Heartbeat. Returns REBALANCE_IN_PROGRESS if the member must rejoin, either to revoke partitions or
+ * to receive partitions that other members have released.
  */
 export function classicHeartbeatToConsumerGroup(
   shard: ShardState,

@@ -19,8 +19,8 @@ interface NamedPartitions {
 }
 
 /**
- * Decodes the subscription from a member's first protocol, because all its protocols have the same one.
- * Returns undefined if the bytes are not in the consumer protocol format.
+ * Decodes the subscription from a member's first protocol, because all its protocols contain the same
+ * subscription. Returns undefined if the bytes are not in the consumer protocol format.
  */
 export function readSubscription(
   protocols: readonly MemberProtocol[],

@@ -112,8 +112,8 @@ function mergeMetadata(
 }
 
 /**
- * Builds the response. It includes the assignment only if the member is joining, the request is a full
- * request, or the assignment changed.
+ * Builds the response. It includes the assignment only if the member is joining, the request sets all fields
+ * (see `isFullRequest`), or the assignment changed.
  */
 function buildResponse(
   shard: ShardState,

@@ -101,7 +101,8 @@ function replaceStaticMember(
   request: ConsumerRequester,
 ): ConsumerMember {
   const { memberId, isClassic: joinsAsClassic = false } = request;
-  // The classic protocol has no temporary leave, so the check applies only to the consumer protocol.
+  // A classic member cannot announce a temporary leave, so this check applies only if the old and the new
+  // member both use the consumer protocol.
   if (existing.epoch !== staticLeaveEpoch && !isClassicMember(existing) && !joinsAsClassic) {
     throw unreleasedInstanceError(existing, request);
   }

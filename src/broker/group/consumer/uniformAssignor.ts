@@ -53,8 +53,8 @@ function findLeastLoaded(assignments: Assignments, members: readonly Subscriber[
 }
 
 /**
- * Moves one partition from the most loaded member possible to a subscriber with at least two fewer. Returns
- * false if there is no such move.
+ * Moves one partition to a subscriber that has at least two partitions fewer than the current owner. The
+ * owners with the most partitions are tried first. Returns false if there is no such move.
  */
 function moveOnePartition(
   assignments: Assignments,

@@ -77,8 +77,9 @@ function leave(
 }
 
 /**
- * @param originalMember the member as the client last saw it. It is set only on the second pass, after share
- * state was initialized.
+ * Adds or updates the member and responds with its assignment.
+ * @param originalMember the member as the client last saw it. It is set only when the heartbeat is processed
+ * again after share state was initialized.
  */
 function joinOrUpdate(
   shard: ShardState,
@@ -105,8 +106,8 @@ function joinOrUpdate(
   const memberKnownToClient = originalMember ?? oldMember;
   commitShareGroupChange(shard, change, (writeErrorCode) => {
     const code = toCoordinatorError(writeErrorCode);
-    // A partition is assigned only after its share state is initialized. A second pass then assigns it
-    // without waiting for the next heartbeat.
+    // A partition is assigned only after its share state is initialized. The heartbeat is then processed
+    // again, so the member gets the partition without waiting for its next heartbeat.
     const resume = (): void =>
       respondOnError(respond, () => {
         const groupExists = shard.shareGroups.has(groupId);

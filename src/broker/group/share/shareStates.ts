@@ -142,8 +142,8 @@ export function removeTopicFromShareGroups(shard: ShardState, topicId: string): 
 }
 
 /**
- * Updates the state metadata of the latest version of the group, which may have changed during requests to
- * the share coordinator.
+ * Updates the group's state metadata. The group is looked up again, because it may have changed during the
+ * requests to the share coordinator.
  */
 function updateStates(
   shard: ShardState,

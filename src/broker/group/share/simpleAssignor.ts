@@ -43,8 +43,8 @@ function distribute(
     assignment.add(partition);
     openSlots.set(partition, (openSlots.get(partition) ?? 0) - 1);
   };
-  // A member retains at most the average, rounded down, so that enough is left for the others. The rest is
-  // assigned below.
+  // A member keeps at most the average number of partitions, rounded down, so that enough are left for the
+  // other members. The remaining partitions are assigned below.
   const maxRetained = Math.max(1, Math.floor((membersPerPartition * partitions.length) / members.length));
   for (const { memberId, previousTarget } of members) {
     const assignment = assignments.get(memberId) ?? new Set();

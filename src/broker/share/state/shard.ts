@@ -36,7 +36,10 @@ interface StateEntry {
   readonly state: ShareState;
 }
 
-/** The log is rewritten when it exceeds both this many records and `recordsPerState` records per state. */
+/**
+ * The log is rewritten when it has more than this many records, and also more than `recordsPerState` records
+ * per share partition.
+ */
 const rewriteThreshold = 10_000;
 const recordsPerState = 10;
 
@@ -219,7 +222,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     this.#log.whenSettled((error) => reportAppendResult(error, done));
   }
 
-  /** Replaces a long log with one snapshot per state. */
+  /** Replaces a long log with one snapshot per share partition. */
   #maybeRewriteLog(): void {
     const limit = Math.max(rewriteThreshold, recordsPerState * this.#entries.size);
     if (this.#isRewriting || this.#options.recordCount() <= limit) return;
