@@ -155,7 +155,7 @@ const quorum: RunCommand = ({ cluster }, { options }) => {
   if (at === undefined) return cluster.cluster.nodeIds.map((nodeId) => describeQuorumState(cluster, nodeId));
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const result = cluster.request(Number(at), describeQuorumApi, { topics })?.topics[0]?.partitions[0];
-  if (result === undefined) return ['no answer'];
+  if (result === undefined) return ['no response'];
   const { errorCode, leaderId, leaderEpoch, highWatermark } = result;
   if (errorCode !== 0) return [errorByCode(errorCode).name];
   return [`leader ${leaderId}, epoch ${leaderEpoch}, high watermark ${highWatermark}`];

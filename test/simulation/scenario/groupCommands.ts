@@ -77,7 +77,9 @@ const heartbeat: RunCommand = (scenario, { words }) => {
   const { memberId, generation } = getMember(scenario, groupId, name);
   const body = { groupId, generationId: generation, memberId };
   const nodeId = findCoordinator(scenario, groupId);
-  return [`${nodeId} answers: ${errorName(scenario.cluster.request(nodeId, heartbeatApi, body)?.errorCode)}`];
+  return [
+    `${nodeId} responds: ${errorName(scenario.cluster.request(nodeId, heartbeatApi, body)?.errorCode)}`,
+  ];
 };
 
 /** `commit billing alice orders-0 2` commits an offset. */
@@ -93,7 +95,7 @@ const commit: RunCommand = (scenario, { words }) => {
   const body = { groupId, generationIdOrMemberEpoch: generation, memberId, topics };
   const nodeId = findCoordinator(scenario, groupId);
   const response = scenario.cluster.request(nodeId, offsetCommitApi, body);
-  return [`${nodeId} answers: ${errorName(response?.topics[0]?.partitions[0]?.errorCode)}`];
+  return [`${nodeId} responds: ${errorName(response?.topics[0]?.partitions[0]?.errorCode)}`];
 };
 
 /** `committed billing orders-0` prints the committed offset. */
@@ -108,8 +110,8 @@ const committed: RunCommand = (scenario, { words }) => {
     requireStable: true,
   });
   const result = response?.groups[0];
-  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${errorName(result?.errorCode)}`];
-  return [`${nodeId} answers: ${result.topics[0]?.partitions[0]?.committedOffset}`];
+  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(result?.errorCode)}`];
+  return [`${nodeId} responds: ${result.topics[0]?.partitions[0]?.committedOffset}`];
 };
 
 /** `group billing` prints the group's state and members from its coordinator. */
@@ -117,7 +119,7 @@ const group: RunCommand = (scenario, { words }) => {
   const [groupId = ''] = words;
   const nodeId = findCoordinator(scenario, groupId);
   const result = scenario.cluster.request(nodeId, describeGroupsApi, { groups: [groupId] })?.groups[0];
-  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${errorName(result?.errorCode)}`];
+  if (result?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(result?.errorCode)}`];
   const members = result.members.map(({ clientId, memberAssignment }) => {
     return `${clientId} [${decodeAssignment(memberAssignment)}]`;
   });
@@ -161,5 +163,5 @@ function getMember({ members }: Scenario, groupId: string, name: string) {
 }
 
 function errorName(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }

@@ -55,10 +55,10 @@ function formatProduceResponse(
   response: Decoded<typeof produceApi.response> | undefined,
 ): string {
   const result = response?.responses[0]?.partitionResponses[0];
-  if (result === undefined) return 'no answer';
-  if (result.errorCode !== errorCodes.NONE) return `${node} answers: ${errorByCode(result.errorCode).name}`;
+  if (result === undefined) return 'no response';
+  if (result.errorCode !== errorCodes.NONE) return `${node} responds: ${errorByCode(result.errorCode).name}`;
   const last = result.baseOffset + values.length - 1;
-  return `${node} answers: written at ${result.baseOffset}${values.length > 1 ? ` to ${last}` : ''}`;
+  return `${node} responds: written at ${result.baseOffset}${values.length > 1 ? ` to ${last}` : ''}`;
 }
 
 /**
@@ -87,13 +87,14 @@ function fetch(scenario: Scenario, { words, options }: ScenarioCommand): readonl
     forgottenTopicsData: [],
   };
   const result = cluster.request(node, fetchApi, body)?.responses[0]?.partitions[0];
-  if (result === undefined) return ['no answer'];
-  if (result.errorCode !== errorCodes.NONE) return [`${node} answers: ${errorByCode(result.errorCode).name}`];
+  if (result === undefined) return ['no response'];
+  if (result.errorCode !== errorCodes.NONE)
+    return [`${node} responds: ${errorByCode(result.errorCode).name}`];
   const entries = [...dataRecords(result.records === null ? [] : [result.records])]
     .filter(({ offset }) => offset >= from)
     .map(({ offset, value }) => `${offset}:${decodeText(value)}`);
   const text = entries.length === 0 ? 'nothing' : entries.join(' ');
-  return [`${node} gives ${text}, high watermark ${result.highWatermark}`];
+  return [`${node} returns ${text}, high watermark ${result.highWatermark}`];
 }
 
 /** `log orders-0 [2]` prints each replica's records and offsets, grouped by leader epoch. */

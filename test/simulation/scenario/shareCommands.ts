@@ -59,7 +59,7 @@ const take: RunCommand = (
   session.epoch += 1;
   const response = scenario.cluster.request(session.nodeId, shareFetchApi, body);
   const error = response?.errorCode || response?.responses[0]?.partitions[0]?.errorCode;
-  if (response === undefined || error) return [`${session.nodeId} answers: ${errorName(error)}`];
+  if (response === undefined || error) return [`${session.nodeId} responds: ${errorName(error)}`];
   const acquired = response.responses[0]?.partitions[0]?.acquiredRecords ?? [];
   if (acquired.length === 0) return [`${name} gets nothing`];
   return acquired.map(
@@ -69,10 +69,10 @@ const take: RunCommand = (
 };
 
 /**
- * `say billing alice orders-0 accept 0 2` acknowledges the records 0 to 2 with `accept`, `release` or
+ * `acknowledge billing alice orders-0 accept 0 2` acknowledges the records 0 to 2 with `accept`, `release` or
  * `reject`.
  */
-const say: RunCommand = (
+const acknowledge: RunCommand = (
   scenario,
   { words: [groupId = '', name = '', partitionName, typeName = '', first, last] },
 ) => {
@@ -86,7 +86,7 @@ const say: RunCommand = (
   session.epoch += 1;
   const response = scenario.cluster.request(session.nodeId, shareAcknowledgeApi, body);
   const error = response?.errorCode || response?.responses[0]?.partitions[0]?.errorCode;
-  return [`${session.nodeId} answers: ${errorName(error)}`];
+  return [`${session.nodeId} responds: ${errorName(error)}`];
 };
 
 /** `left billing orders-0` prints the group's lag. */
@@ -107,7 +107,7 @@ const left: RunCommand = (scenario, { words: [groupId = '', partitionName] }) =>
 export const shareCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['share', share],
   ['take', take],
-  ['say', say],
+  ['acknowledge', acknowledge],
   ['left', left],
 ]);
 
@@ -133,5 +133,5 @@ function getTopicId({ cluster }: Scenario, topic: string): string {
 }
 
 function errorName(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }

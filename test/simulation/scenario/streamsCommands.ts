@@ -44,7 +44,7 @@ const application: RunCommand = (scenario, { words: [groupId = ''] }) => {
   const nodeId = findCoordinator(scenario, groupId);
   const request = { groupIds: [groupId], includeAuthorizedOperations: false };
   const group = scenario.cluster.request(nodeId, streamsGroupDescribeApi, request)?.groups[0];
-  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} answers: ${errorName(group?.errorCode)}`];
+  if (group?.errorCode !== errorCodes.NONE) return [`${nodeId} responds: ${errorName(group?.errorCode)}`];
   const members = group.members.map(
     ({ memberId, assignment }) => `${memberId} [${formatTasks(assignment.activeTasks)}]`,
   );
@@ -76,11 +76,11 @@ function heartbeat(
     ...fields,
   });
   if (response?.errorCode !== errorCodes.NONE)
-    return [`${nodeId} answers: ${errorName(response?.errorCode)}`];
-  if (response.memberEpoch < 0) return [`${name} is gone`];
+    return [`${nodeId} responds: ${errorName(response?.errorCode)}`];
+  if (response.memberEpoch < 0) return [`${name} has left`];
   const tasks = response.activeTasks === null ? state.tasks : response;
   scenario.threads.set(`${groupId} ${name}`, { epoch: response.memberEpoch, tasks });
-  const status = (response.status ?? []).map(({ statusDetail }) => `${nodeId} says: ${statusDetail}`);
+  const status = (response.status ?? []).map(({ statusDetail }) => `${nodeId} reports: ${statusDetail}`);
   return [...status, `${name} has [${formatTasks(tasks.activeTasks)}] in epoch ${response.memberEpoch}`];
 }
 
@@ -119,5 +119,5 @@ function formatTasks(tasks: HeartbeatResponse['activeTasks']): readonly string[]
 }
 
 function errorName(error: number | undefined): string {
-  return error === undefined ? 'no answer' : errorByCode(error).name;
+  return error === undefined ? 'no response' : errorByCode(error).name;
 }
