@@ -29,8 +29,8 @@ import {
 import { parseTemplate, type Template, type TemplateFunctions, unknownCallProblems } from './template.ts';
 import {
   type Acks,
+  parseStartPosition,
   readAcks,
-  readFrom,
   readInterval,
   readPartition,
   readPartitions,
@@ -231,7 +231,9 @@ export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanR
   const plan: ConsumerPlan = {
     topic: resolveTopic(block, scope, problems),
     group: (resolveVariables(block.label, scope, problems) ?? block.label).text || undefined,
-    from: read(resolveVariables(findProperty(block, 'from')?.value, scope, problems), readFrom) ?? 'latest',
+    from:
+      read(resolveVariables(findProperty(block, 'from')?.value, scope, problems), parseStartPosition) ??
+      'latest',
     partitions:
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
     keyFormat: format('key'),

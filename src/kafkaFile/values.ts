@@ -15,7 +15,7 @@ import { findSimilarName, normalizeLookalikes } from './typos.ts';
 export type StartPosition = 'earliest' | 'latest' | number;
 
 /** Parses `earliest`, `latest` or an offset. Text after the digits is ignored, so `1abc` is 1. */
-export function readFrom(text: string): ValueOrProblem<StartPosition> {
+export function parseStartPosition(text: string): ValueOrProblem<StartPosition> {
   if (text === '') return { value: 'latest' };
   if (text === 'earliest' || text === 'latest') {
     return { value: text };
@@ -26,14 +26,15 @@ export function readFrom(text: string): ValueOrProblem<StartPosition> {
   }
   const template = '"{0}" is not a valid start position. Use earliest, latest, or an offset.';
   const error = createProblem('from', 'error', fullSpan(text), template, text);
-  const typed = normalizeLookalikes(text);
+  const normalizedText = normalizeLookalikes(text);
   const intended =
-    findSimilarName(typed, ['earliest', 'latest'])?.name ?? (/^\d+$/.test(typed) ? typed : undefined);
+    findSimilarName(normalizedText, ['earliest', 'latest'])?.name ??
+    (/^\d+$/.test(normalizedText) ? normalizedText : undefined);
   return { problem: { ...error, ...spellingFix(text, intended) } };
 }
 
 /** No real topic has this many partitions, so a higher number is a typo. */
-const maxPartitions = 100_000;
+const partitionIndexLimit = 100_000;
 
 /**
  * Parses lists such as `0`, `0,1`, `0-2` and `0,2-3` into sorted, unique numbers. Whitespace is ignored, and
@@ -45,15 +46,20 @@ export function readPartitions(text: string): ValueOrProblem<readonly number[]> 
     const span = { start: invalid.index, end: invalid.index + 1 };
     const template = 'Unexpected character "{0}" in partitions.';
     const error = createProblem('partitions', 'error', span, template, invalid[0]);
-    const typed = normalizeLookalikes(text).replace(/[["'\]]/g, '');
-    return { problem: { ...error, ...spellingFix(text, /^[0-9,\-\s]+$/.test(typed) ? typed : undefined) } };
+    const normalizedText = normalizeLookalikes(text).replace(/[["'\]]/g, '');
+    return {
+      problem: {
+        ...error,
+        ...spellingFix(text, /^[0-9,\-\s]+$/.test(normalizedText) ? normalizedText : undefined),
+      },
+    };
   }
   const partitions = new Set<number>();
   for (const item of text.replace(/\s/g, '').split(',')) {
     const [first, last] = item.split('-');
     const from = parseDigits(first);
     const to = last === undefined ? from : parseDigits(last);
-    if (to >= maxPartitions) {
+    if (to >= partitionIndexLimit) {
       const template = 'Partition {0} is out of range. Partition numbers must be below 100000.';
       return { problem: createProblem('partitions', 'error', fullSpan(text), template, String(to)) };
     }
@@ -118,7 +124,7 @@ export function readHeaders(text: string): HeaderList {
 /** Parses `@partition`, a non-negative integer. */
 export function readPartition(text: string): ValueOrProblem<number> {
   const partition = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (partition < maxPartitions) {
+  if (partition < partitionIndexLimit) {
     return { value: partition };
   }
   return {

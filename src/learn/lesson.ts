@@ -75,7 +75,7 @@ export type StepStatus =
 /** The label and action of a button. */
 export interface LessonAction {
   readonly label: string;
-  run(tools: LessonActions): Promise<unknown> | unknown;
+  run(tools: LessonOperations): Promise<unknown> | unknown;
 }
 
 export interface LessonStep {
@@ -99,13 +99,13 @@ export interface Lesson {
   /** Requires three running brokers, and kills some of them. */
   readonly killsBrokers?: true;
   /** Runs once when the lesson starts, after the topic has been created. */
-  setUp?(tools: LessonActions): Promise<unknown>;
+  setUp?(tools: LessonOperations): Promise<unknown>;
   readonly steps: readonly LessonStep[];
   readonly why: { readonly question: string; readonly answer: string; readonly action: LessonAction };
 }
 
 /** The operations that lesson steps can perform on the cluster and in the editor. */
-export interface LessonActions {
+export interface LessonOperations {
   startCluster(): Promise<unknown>;
   createTopic(): Promise<void>;
   /** Publishes one message to the lesson topic for each order event. */

@@ -12,7 +12,7 @@ import type { PracticePool } from '../dashboard/groups/practicePool.ts';
 import type { SessionConnection } from '../dashboard/viewSession.ts';
 import {
   type DashboardTarget,
-  type LessonActions,
+  type LessonOperations,
   learnGroup,
   learnTopic,
   type OrderEvent,
@@ -49,7 +49,7 @@ const defaultConsumerRate = 50;
 const trafficRate = 30;
 const sendIntervalMs = 200;
 
-export class LessonTools implements LessonActions {
+export class LessonTools implements LessonOperations {
   readonly #deps: LessonToolDependencies;
   #stopTrafficTimer: (() => void) | undefined;
   #sending: Promise<unknown> | undefined;

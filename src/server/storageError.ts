@@ -21,11 +21,11 @@ export class StorageError extends Error {
   static from(directory: string, error: unknown): StorageError {
     if (error instanceof StorageError) return error;
     const { code = 'EIO', message } = error as NodeJS.ErrnoException;
-    return StorageError.withReason(directory, code, reasons[code] ?? message);
+    return StorageError.withReason(directory, code, messagesByErrorCode[code] ?? message);
   }
 }
 
-const reasons: Readonly<Record<string, string>> = {
+const messagesByErrorCode: Readonly<Record<string, string>> = {
   ENOSPC: 'The disk is full.',
   EDQUOT: 'The disk quota is exceeded.',
   EACCES: 'Eddy has no permission to write to the data directory.',

@@ -60,7 +60,7 @@ export function schemasNode(
   return createNode(schemasNodeId, {}, view, [
     ...(subjects.length === 0 ? emptyRegistryNodes(l10n) : []),
     ...rows,
-    ...(names.length > maxRows ? [moreNode(names.length - maxRows, l10n)] : []),
+    ...(names.length > maxRows ? [showMoreNode(names.length - maxRows, l10n)] : []),
   ]);
 }
 
@@ -131,7 +131,7 @@ function subjectNode(
 function versionNode(
   subject: string,
   { version, isDeleted, schema }: VersionSnapshot,
-  isFirst: boolean,
+  isOldestVersion: boolean,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const id = `version ${version} ${subject}`;
@@ -145,7 +145,7 @@ function versionNode(
       label,
       description,
       icon: 'file-code',
-      context: isFirst ? 'version' : 'version.later',
+      context: isOldestVersion ? 'version' : 'version.later',
       ...openOnSelect,
     },
     schema?.references.map((reference, index) => referenceNode(`reference ${index} ${id}`, reference, l10n)),
@@ -190,7 +190,7 @@ function emptyRegistryNodes(l10n: FormattingLocalizer): readonly TreeNode[] {
   ];
 }
 
-function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
+function showMoreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
   return noticeNode('more subjects', {
     label: l10n.t('More subjects: {0}', l10n.count(omittedCount)),
     description: l10n.t('select to show more, or use the filter'),

@@ -9,34 +9,36 @@ import type { IconName } from '../icons.ts';
  * Returns the colour and icon. A send with retries is a warning, and an acks=0 send is neutral because it is
  * unconfirmed.
  */
-export function getResultStyle(send: PublishResult): {
+export function getResultStyle(result: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
 } {
-  if (send.error !== null) return { className: 'bad', iconName: 'error' };
-  if (send.retries.count > 0) return { className: 'warn', iconName: 'warning' };
-  return send.acks === '0' ? { className: 'muted', iconName: 'send' } : { className: 'ok', iconName: 'pass' };
+  if (result.error !== null) return { className: 'bad', iconName: 'error' };
+  if (result.retries.count > 0) return { className: 'warn', iconName: 'warning' };
+  return result.acks === '0'
+    ? { className: 'muted', iconName: 'send' }
+    : { className: 'ok', iconName: 'pass' };
 }
 
 /** Returns the line below the form. */
 export function describePublishResult(
-  send: PublishResult,
+  result: PublishResult,
   strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
-  const sent = countSent(send);
-  if (send.error !== null) {
-    const shortage = describeIsrShortage(send, strings);
+  const sent = countSent(result);
+  if (result.error !== null) {
+    const shortage = describeIsrShortage(result, strings);
     const cause =
-      describeClientError(send.error, strings) ??
-      `${send.error.name}: ${shortage === '' ? send.error.message : shortage}`;
-    return send.copies > 1
-      ? fillPlaceholders(strings.sentSome, numbers.count(sent), numbers.count(send.copies), cause)
+      describeClientError(result.error, strings) ??
+      `${result.error.name}: ${shortage === '' ? result.error.message : shortage}`;
+    return result.copies > 1
+      ? fillPlaceholders(strings.sentSome, numbers.count(sent), numbers.count(result.copies), cause)
       : cause;
   }
-  if (send.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
-  const line = describeSuccess(send, sent, strings, numbers);
-  return send.retries.count === 0 ? line : `${line}, ${describeRetries(send, strings, numbers)}`;
+  if (result.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
+  const line = describeSuccess(result, sent, strings, numbers);
+  return result.retries.count === 0 ? line : `${line}, ${describeRetries(result, strings, numbers)}`;
 }
 
 /**
@@ -51,19 +53,19 @@ function describeClientError(
 }
 
 function describeSuccess(
-  send: PublishResult,
+  result: PublishResult,
   sent: number,
   strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
-  const [first] = send.partitions;
-  const time = formatSendDuration(send, numbers);
-  if (send.copies === 1 && first !== undefined) {
+  const [first] = result.partitions;
+  const time = formatSendDuration(result, numbers);
+  if (result.copies === 1 && first !== undefined) {
     return fillPlaceholders(strings.sentOne, first.partition, first.first, time);
   }
-  return send.partitions.length === 1 && first !== undefined
+  return result.partitions.length === 1 && first !== undefined
     ? fillPlaceholders(strings.sentManyToOne, numbers.count(sent), first.partition, time)
-    : fillPlaceholders(strings.sentMany, numbers.count(sent), send.partitions.length, time);
+    : fillPlaceholders(strings.sentMany, numbers.count(sent), result.partitions.length, time);
 }
 
 /**
@@ -71,27 +73,29 @@ function describeSuccess(
  * topic.
  */
 export function describeHistoryDetail(
-  send: PublishResult,
+  result: PublishResult,
   strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
-  if (send.error !== null) {
-    const message = describeClientError(send.error, strings) ?? send.error.message;
-    return send.error.isrShortage === undefined ? `${message} (${send.topic})` : send.topic;
+  if (result.error !== null) {
+    const message = describeClientError(result.error, strings) ?? result.error.message;
+    return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
   }
-  if (send.retries.count > 0) return describeRetries(send, strings, numbers);
-  return send.partitions.length > 1 && send.acks !== '0' ? formatOffsetRanges(send).join(', ') : send.topic;
+  if (result.retries.count > 0) return describeRetries(result, strings, numbers);
+  return result.partitions.length > 1 && result.acks !== '0'
+    ? formatOffsetRanges(result).join(', ')
+    : result.topic;
 }
 
 /**
  * Returns `ISR 2 of 3`, or `ISR 1, min 2` after a rejection for too few replicas. Returns an empty string for
  * an unconfirmed send.
  */
-export function describeReplicas(send: PublishResult, strings: DashboardStrings): string {
-  if (send.error !== null) return describeIsrShortage(send, strings);
-  return send.replicas === null || send.acks === '0'
+export function describeReplicas(result: PublishResult, strings: DashboardStrings): string {
+  if (result.error !== null) return describeIsrShortage(result, strings);
+  return result.replicas === null || result.acks === '0'
     ? ''
-    : fillPlaceholders(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
+    : fillPlaceholders(strings.inSyncOf, result.replicas.inSync, result.replicas.all);
 }
 
 function describeIsrShortage({ error }: PublishResult, strings: DashboardStrings): string {
@@ -110,17 +114,17 @@ function describeRetries(
 }
 
 /** Formats the duration as `4 ms` or `1,342 ms`. */
-export function formatSendDuration(send: PublishResult, numbers: NumberFormatter): string {
-  return `${numbers.count(send.durationMs)} ms`;
+export function formatSendDuration(result: PublishResult, numbers: NumberFormatter): string {
+  return `${numbers.count(result.durationMs)} ms`;
 }
 
 /** Returns one range per partition, such as `0: 18912–18914`. */
-export function formatOffsetRanges(send: PublishResult): readonly string[] {
-  return send.partitions.map(({ partition, first, last }) =>
+export function formatOffsetRanges(result: PublishResult): readonly string[] {
+  return result.partitions.map(({ partition, first, last }) =>
     first === last ? `${partition}: ${first}` : `${partition}: ${first}–${last}`,
   );
 }
 
-function countSent(send: PublishResult): number {
-  return send.partitions.reduce((sum, range) => sum + range.count, 0);
+function countSent(result: PublishResult): number {
+  return result.partitions.reduce((sum, range) => sum + range.count, 0);
 }

@@ -66,7 +66,7 @@ export class Membership {
   /** The generation or member epoch. Undefined while not in the group. */
   #epoch: number | undefined;
   #partitions: readonly TopicPartition[] | undefined;
-  #running: Promise<void> = Promise.resolve();
+  #runLoop: Promise<void> = Promise.resolve();
 
   constructor(
     protocol: GroupProtocol,
@@ -105,7 +105,7 @@ export class Membership {
   }
 
   start(): void {
-    this.#running = this.#run();
+    this.#runLoop = this.#run();
   }
 
   /** @throws {KafkaError} if the coordinator rejects the commit. Treat all offsets as uncommitted. */
@@ -137,7 +137,7 @@ export class Membership {
   async leave(): Promise<void> {
     const hasJoined = this.#epoch !== undefined;
     this.#abort.abort();
-    if (hasJoined) await this.#running;
+    if (hasJoined) await this.#runLoop;
     await Promise.race([
       this.#protocol.leave().catch(() => undefined),
       sleep(leaveTimeoutMs, undefined, { ref: false }),
@@ -154,7 +154,7 @@ export class Membership {
 
   async #close(): Promise<void> {
     await Promise.all([this.#pool.close(), this.#joinPool.close()]);
-    await this.#running;
+    await this.#runLoop;
   }
 
   async #run(): Promise<void> {

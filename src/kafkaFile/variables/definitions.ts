@@ -80,7 +80,7 @@ export function pragmasAt(
 }
 
 /** Returns the start offset of the first PRODUCER block with each name. */
-export function producerOffsetsByName(file: KafkaFile): ReadonlyMap<string, number> {
+export function producerBlockStartsByName(file: KafkaFile): ReadonlyMap<string, number> {
   const fileIndex = getFileIndex(file);
   fileIndex.producers ??= new Map(
     file.blocks

@@ -16,7 +16,7 @@ import {
 } from '../syntax.ts';
 import { parseTemplate, type TemplateFunctions, unknownCallProblems } from '../template.ts';
 import { findSimilarName } from '../typos.ts';
-import { definitionsAt, pragmasAt, producerOffsetsByName, readDefinition } from './definitions.ts';
+import { definitionsAt, pragmasAt, producerBlockStartsByName, readDefinition } from './definitions.ts';
 import { mayBeText, mayHaveVariables, type VariableReference } from './reference.ts';
 import { findRowFile } from './rows.ts';
 import { unknownReferenceProblem } from './substitute.ts';
@@ -47,8 +47,10 @@ export function variableProblems(
     const { name, path, usage } = use;
     if (name === 'row') return usage === 'withRow' ? [] : [unknownReferenceProblem(use)];
     if (name === 'env') return path.length === 1 ? [] : [unknownReferenceProblem(use)];
-    if (path.length === 0 || producerOffsetsByName(file).has(name)) return [];
-    const problem = withFix(unknownReferenceProblem(use), use, name, [...producerOffsetsByName(file).keys()]);
+    if (path.length === 0 || producerBlockStartsByName(file).has(name)) return [];
+    const problem = withFix(unknownReferenceProblem(use), use, name, [
+      ...producerBlockStartsByName(file).keys(),
+    ]);
     return [mayBeText(use) ? { ...problem, severity: 'warning' as const } : problem];
   });
   return [...definitionProblems, ...useProblems];

@@ -8,7 +8,12 @@ import { unescapeString } from '../arguments.ts';
 import { findMalformedGuard } from '../guards.ts';
 import type { KafkaFile, KafkaFileProblem, PositionedBlock } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
-import { clusterAt, definitionsAt, producerOffsetsByName, type VariableDefinition } from './definitions.ts';
+import {
+  clusterAt,
+  definitionsAt,
+  producerBlockStartsByName,
+  type VariableDefinition,
+} from './definitions.ts';
 
 /** The state that all blocks of a run share. */
 export interface RunVariables {
@@ -64,7 +69,7 @@ export function createBlockScope(
   return {
     variables,
     definitions: definitionsAt(file, block),
-    producers: producerOffsetsByName(file),
+    producers: producerBlockStartsByName(file),
     cluster: clusterAt(file, block),
     malformedGuard: findMalformedGuard(file, block),
   };

@@ -228,7 +228,7 @@ const genericRules: readonly LibraryRule[] = [
 
 /** Assignments to individual struct fields. */
 const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, topicAt: ['0'] } as const;
-const setters: readonly LibraryRule[] = [
+const fieldAssignmentRules: readonly LibraryRule[] = [
   { ...setter, on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/ },
   { ...setter, on: /^(?:ProducerMessage|Writer|WriterConfig)$/, role: 'writes' },
   { ...setter, on: /^(?:ReaderConfig|ConsumerGroupConfig)$/, role: 'reads' },
@@ -244,6 +244,6 @@ export const goRules: readonly LibraryRule[] = [
   ...cloudEventsRules,
   ...goCdkRules,
   ...genericRules,
-  ...setters,
+  ...fieldAssignmentRules,
   ...containerRules,
 ];

@@ -5,7 +5,7 @@
 import { hasBrokerAddress, isAboutKafka, mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigEntry, ConfigMap } from './configTree.ts';
 
-export interface ConfigMapInfo {
+export interface ConfigObjectInfo {
   /** The broker that a key such as `type` or `connector` selects. */
   readonly broker: 'kafka' | 'other' | undefined;
   /** True if the keys or a broker address indicate Kafka and no other broker. */
@@ -17,7 +17,7 @@ export interface ConfigMapInfo {
 }
 
 /** `outer` describes the enclosing map if this map only extends it, like the `Properties` of a resource. */
-export function describeConfigMap({ entries }: ConfigMap, outer?: ConfigMapInfo): ConfigMapInfo {
+export function describeConfigMap({ entries }: ConfigMap, outer?: ConfigObjectInfo): ConfigObjectInfo {
   const labels = entries.map(keyAndAddress).join('\n');
   return {
     broker: detectBroker(entries) ?? outer?.broker,
@@ -41,7 +41,7 @@ const lambdaTrigger = /^AWS::Lambda::EventSourceMapping$/;
 /** In a map with one of these keys, `name` identifies a plugin. Elsewhere a name can be anything. */
 const connectionKey = /^(?:brokers?|bootstrap[._-]servers|match)$/i;
 
-function detectBroker(entries: ConfigMap['entries']): ConfigMapInfo['broker'] {
+function detectBroker(entries: ConfigMap['entries']): ConfigObjectInfo['broker'] {
   const isPlugin = entries.some(({ key }) => connectionKey.test(key));
   for (const { key, value } of entries) {
     if (value.kind !== 'text' || /^https?:/.test(value.value)) continue;

@@ -2,7 +2,7 @@
  * The format-independent configuration tree that `yamlTree.ts`, `jsonTree.ts`, `properties.ts` and the other
  * parsers build.
  */
-import { type ConfigMapInfo, describeConfigMap } from './configMapInfo.ts';
+import { type ConfigObjectInfo, describeConfigMap } from './configMapInfo.ts';
 
 export type ConfigNode = ConfigMap | ConfigList | ConfigText;
 
@@ -87,14 +87,14 @@ export interface ConfigSetting {
   readonly path: readonly string[];
   readonly text: ConfigText;
   /** Information about the map that contains the value or its list. */
-  readonly parent: ConfigMapInfo | undefined;
+  readonly parent: ConfigObjectInfo | undefined;
 }
 
 /** Returns every scalar below the node. Dotted keys are split into their parts. */
 export function listSettings(
   node: ConfigNode,
   path: readonly string[] = [],
-  parent?: ConfigMapInfo,
+  parent?: ConfigObjectInfo,
 ): readonly ConfigSetting[] {
   switch (node.kind) {
     case 'text':

@@ -13,7 +13,7 @@ import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
 import { findSettingTopics } from './settings.ts';
 import { createEachBindings, TerraformValues } from './terraformValues.ts';
 
-const resourceWithName = equalsAny({
+const topicResourceTypePattern = equalsAny({
   selfHosted: /kafka_topic|redpanda_topic/,
   cloud: /aws_msk_topic|openstack_kafka_topic|ibm_event_streams_topic/,
   europeanCloud: /ovh_cloud_project_database_kafka_topic|scaleway_kafka_topic/,
@@ -22,7 +22,7 @@ const resourceWithName = equalsAny({
 
 /** The resource types, each with the attribute that holds the topic name. */
 const topicAttributes: readonly (readonly [type: RegExp, attribute: RegExp])[] = [
-  [resourceWithName, /^(?:name|topic_name)$/],
+  [topicResourceTypePattern, /^(?:name|topic_name)$/],
   [
     /^(?:confluent_kafka_topic|aiven_kafka_topic|aiven_kafka_acl_topic|confluentcloud_kafka_topic|google_managed_kafka_topic|instaclustr_kafka_topic_v2)$/,
     /^(?:topic_name|topic_id|topic)$/,

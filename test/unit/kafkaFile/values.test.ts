@@ -11,8 +11,8 @@ import {
 } from '../../../src/kafkaFile/formats.ts';
 import type { KafkaFileProblem, ValueOrProblem } from '../../../src/kafkaFile/syntax.ts';
 import {
+  parseStartPosition,
   readAcks,
-  readFrom,
   readHeaders,
   readInterval,
   readPartition,
@@ -38,11 +38,11 @@ describe('readFrom', () => {
     ['1abc', 1],
   ];
   for (const [text, expected] of table) {
-    it(text, () => assert.equal(valueOrMessage(readFrom(text)), expected));
+    it(text, () => assert.equal(valueOrMessage(parseStartPosition(text)), expected));
   }
   for (const text of ['-1', 'abc', 'Earliest', '99999999999999999999']) {
     it(`rejects ${JSON.stringify(text)}`, () =>
-      assert.match(String(valueOrMessage(readFrom(text))), /" is not a valid start position\./));
+      assert.match(String(valueOrMessage(parseStartPosition(text))), /" is not a valid start position\./));
   }
 });
 
