@@ -2,7 +2,7 @@
  * The format-independent configuration tree that `yamlTree.ts`, `jsonTree.ts`, `properties.ts` and the other
  * parsers build.
  */
-import { type ConfigObjectInfo, describeConfigMap } from './configMapInfo.ts';
+import { type ConfigObjectInfo, describeConfigMap } from './configObjectInfo.ts';
 
 export type ConfigNode = ConfigMap | ConfigList | ConfigText;
 
