@@ -1,8 +1,10 @@
 /**
  * Detects the encoding of a file's bytes and decodes them. Does no I/O.
  *
- * Node's `TextDecoder` is not suitable for legacy encodings. It has none without full ICU, its EUC-KR lacks
- * most syllables, and some versions treat Windows-1252 as Latin-1.
+ * Node's `TextDecoder` is not suitable for legacy encodings:
+ * - It supports none of them if Node is built without full ICU.
+ * - Its EUC-KR decoder lacks most Korean syllables.
+ * - Some versions treat Windows-1252 as Latin-1.
  */
 import iconv from 'iconv-lite';
 
@@ -56,7 +58,10 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
   return { text: iconv.decode(buffer, encoding), encoding, isGuessed: true };
 }
 
-/** The number of leading bytes to search for zeros. Only UTF-16 text and binary files contain them. */
+/**
+ * The number of leading bytes that are searched for zero bytes. Only UTF-16 text and binary files contain
+ * zero bytes.
+ */
 const sampleBytes = 8192;
 
 function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
@@ -64,8 +69,9 @@ function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
 }
 
 /**
- * Detects UTF-16 by its ASCII characters, which have a zero in every second byte and occur in any language.
- * Returns undefined if the result contains control or invalid characters.
+ * Decodes UTF-16 that has no byte order mark. Text in any language contains ASCII characters, and in UTF-16
+ * each of them has one zero byte. The position of these zeros shows the byte order. Returns undefined if the
+ * decoded text contains control or invalid characters.
  */
 function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
   const sample = bytes.subarray(0, sampleBytes);
@@ -78,8 +84,8 @@ function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
 }
 
 /**
- * Checks for a few invalid bytes among valid multi-byte characters. Other encodings are unlikely to look like
- * this.
+ * Returns true if the text has many valid multi-byte characters and only a few invalid bytes. Text in another
+ * encoding is unlikely to look like this when it is decoded as UTF-8.
  */
 function isDamagedUtf8(text: string): boolean {
   const validCount = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;

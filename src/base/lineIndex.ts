@@ -2,8 +2,8 @@
 import { partitionPoint } from './partitionPoint.ts';
 
 /**
- * Lines and columns start at 0 and count UTF-16 units. The text is scanned once, and only up to the highest
- * offset used.
+ * Lines and columns start at 0. Columns count UTF-16 code units. The text is scanned once, and only up to the
+ * highest offset that was requested.
  */
 export class LineIndex {
   readonly #text: string;

@@ -1,6 +1,9 @@
 /** Binary search in a sorted list. */
 
-/** Returns the number of leading items that satisfy the predicate. No later item may satisfy it. */
+/**
+ * Returns the number of items at the start of the list for which `isBefore` is true. In the list, all of
+ * these items must come before all other items.
+ */
 export function partitionPoint<T>(items: ArrayLike<T>, isBefore: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {

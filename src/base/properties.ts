@@ -1,7 +1,9 @@
 /**
- * Parses `.properties` files like `java.util.Properties`, with source positions. Pure. Differences: a
- * malformed `\u` escape is not an error, a last line with only a backslash is ignored, and a no-break space
- * (common in copied text) is whitespace.
+ * Parses `.properties` files and records the source positions. Pure. It differs from `java.util.Properties`
+ * in three ways:
+ * - A malformed `\u` escape is not an error.
+ * - A last line that contains only a backslash is ignored.
+ * - A no-break space (common in copied text) counts as whitespace.
  */
 
 export interface Property {
@@ -11,11 +13,14 @@ export interface Property {
   readonly valueStart: number;
   readonly valueEnd: number;
   /**
-   * Maps offsets in the value to offsets in the source, at the start and after each escape. Undefined if
-   * there are no escapes.
+   * Maps offsets in the value to offsets in the source text. There is one entry for the start of the value
+   * and one after each escape sequence. Undefined if the value has no escape sequences.
    */
   readonly offsets: readonly { readonly from: number; readonly source: number }[] | undefined;
-  /** The index of the document. Spring separates documents with `#---` or `!---`. */
+  /**
+   * The index of the document that contains the property. Spring allows several documents in one file,
+   * separated by `#---` or `!---`.
+   */
   readonly document: number;
 }
 
@@ -23,7 +28,10 @@ const blank = String.raw` \t\f\u00a0`;
 const continuation = String.raw`\\(?:\r\n?|\n|$)[${blank}]*`;
 const gap = `(?:[${blank}]+|${continuation})*`;
 const textWithout = (stops: string): string => String.raw`(?:[^\\\r\n${stops}]+|\\[^\r\n]|${continuation})*`;
-/** Matches at every position, so it never backtracks. */
+/**
+ * Matches one line, including its continuation lines. The pattern succeeds at every position, so it never
+ * backtracks.
+ */
 const logicalLine = new RegExp(
   String.raw`(${gap})(?:([#!][^\r\n]*)|(${textWithout(`=:${blank}`)})${gap}([=:]?)${gap}(${textWithout('')}))`,
   'g',

@@ -1,7 +1,10 @@
 /** Helpers for retrying, polling and sleeping. Each one has a limit and can be cancelled. */
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The limit is a number of attempts or a time. No attempt is interrupted, and the first one always runs. */
+/**
+ * The limit is either a number of attempts or a timeout. A running attempt is never interrupted, and the
+ * first attempt always runs.
+ */
 export type RetryOptions = {
   /** Cancels the delay and all further attempts. */
   readonly signal: AbortSignal;

@@ -4,7 +4,10 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 const sliceMs = 12;
 const itemsPerClockRead = 32;
 
-/** Calls `work` with each item. Between slices it yields to the event loop, and may be stopped. */
+/**
+ * Calls `work` with each item. After each time slice, it yields to the event loop, and then stops if
+ * `shouldContinue` returns false.
+ */
 export async function forEachInSlices<Item>(
   items: readonly Item[],
   work: (item: Item) => void,

@@ -4,8 +4,8 @@
  */
 
 /**
- * Characters that move the cursor, change colors or change the text direction. They must not reach a terminal
- * from a message.
+ * Characters that move the cursor, change colors or change the text direction. If a message contains them,
+ * they must not be printed to a terminal.
  */
 const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 const printableAscii = /^[\x20-\x7e]*$/;

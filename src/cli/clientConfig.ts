@@ -23,8 +23,8 @@ import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/saved
 import { UsageError } from '../server/usageError.ts';
 
 /**
- * An import note of one of these kinds is an error, because the connection would differ from the one in the
- * file. Other notes are only warnings.
+ * The importer reports problems as notes. A note of one of these kinds is an error, because the command would
+ * not connect in the way that the file specifies. Other notes are only warnings.
  */
 const fatalNoteKinds: ReadonlySet<ImportNote['kind']> = new Set([
   'store',

@@ -19,7 +19,10 @@ import { printError } from './output.ts';
 
 const defaultServers = ['127.0.0.1:9092'];
 
-/** The connection options, which these commands accept in addition to their own. */
+/**
+ * The connection options. Every command that connects to a cluster accepts them in addition to its own
+ * options.
+ */
 const clusterOptions = {
   'bootstrap-servers': { type: 'string' },
   config: { type: 'string' },
@@ -30,7 +33,7 @@ export interface ClusterArguments {
   readonly 'bootstrap-servers'?: string | undefined;
   readonly 'schema-registry'?: string | undefined;
   readonly config?: string | undefined;
-  /** The ID and name that `-- @cluster:` lines are matched against. */
+  /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
   readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
 }
 
@@ -99,8 +102,8 @@ function resolveRegistry(
 }
 
 /**
- * Returns true if a connection diagnosis may explain the error. `UNKNOWN` covers the certificate errors of
- * Node.js.
+ * Returns true if the error may be a connection problem that `diagnose` can explain. `UNKNOWN` is included
+ * because the certificate errors of Node.js have that name.
  */
 export function isUnreachable({ name }: KafkaError): boolean {
   return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');

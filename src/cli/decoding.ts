@@ -25,7 +25,8 @@ interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
 const maxReasons = 5;
 
 /**
- * Returns undefined if there is nothing to decode with.
+ * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a schema or
+ * registry.
  * @throws {UsageError}
  */
 export async function createDecoding(
@@ -47,8 +48,8 @@ export async function createDecoding(
     return message === undefined ? choice : { ...choice, message };
   };
   const choices = { key: choose('key'), value: choose('value') };
-  // JSON and CSV output is read by programs. They need no hint about a missing registry, and skipping the
-  // decoder is faster.
+  // Without a schema or registry, the decoder could only report that the registry is missing. Programs that
+  // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
   const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
   const reportedReasons = new Set<string>();

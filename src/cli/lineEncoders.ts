@@ -71,8 +71,9 @@ export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLi
 }
 
 /**
- * Encodes a line in the output format of `read`. It uses the decoded JSON, and drops the original bytes and
- * any schema header. A null key or value stays null.
+ * Encodes a line that has the JSON format of the `read` command. The key and value are encoded from their
+ * decoded JSON. Their original bytes and any header that identifies the old schema are dropped. A null key or
+ * value stays null.
  */
 export function encodeMessageLine(line: string, parsed: MessageToSend, encoders: LineEncoders): EncodedLine {
   let message = parsed;
@@ -110,8 +111,9 @@ function encodeSide(
 }
 
 /**
- * Encodes the key or value of a JSON line. A JSON string can be the value itself, or it can contain JSON
- * text, because `read` prints JSON that way for a topic without a schema. Both interpretations are tried.
+ * Encodes the key or value of a JSON line. A string is ambiguous: it can be a plain string value, or it can
+ * contain JSON text. The `read` command prints JSON as such a string if the topic has no schema. Both
+ * interpretations are tried.
  */
 function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
   if (!json.startsWith('"')) return encodeJson(json, encoder);
@@ -127,8 +129,8 @@ function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
 type EncodeResult = { readonly bytes: Uint8Array } | { readonly reason: string };
 
 /**
- * Escapes control characters in the problems, because they may quote an untrusted schema and are printed to a
- * terminal.
+ * Encodes the JSON. Error messages may quote an untrusted schema and are printed to a terminal, so their
+ * control characters are escaped.
  */
 function encodeJson(json: string, encoder: TopicEncoder): EncodeResult {
   const encoded = encoder.encode(json);

@@ -95,8 +95,8 @@ function startsWith(block: Buffer, bom: Buffer): boolean {
 }
 
 /**
- * Returns undefined for each line that is not UTF-8. Decoding the whole block in one call takes half the
- * time.
+ * Decodes the lines of a block. A line that is not valid UTF-8 becomes undefined. A valid block is decoded in
+ * one call, which is twice as fast as decoding each line.
  */
 function decodeLines(block: Buffer): readonly (string | undefined)[] {
   if (!isUtf8(block))

@@ -25,7 +25,10 @@ export class MessageSelection {
     return this.#remaining === 0 || this.#isPastEnd;
   }
 
-  /** Stops applying the start time. All later messages are new, whatever their timestamps are. */
+  /**
+   * Turns off the start time filter for `--follow`. Messages that arrive from now on are new, even if their
+   * timestamps are before the start time.
+   */
   follow(): void {
     this.#isFollowing = true;
   }
@@ -48,8 +51,8 @@ export class MessageSelection {
   }
 
   /**
-   * Checks each timestamp. Producer clocks differ, so an offset range can contain messages outside the time
-   * range.
+   * Applies the time range and the filters. The timestamp of every message is checked, because producer
+   * clocks differ and the offset range can therefore contain messages outside the time range.
    */
   #matches(record: StoredRecord): boolean {
     const { from, to, tests } = this.#query;

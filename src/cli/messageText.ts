@@ -47,7 +47,10 @@ function formatTabSeparated({ timestamp, partition, offset, key, value }: Stored
   return fields.join('\t');
 }
 
-/** Returns a formatter whose column widths only grow, so that most lines stay aligned. */
+/**
+ * Returns a line formatter for a terminal. A column can become wider but never narrower, so that most lines
+ * stay aligned.
+ */
 function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
   let positionWidth = 0;
   let keyWidth = 0;

@@ -8,7 +8,10 @@ import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';
 
-/** Returns the start offsets by partition. Partitions that have none of these messages are omitted. */
+/**
+ * Returns the start offset of each partition. A partition is omitted if it contains none of the newest
+ * `count` messages.
+ */
 export async function findNewestOffsets(
   service: Pick<ClusterService, 'read'>,
   offsets: readonly PartitionOffsets[],

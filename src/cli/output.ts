@@ -1,5 +1,7 @@
 /** Output of the commands. Results go to standard output, and everything else goes to standard error. */
-/** Exits with code 0 when the reader closes the pipe, as `head` does. */
+/**
+ * Makes the process exit with code 0 when the next program in a pipeline, such as `head`, closes the pipe.
+ */
 export function exitOnBrokenPipe(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
@@ -7,7 +9,10 @@ export function exitOnBrokenPipe(): void {
   });
 }
 
-/** Keeps running after the reader closes the pipe. Used by commands whose result is their exit code. */
+/**
+ * Makes the process continue when the next program in a pipeline closes the pipe. Commands use this if their
+ * main result is the exit code.
+ */
 export function ignoreBrokenPipe(): void {
   process.stdout.removeAllListeners('error').on('error', () => {});
 }

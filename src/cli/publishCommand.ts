@@ -125,7 +125,7 @@ async function publishAll(
   return undefined;
 }
 
-/** As in `read`, an invalid or unknown topic is a usage error. */
+/** Returns true if the topic is invalid or unknown. This is a usage error, as in the `read` command. */
 function isWrongTopic({ error }: StreamPublishFailure): boolean {
   return error.name === 'INVALID_TOPIC_EXCEPTION' || error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
 }

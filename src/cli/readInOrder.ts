@@ -4,7 +4,9 @@ import { TimeMerge } from '../messages/timeMerge.ts';
 import { type BoundedRange, type RecordsCallback, readRanges } from './readRanges.ts';
 
 const responseBytes = 16 * 1024 * 1024;
-/** The fetch size per partition shrinks within these limits as the number of partitions grows. */
+/**
+ * The limits of the fetch size per partition. The more partitions are read, the smaller the fetch size is.
+ */
 const maxPartitionBytes = 256 * 1024;
 const minPartitionBytes = 16 * 1024;
 

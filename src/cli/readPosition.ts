@@ -15,7 +15,8 @@ export type ReadPosition =
 export function parseReadPosition(text: string, option: string, now: number): ReadPosition {
   if (text === 'earliest' || text === 'latest') return { kind: text };
   if (/^-\d{1,9}$/.test(text)) return { kind: 'newest', count: -Number(text) };
-  // A 13-digit number is a timestamp as `read` prints it. No partition has an offset that large.
+  // A 13-digit number is a timestamp in milliseconds, like those that the `read` command prints. Real offsets
+  // are never that large.
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
   const time = isTimestamp ? Number(text) : (parseTimeAgo(text, now) ?? parseTime(text, now));
@@ -35,7 +36,10 @@ function parseTime(text: string, now: number): number | undefined {
   return Number.isNaN(time) || (date !== undefined && !isValidDate(date)) ? undefined : time;
 }
 
-/** JavaScript parses February 30 as March 2, so the date is checked by a round trip. */
+/**
+ * JavaScript accepts February 30 and treats it as March 2. To detect this, the date is parsed, formatted
+ * again and compared with the input.
+ */
 function isValidDate(date: string): boolean {
   return new Date(`${date}T00:00Z`).toISOString().startsWith(date);
 }

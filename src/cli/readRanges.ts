@@ -40,7 +40,7 @@ export async function readRanges(
       ...handlers,
       onRecords: async (records) => {
         if (!(await take(records))) void reading.close();
-        // The time is taken after the callback, because a slow output may have blocked it.
+        // Updated after `take` returns, so that time spent waiting for slow output does not count as a stall.
         lastProgressMs = Date.now();
       },
       onError: (error) => {

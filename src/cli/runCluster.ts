@@ -1,6 +1,6 @@
 /**
- * The cluster that `run` starts if none is specified. It is in memory, has a schema registry and supports
- * faults.
+ * The cluster that the `run` command starts if the user specifies none. It stores its data in memory, has a
+ * schema registry and supports fault injection.
  */
 import { errorStack } from '../base/errors.ts';
 import type { BrokerControl, FaultRequest } from '../run/faults.ts';

@@ -98,7 +98,10 @@ async function findKafkaFiles(folder: string): Promise<readonly string[]> {
   return paths.sort();
 }
 
-/** The error omits the text, because it may contain a secret. */
+/**
+ * Parses `name=value`. The error message does not quote the argument, because the argument may contain a
+ * secret.
+ */
 function parseAssignment(text: string): readonly [string, string] {
   const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
   if (!isVariableName(name))

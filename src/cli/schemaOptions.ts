@@ -1,4 +1,7 @@
-/** The schema sources of `read` and `publish`: command-line options and the team's schema choices file. */
+/**
+ * The two ways to select schemas for `read` and `publish`: command-line options, and the file
+ * `.eddy/schemas.json`.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -15,7 +18,7 @@ export const schemaOptions = {
   'value-message': { type: 'string' },
 } as const;
 
-/** Reads the schema choices file of this folder or of its nearest ancestor that has one. */
+/** Reads `.eddy/schemas.json` from this folder, or from the nearest parent folder that has the file. */
 export async function findNearestChoices(folder = process.cwd()): Promise<TopicChoices> {
   if (existsSync(join(folder, choicesPath))) return await readTopicChoices([folder]);
   return dirname(folder) === folder ? noChoices : await findNearestChoices(dirname(folder));

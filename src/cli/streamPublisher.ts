@@ -18,7 +18,10 @@ export interface StreamPublishFailure {
   readonly error: KafkaError;
   /** The rejected line, if known. */
   readonly line: number | undefined;
-  /** The batch contained the lines from `first` to `last`, and `sent` of them were acknowledged. */
+  /**
+   * `first` and `last` are the line numbers of the first and last message in the batch. `sent` is the number
+   * of acknowledged messages in the batch.
+   */
   readonly first: number;
   readonly last: number;
   readonly sent: number;
@@ -43,8 +46,8 @@ export class StreamPublisher {
 
   /** @param signal cancels the wait for the batch in flight and stops further sends */
   constructor(service: Pick<ClusterService, 'produce'>, target: PublishTarget, signal?: AbortSignal) {
-    // The publisher's own batch limits are off, because `add` already limits the size and smaller batches
-    // would need more round trips.
+    // The batch limits of `Publisher` are disabled. The `add` method already limits the batch size, and
+    // smaller batches would need more round trips.
     this.#publisher = new Publisher(service, {
       signal,
       maxBatchRecords: Number.POSITIVE_INFINITY,

@@ -1,4 +1,7 @@
-/** Formats a table: aligned columns on a terminal, and untruncated tab-separated fields elsewhere. */
+/**
+ * Formats a table. On a terminal, the columns are aligned. In a file or pipe, the fields are separated by
+ * tabs and never truncated.
+ */
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { TerminalInfo } from './output.ts';

@@ -125,7 +125,7 @@ export interface AdminService {
    */
   createAcls(target: AclTarget, operations: readonly string[]): Promise<void>;
 
-  /** Deletes the target's ACLs for all operations. */
+  /** Deletes all ACLs that match `target`, for any operation. */
   deleteAcls(target: AclTarget): Promise<void>;
 
   /**
@@ -146,8 +146,8 @@ export interface AdminService {
   describeProducers(partitions: readonly TopicPartition[]): Promise<PartitionResults<PartitionProducers>>;
 
   /**
-   * Returns the open transactions that are at least `minAgeMs` old, oldest first. Kafka omits those that the
-   * user may not describe.
+   * Returns the open transactions that are at least `minAgeMs` old, oldest first. Kafka omits a transaction
+   * if the user lacks the Describe permission for it.
    * @throws {KafkaError} `UNSUPPORTED` before Kafka 3.0
    */
   describeOpenTransactions(minAgeMs: number): Promise<readonly OpenTransaction[]>;
@@ -360,10 +360,16 @@ export interface PartitionProducers extends TopicPartition {
 
 export interface OpenTransaction {
   readonly transactionalId: string;
-  /** A committed or aborted transaction stays open until every partition has its marker. */
+  /**
+   * A transaction that is committing or aborting counts as open until every partition has the transaction
+   * marker.
+   */
   readonly state: 'open' | 'committing' | 'aborting';
   /** Milliseconds since the epoch, by the coordinator's clock. */
   readonly startedAt: number;
-  /** The partitions that the transaction wrote to. Topics that the user may not describe are omitted. */
+  /**
+   * The partitions that the transaction wrote to. A topic is omitted if the user lacks the Describe
+   * permission for it.
+   */
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }

@@ -53,8 +53,8 @@ interface ClusterClientOptions {
   /** The client ID that brokers log. Defaults to `eddy`. */
   readonly clientId?: string;
   /**
-   * Reports whether a majority of the controller quorum is available, if the caller knows. Without a quorum
-   * majority, a send fails early with `NO_MAJORITY`.
+   * Returns false if the caller knows that the controller quorum has lost its majority. A send then fails
+   * early with `NO_MAJORITY`.
    */
   readonly hasMajority?: () => boolean;
 }
@@ -110,7 +110,8 @@ export class ClusterClient implements ClusterService {
   }
 
   async createTopic(topic: NewTopic, options?: ValidateOption): Promise<void> {
-    // Recorded before the request, because the topic can appear in the metadata before the response arrives.
+    // The topic is added to `ownTopics` before the request is sent, because it can appear in the metadata
+    // before the response arrives.
     if (options?.validateOnly !== true) this.#ownTopics.add(topic.name);
     await createTopic(this.#open(), topic, options);
   }
@@ -170,7 +171,7 @@ export class ClusterClient implements ClusterService {
   }
 
   /**
-   * Registers a consumption so that it is closed with the client.
+   * Registers a running consumer or reader, so that it is closed when the client closes.
    * @throws {KafkaError} `CLOSED` if the client is already closed
    */
   #track<Tracked extends Consumption>(consumption: Tracked): Tracked {

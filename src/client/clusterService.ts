@@ -85,7 +85,7 @@ export interface ProduceOptions {
    * in Kafka's producer.
    */
   readonly acks?: Acks | undefined;
-  /** Cancels the wait with `CANCELLED`. Unacknowledged records may still be written. */
+  /** Makes the call fail with `CANCELLED`. Records that are not yet acknowledged may still be written. */
   readonly signal?: AbortSignal | undefined;
   /** Called before records are sent again after a retriable error. */
   onRetry?(reason: KafkaError): void;
@@ -98,17 +98,21 @@ export interface ConsumeOptions {
   readonly groupId?: string | undefined;
   readonly topics: readonly string[];
   readonly from: ConsumeFrom;
-  /** Only without a group: the exact partitions to read, each with its start offset. */
+  /** The exact partitions to read, each with its start offset. Used only without `groupId`. */
   readonly partitions?: readonly PartitionOffset[] | undefined;
 }
 
 export interface ConsumeHandlers {
   /**
-   * Only without a group: awaited before each record, so that a slow or paused caller can apply backpressure.
+   * Awaited before each record, so that a slow or paused caller can apply backpressure. Used only without
+   * `groupId`.
    */
   beforeRecord?(): Promise<void> | undefined;
   onRecord(record: ReceivedRecord): void;
-  /** Receives retriable errors, after which reading continues, and the error that ends it. */
+  /**
+   * Receives retriable errors and fatal errors. Reading continues after a retriable error and ends after a
+   * fatal one.
+   */
   onError(error: KafkaError): void;
 }
 
@@ -131,9 +135,9 @@ export type OpenTransactions = Map<string, Transaction>;
 export interface ReadOptions extends IsolationOption {
   readonly ranges: readonly ReadRange[];
   /**
-   * If set, aborted records are delivered too, and each record carries its transaction. Open transactions are
-   * tracked in this map. Pass the same map to a `read_uncommitted` read that continues where a
-   * `read_committed` read ended.
+   * If set, aborted records are delivered too, and each record has information about its transaction. The
+   * reader stores the open transactions in this map. If a `read_uncommitted` read continues from the end of a
+   * `read_committed` read, pass the same map to both.
    */
   readonly transactions?: OpenTransactions | undefined;
   /** The maximum size of a fetch response before decompression, which bounds memory use. Defaults to 4 MB. */
@@ -157,8 +161,8 @@ export interface ReadHandlers {
   /** Called after the last records of a partition, when it has reached its `until`. */
   onEnd?(partition: TopicPartition): void;
   /**
-   * Receives errors after which reading continues (retriable errors and `OFFSET_OUT_OF_RANGE`), and errors
-   * that end a partition or the whole read.
+   * Receives all errors. Reading continues after a retriable error and after `OFFSET_OUT_OF_RANGE`. Any other
+   * error ends the reading of one partition or of all partitions.
    */
   onError(error: KafkaError): void;
   /** Called when all partitions are being fetched again after errors, even if there are no new records. */

@@ -1,6 +1,7 @@
 /**
- * Copies a topic and its records to a new topic on the same or another cluster. Only records that are
- * committed at the start are copied, so the copy finishes even while producers keep writing.
+ * Copies a topic and its records to a new topic on the same or another cluster. It copies only the records
+ * that are already committed when the copy starts. The copy therefore finishes even if producers keep
+ * writing.
  */
 import type { RecordToSend, StoredRecord } from '../../messages/message.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
@@ -17,7 +18,10 @@ export interface CloneOptions {
   readonly source: ClusterTopic;
   /** Must not exist yet. */
   readonly target: ClusterTopic;
-  /** Defaults to the source's. It is capped at the number of brokers in the target cluster. */
+  /**
+   * Defaults to the replication factor of the source topic. It is capped at the number of brokers in the
+   * target cluster.
+   */
   readonly replicationFactor?: number | undefined;
   /** Stops the copy after the current request. Records that were already copied remain. */
   readonly signal?: AbortSignal | undefined;
@@ -29,7 +33,10 @@ export interface CloneProgress {
   readonly records: number;
   /** The total size of their keys, values and headers. */
   readonly bytes: number;
-  /** The number of offsets at the start. Compaction and transactions can make the record count lower. */
+  /**
+   * The number of offsets in the source topic when the copy started. The topic can have fewer records than
+   * offsets, because of compaction and transactions.
+   */
   readonly total: number;
 }
 
@@ -39,7 +46,10 @@ export interface CloneResult extends CloneProgress {
   readonly failures: readonly PartitionFailure[];
 }
 
-/** An upper bound on the overhead per record. It keeps a request within the target's maximum batch size. */
+/**
+ * The maximum size that a record needs in addition to its key, value and headers. It is counted so that a
+ * request does not exceed the maximum batch size of the target topic.
+ */
 const recordOverheadBytes = 70;
 const chunkBytes = 512 * 1024;
 /** The copy fails if the source keeps reporting errors and no record arrives for this long. */

@@ -208,7 +208,7 @@ async function alter(
   const permission = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
   pool.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   if (!validateOnly) {
-    // The change succeeded, so a failure to confirm it is ignored.
+    // The config change has already succeeded, so an error while waiting for its propagation is ignored.
     await waitForPropagation(
       pool,
       resource.resourceType === resourceTypes.topic ? 'any' : destination,
@@ -219,8 +219,8 @@ async function alter(
 }
 
 /**
- * Polls until the change has reached the broker. If Kafka normalizes a value, it never equals the requested
- * one, and the wait ends at the timeout.
+ * Polls until the change has reached the broker. Kafka normalizes some values. Such a value never equals the
+ * requested value, so the wait then ends at the timeout.
  */
 async function waitForPropagation(
   pool: ConnectionPool,

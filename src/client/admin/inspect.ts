@@ -185,7 +185,10 @@ function toLogDir(
   };
 }
 
-/** Maps Kafka's -1, and fields that older versions lack, to undefined. */
+/**
+ * Returns undefined for -1, which Kafka uses for "unknown", and for a field that is missing in older API
+ * versions.
+ */
 function nonNegative(value: number | undefined): number | undefined {
   return value === undefined || value < 0 ? undefined : value;
 }

@@ -22,7 +22,7 @@ export function kafkaTopicsCommand(
     `--create --topic ${shellQuote(topic.name)}`,
     `--partitions ${topic.partitions}`,
     `--replication-factor ${topic.replicationFactor}`,
-    // The tool rejects configs with an empty value.
+    // `kafka-topics.sh` rejects configs with an empty value.
     ...sortedEntries(topic.configs).flatMap(([name, value]) =>
       value === '' ? [] : [`--config ${shellQuote(`${name}=${value}`)}`],
     ),
@@ -63,7 +63,8 @@ export function strimziTopic(topic: TopicDefinition, cluster: string): string {
     '  labels:',
     `    strimzi.io/cluster: ${yamlName(kubernetesName(cluster))}`,
     'spec:',
-    // Kafka allows characters in names that Kubernetes does not.
+    // The resource name can differ from the topic name, because Kubernetes allows fewer characters than
+    // Kafka.
     ...(name === topic.name ? [] : [`  topicName: ${JSON.stringify(topic.name)}`]),
     `  partitions: ${topic.partitions}`,
     `  replicas: ${topic.replicationFactor}`,

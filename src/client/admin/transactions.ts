@@ -22,8 +22,9 @@ const minDurationFilterVersion = 1;
 /** The FindCoordinator key type for transactions. */
 const transactionKeyType = 1;
 /**
- * The transaction timeout of the producer that fences the old one. That producer never writes, but Kafka's
- * coordinator also applies this timeout to writes to its own log.
+ * The transaction timeout of the new producer that fences the old producer. The new producer never writes
+ * records. The value still matters, because Kafka's coordinator also uses it as the timeout for writes to the
+ * transaction log.
  */
 const transactionTimeoutMs = 30_000;
 

@@ -1,7 +1,7 @@
 /**
- * Resolves AWS credentials like the AWS tools do, from the environment or a profile. Credentials expire, so
- * they are resolved for each login. No AWS service is called: a profile that needs one must use
- * `credential_process`.
+ * Resolves AWS credentials from the environment or a profile, like the AWS tools do. Credentials expire, so
+ * they are resolved for each login. This module calls no AWS service. If a profile needs such a call, for
+ * example for SSO, it must use `credential_process`.
  */
 
 import { localError } from '../errors.ts';
@@ -62,7 +62,10 @@ async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<A
   );
 }
 
-/** The editor's environment is fixed at startup, so credentials in it are never refreshed. */
+/**
+ * Throws if the credentials in the environment variables have expired. The editor reads these variables only
+ * at startup, so the credentials are never refreshed.
+ */
 function assertNotExpired(expiration = ''): void {
   if (!(Date.parse(expiration) <= Date.now())) return;
   throw localError(

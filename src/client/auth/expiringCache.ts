@@ -46,7 +46,8 @@ export class ExpiringCache<Value> {
         now + (expiresAtMs === undefined ? defaultLifetimeMs : refreshFraction * (expiresAtMs - now));
       return value;
     } catch (error) {
-      // A timer is used because the system clock may be set back.
+      // The failure is cached for `failureTtlMs`. A timer clears it instead of a timestamp check, because the
+      // system clock may be set back.
       setTimeout(() => {
         this.#current = undefined;
       }, this.#failureTtlMs).unref();

@@ -32,8 +32,9 @@ export async function logIn(sasl: SaslOptions, host: string, exchange: SaslExcha
 }
 
 /**
- * As RFC 7628 specifies, a broker rejects a token with a challenge that has no error code. It fails the login
- * after the client acknowledges that challenge.
+ * Logs in with OAUTHBEARER. A broker rejects a token in two steps (RFC 7628). First, it sends a challenge
+ * that contains the reason but no error code. The client acknowledges the challenge, and then the broker
+ * fails the login.
  */
 async function authenticateWithToken(
   token: string,

@@ -1,6 +1,6 @@
 /**
  * The AWS_MSK_IAM mechanism of Amazon MSK. The client signs a `kafka-cluster:Connect` request, and the broker
- * has IAM verify it. The payload matches that of Amazon's Java login module.
+ * verifies the signature with IAM. The payload is the same as in Amazon's Java login module.
  */
 
 import { localError } from '../errors.ts';
@@ -31,7 +31,7 @@ export async function authenticateWithIam(
     await exchange(Buffer.from(createIamPayload(host, region, keys, now)));
   } catch (error) {
     const { message } = error as Error;
-    // Brokers return only this message, whatever is wrong with the signature.
+    // Brokers return only "Access denied" for every problem with the signature.
     if (!message.includes('Access denied')) throw error;
     throw localError(
       'AUTHENTICATION',

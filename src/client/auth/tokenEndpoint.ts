@@ -29,7 +29,8 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
     grant_type: 'client_credentials',
     ...(scope === undefined ? {} : { scope }),
   });
-  // RFC 6749 (2.3.1) requires URL encoding, but many endpoints do not support it.
+  // RFC 6749 (2.3.1) requires the client ID and secret to be URL-encoded. The encoding is optional here,
+  // because many endpoints do not support it.
   const encode = headerUrlencode ? encodeURIComponent : String;
   const credentials = `${encode(clientId)}:${encode(clientSecret)}`;
   const response = await fetch(tokenEndpoint, {
@@ -62,8 +63,8 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
 }
 
 /**
- * Creates a retriable `AUTHENTICATION` error. A `NETWORK` error would make the client try other brokers,
- * which need the same token.
+ * Creates a retriable `AUTHENTICATION` error. A `NETWORK` error would make the client try other brokers. That
+ * would not help, because they need a token from the same endpoint.
  */
 function unavailableError(message: string, cause?: unknown): KafkaError {
   return new KafkaError({ code: -1, name: 'AUTHENTICATION', retriable: true, message }, cause);

@@ -11,8 +11,8 @@ type BearerOptions = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>
 const tokenCaches = new WeakMap<BearerOptions, ExpiringCache<string>>();
 
 /**
- * The minimum time between requests to a failing endpoint. Readers retry constantly and would otherwise flood
- * it.
+ * The minimum time between requests to a failing token endpoint. Consumers retry constantly and would
+ * otherwise flood the endpoint with requests.
  */
 const failureTtlMs = 1_000;
 

@@ -32,18 +32,21 @@ interface ConnectionOptions {
 /** The timeout for the TCP and TLS handshakes. */
 const connectTimeoutMs = 3_000;
 /**
- * The response timeout for ApiVersions and SASL requests. Brokers respond to them immediately, whereas they
- * may hold later requests.
+ * The response timeout for ApiVersions and SASL requests. Brokers respond to these requests immediately.
+ * Other requests can take longer, so they use `requestTimeoutMs`.
  */
 const handshakeTimeoutMs = 10_000;
-/** A response can exceed the requested size by one oversized batch, so the limit is generous. */
+/**
+ * The limit is high, because a broker exceeds the requested response size if a single batch is larger than
+ * that size.
+ */
 const maxResponseBytes = 1024 ** 3;
 /** The client logs in again after this fraction of the session lifetime. */
 const sessionRenewalFraction = 0.8;
 
 /**
- * Empty values for the client software fields. They are only sent from ApiVersions v3 on, and this connection
- * uses v0.
+ * Empty values for the client software fields of ApiVersions. These fields exist only since v3, and this
+ * connection uses v0.
  */
 const unnamedSoftware = { clientSoftwareName: '', clientSoftwareVersion: '' };
 
@@ -71,8 +74,9 @@ export class BrokerConnection {
   #responseTimeoutMs: number;
   #closeReason: Error | undefined;
   /**
-   * No request is sent before this time, because of broker quotas (KIP-219). It uses the monotonic clock, so
-   * that setting the system clock back cannot extend the wait.
+   * The time until which the broker throttles this client because of a quota (KIP-219). No request is sent
+   * before then. The time is from the monotonic clock, so setting the system clock back cannot extend the
+   * wait.
    */
   #throttledUntilMs = 0;
   /** The time at which a new login is due (KIP-368). */
@@ -136,8 +140,8 @@ export class BrokerConnection {
     );
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
-    // This empty write completes after the request's own writes. An error closes the connection, which also
-    // ends the wait.
+    // The callback of this empty write runs after the request has been written, and resolves `pendingFrame`.
+    // A write error closes the connection, which rejects `pendingFrame`.
     if (!expectsResponse)
       this.#socket.write(emptyBuffer, (error) => error || this.#settle(correlationId, emptyBuffer));
     this.#socket.uncork();
@@ -214,7 +218,8 @@ export class BrokerConnection {
       await this.#awaitResponse(connectCorrelationId, connectTimeoutMs, `${host}:${port} did not respond`);
       await this.#fetchApiVersions();
       const { sasl, tls } = this.#options.security ?? {};
-      // Through a tunnel, the broker's real name is the TLS server name.
+      // If the connection goes through a tunnel, `host` is the tunnel's address. The TLS server name is then
+      // the broker's real name.
       if (sasl !== undefined) await this.#logIn(sasl, tls?.serverName ?? host);
       this.#responseTimeoutMs = this.#options.requestTimeoutMs;
     } catch (error) {

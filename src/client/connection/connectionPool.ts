@@ -44,7 +44,7 @@ export class ConnectionPool {
   constructor(profile: ClusterProfile, options: ConnectionPoolOptions) {
     this.#profile = profile;
     this.#options = options;
-    // Any number of requests may wait for a retry at the same time.
+    // Removes the listener limit, because every request that waits for a retry listens to this signal.
     setMaxListeners(0, this.signal);
   }
 
@@ -115,8 +115,8 @@ export class ConnectionPool {
   }
 
   /**
-   * Returns true if the last connection attempt failed. The metadata lists a dead broker until its session
-   * expires.
+   * Returns true if the last attempt to connect to the broker failed. The metadata cannot show this, because
+   * it lists a dead broker until the broker's session expires.
    */
   isUnreachable(broker: BrokerAddress): boolean {
     return this.#unreachable.has(addressKey(broker));

@@ -38,19 +38,24 @@ export class ControllerWatch {
   readonly #unreachable = new Set<string>();
   #firstQueryAtMs: number | undefined;
   #deniedAtMs = Number.NEGATIVE_INFINITY;
-  /** The time of the first query since a leader was last reported. */
+  /** The time of the first query after the last response that named a leader. */
   #noLeaderSinceMs: number | undefined;
 
-  /** @param servers the `host:port` addresses to query, as long as at least one is reachable */
+  /**
+   * @param servers the bootstrap servers (`host:port`). Other brokers are queried only if none of these is
+   * reachable.
+   */
   constructor(pool: ConnectionPool, servers: readonly string[]) {
     this.#pool = pool;
     this.#servers = servers;
   }
 
   /**
-   * Returns the last known leader's node ID, or -1 if no server has responded. Returns `'denied'` without
-   * permission, and undefined before Kafka 3.3, where the caller uses the Metadata response.
-   * @param brokers the fallback if all bootstrap servers are down
+   * Returns the node ID of the last known leader, or:
+   * - -1 if no server has responded.
+   * - `'denied'` if the user lacks the permission.
+   * - undefined before Kafka 3.3. The caller then uses the controller from the Metadata response.
+   * @param brokers the brokers to query if all bootstrap servers are down
    */
   async leader(brokers: readonly BrokerAddress[]): Promise<number | 'denied' | undefined> {
     if (!this.#isDenied) {
@@ -85,8 +90,8 @@ export class ControllerWatch {
   }
 
   /**
-   * Resolves on the first response, because a partitioned server does not respond until the request times
-   * out.
+   * Queries all servers and waits only for the first response. A server in a network partition would
+   * otherwise delay the caller until the request times out.
    */
   async #awaitFirstResponse(servers: readonly string[]): Promise<void> {
     const pending = servers.map((server) => this.#queryOnce(server));
@@ -122,7 +127,7 @@ export class ControllerWatch {
         if (partition.leaderId >= 0) this.#noLeaderSinceMs = undefined;
       }
     } catch (error) {
-      // Elections are short, so the last known leader is retained after other errors.
+      // Most errors do not delete the last known leader, because elections are short.
       const { name } = toKafkaError(error);
       const isDenied = name === 'CLUSTER_AUTHORIZATION_FAILED';
       if (isDenied) this.#deniedAtMs = Date.now();
@@ -131,8 +136,8 @@ export class ControllerWatch {
       if (name === 'NETWORK') this.#unreachable.add(server);
       else this.#unreachable.delete(server);
       if (name !== 'UNSUPPORTED') throw error;
-      // Later queries detect this from the cached API versions without a request, and notice if the broker is
-      // upgraded.
+      // The server is still queried later, so that a broker upgrade is detected. These queries send no
+      // request, because the connection caches the supported API versions.
       this.#leaderByServer.set(server, 'unsupported');
     }
   }
