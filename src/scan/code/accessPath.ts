@@ -31,8 +31,8 @@ export function toPropertyKey(name: string): string {
 }
 
 /**
- * Returns the key of the property that a method sets, for `setTopic`, `withTopic`, a builder's `topic`, and
- * the assignment `topic=`.
+ * Returns the key of the property that a setter assigns. The key is the same for `setTopic`, `withTopic`, the
+ * builder method `topic` and the assignment `topic=`.
  */
 export function toSetterKey(method: string): string {
   return toPropertyKey(method.replace(/^(?:set|with)_?|=$/gi, ''));

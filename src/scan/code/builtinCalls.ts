@@ -1,6 +1,6 @@
 /**
- * Evaluates the calls that all languages have, such as those for lists, maps, formatting, joining and
- * defaults. They are recognised by name.
+ * Evaluates common calls that exist in every language, such as calls that create a list, format a string or
+ * supply a default. The calls are recognised by name.
  */
 import {
   formatCall,
@@ -33,8 +33,8 @@ import { fillTemplate, splitLiteral } from './stringLiterals.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
 /**
- * Returns the possible results of a call, or the call itself if it is unknown. `receivers` are the resolved
- * values of its receiver.
+ * Returns the possible results of a call, or the call itself if it is not recognised. `receivers` are the
+ * possible values of `x` in `x.method()`.
  */
 export function resolveBuiltinCall(
   call: Call,

@@ -1,6 +1,6 @@
 /**
- * Patterns for the names of calls that affect the data flow of a topic name in the same way in all languages.
- * Names that are specific to one library belong in its rules.
+ * Name patterns for common calls that a topic name can pass through, such as `trim` and `listOf`. The
+ * patterns apply to all languages. Calls of one specific library belong in the rules for that library.
  */
 import { equalsAny } from '../patterns.ts';
 
@@ -13,7 +13,7 @@ export const moduleReference = /^(?:exports|module|self|this)$/;
 /** Calls that transform each element of a list with the function in their last argument. */
 export const mapCall = /^(?:map|flatMap|flat_map|collect|mapNotNull)$/;
 
-/** Calls whose result has the same topic name as their receiver. */
+/** Calls that return the topic name that they are called on, as in `topic.trim()`. */
 export const passThroughCall = equalsAny(
   {
     conversions: /to_?(?:string|str|owned|vec|list|s|sym|array|set)/,
@@ -32,7 +32,7 @@ export const passThroughCall = equalsAny(
 /** The names in `passThroughCall` that read a property if the receiver is an object and not a string. */
 export const getterCall = /^(?:get\w+|topic\w*|name|value)$/i;
 
-/** Calls that return the object in an optional, a page or a list. */
+/** Calls that extract an object from an optional, a page of results or a list. */
 export const unwrapCall =
   /^(?:orElse\w*|getOrElse|getOrThrow|getContent|first\w*|single\w*|last|findFirst|findAny|ToListAsync|AsNoTracking)$/i;
 
@@ -54,7 +54,7 @@ export const keyIterationCall = /^(?:list|tuple|set|sorted|frozenset|iter)$/;
 export const mapLookupCall =
   /^(?:get|getString|getProperty|fetch|dig|getOrDefault|getOrElse|getOrPut|getValue|computeIfAbsent)$/;
 
-/** Calls that create a pair. `mapFactory` matches those that create a mapping from pairs. */
+/** Calls that create a pair. `mapFactory` below matches the calls that create a mapping from pairs. */
 export const pairFactory = /^(?:Pair|entry|Entry|SimpleEntry|pair)$/;
 export const mapFactory = /^(?:mapOf|mutableMapOf|hashMapOf|linkedMapOf|sortedMapOf|ofEntries)$/;
 
@@ -68,13 +68,16 @@ export const listFactory = equalsAny({
   others: /sortedSetOf|ImmutableList|copyOf/,
 });
 
-/** Calls that store a value under a key in their receiver. `addCall` matches those that add elements. */
+/**
+ * Calls that store a value under a key in a map. `addCall` below matches the calls that add elements to a
+ * list.
+ */
 export const putCall = /^(?:put|putIfAbsent|set|add|Add|TryAdd|setdefault|store|insert|Set)$/;
 export const addCall = /^(?:add|addAll|addLast|push|append|extend|Add|AddRange|concat)$/;
 
 /**
- * Calls of mocking libraries whose result is treated as their argument, as in
- * `verify(template).send("orders", …)`.
+ * Calls of mocking libraries. The scanner treats `verify(template).send("orders", …)` like
+ * `template.send("orders", …)`.
  */
 export const mockCall = /^(?:verify|when|whenever|then|given|mock|spy|mockk|spyk|doReturn)$/;
 

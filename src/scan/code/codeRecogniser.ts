@@ -13,8 +13,8 @@ import { hasSqlStatement, sqlStatementPattern } from './sqlStatements.ts';
 export interface LanguageDefinition extends LanguageRules {
   readonly paths: RegExp;
   /**
-   * Matches every file that contains a topic name, except those whose names are used as topics only by other
-   * files.
+   * A quick text test. It matches every file that contains a topic name, unless only other files use that
+   * name as a topic.
    */
   readonly prefilter: RegExp;
   readonly grammar: GrammarName;
@@ -29,7 +29,7 @@ export interface Language extends LanguageDefinition {
   readonly excerpt: (text: string, context: FileContext | undefined) => Excerpt | undefined;
 }
 
-/** The minimum length for an excerpt. Shorter files are parsed in full. */
+/** Only files of at least this length are shortened to an excerpt. Shorter files are parsed in full. */
 export const minExcerptedLength = 8_000;
 
 /** Matches the Java and Scala code that `topicComparisonRule` applies to. */

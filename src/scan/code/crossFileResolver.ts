@@ -1,7 +1,7 @@
 /**
- * Resolves expressions in other files of a project. Each expression is resolved once per scan, and a cyclic
- * reference has no value. Results contain only strings and references to objects, never the syntax of the
- * other file.
+ * Resolves expressions in other files of a project. Each expression is resolved once per scan. A cyclic
+ * reference resolves to no value. Results contain only strings and references to objects, never syntax nodes
+ * of the other file.
  */
 
 import { ExternalSymbols } from './externalSymbols.ts';
@@ -39,11 +39,11 @@ export interface Resolution {
   readonly values: readonly Expression[];
   /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: ReadonlySet<string>;
-  /** True if a limit dropped some values. */
+  /** True if some values are missing because the analysis reached a limit. */
   readonly isPartial: boolean;
 }
 
-/** A file with the resolvers of one analysis. */
+/** A parsed file, together with the resolvers that the current analysis created for it. */
 export interface OpenFile extends ParsedFile {
   readonly values: ValueResolver;
   readonly externalSymbols: ExternalSymbols;
@@ -51,8 +51,9 @@ export interface OpenFile extends ParsedFile {
 
 const charactersPerStep = 8;
 /**
- * The maximum depth of cross-file calls that are resolved once per argument list. Deeper calls are resolved
- * once with unknown arguments, because the number of argument lists grows exponentially with the depth.
+ * Up to this call depth, a call into another file is resolved separately for each argument list. Deeper calls
+ * are resolved only once, with unknown arguments, because the number of argument lists grows exponentially
+ * with the depth.
  */
 const maxNestedCalls = 3;
 
@@ -85,7 +86,8 @@ export class CrossFileResolver {
     if (!this.#budget.spend()) return undefined;
     if (this.#files.has(path)) return this.#files.get(path);
     const file = this.project.read(path);
-    // An open file stays in memory until the analysis ends, so the budget also bounds their total size.
+    // An open file stays in memory until the analysis ends. Charging its length to the work budget limits the
+    // total size of the open files.
     this.#budget.spend(Math.ceil((file?.parsedLength ?? 0) / charactersPerStep));
     this.#files.set(path, undefined);
     return file && this.add(file);
@@ -193,8 +195,8 @@ function exportValue(file: OpenFile, value: Expression, source: Expression): rea
 }
 
 /**
- * Returns true for `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. The members of
- * other call results cannot be resolved.
+ * Returns true if the call creates an object: `new Bus()`, Python's `Bus()`, Ruby's `Bus.new`, or a builder's
+ * `build()`. For any other call, the members of the result cannot be resolved.
  */
 function createsObject(value: Expression, { importContext }: OpenFile): boolean {
   if (value.kind !== 'call') return false;
@@ -214,8 +216,8 @@ function exportText({ importContext }: OpenFile, text: StringLiteral, source: Ex
 }
 
 /**
- * Removes the origins from an argument. Otherwise they would nest one level deeper for each file that the
- * argument passes through.
+ * Clears the `origin` of the literals in an argument. Otherwise the origins would nest one level deeper for
+ * each file that the argument passes through.
  */
 function withoutOrigins(argument: Expression): Expression {
   if (argument.kind === 'choice') return { kind: 'choice', options: argument.options.map(withoutOrigins) };

@@ -92,7 +92,9 @@ function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read
   });
 }
 
-/** Records `name = …` as another value of a class member or a local variable. */
+/**
+ * Records the assignment `name = …` as an additional possible value of a class member or a local variable.
+ */
 function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
   const value = read(field(node, 'right'));
@@ -153,7 +155,7 @@ function declareParameters(
   if (functionNode === undefined) return;
   const isLambda = functionNode.type === 'lambda_expression';
   const functionName = readName(field(functionNode, 'name'));
-  // The receiver of an extension method is not among the arguments of its calls.
+  // Callers do not pass the `this` parameter of an extension method as an argument.
   const receiverCount = getExtendedType(functionNode) === undefined ? 0 : 1;
   const parameterNodes = nodes.filter(({ type }) => type === 'parameter');
   const optionalCount = parameterNodes.filter((child) => findInitializer(child) !== undefined).length;
@@ -174,7 +176,7 @@ function declareParameters(
       parameter: isLambda ? undefined : { functionName, index: index - receiverCount, argumentCount },
     };
     collector.declare(declaration);
-    // A record's parameters are its properties.
+    // The parameters of a C# `record` are also its properties.
     if (scopeFinder.classes.has(functionNode.type))
       collector.declare({ ...declaration, owner: functionName });
   }

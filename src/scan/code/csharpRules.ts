@@ -7,13 +7,16 @@ import type { StringLiteral } from './program.ts';
 import type { LibraryRule } from './rules.ts';
 
 /**
- * C# imports whole namespaces, so an import identifies the libraries of a file but not the library of a
- * symbol.
+ * The namespaces of Kafka libraries. C# imports whole namespaces, so the imports show which libraries a file
+ * uses, but not which library a symbol comes from.
  */
 export const csharpLibraries = /kafka|^Streamiz\./i;
 
 const kafkaFlowLibrary = /^KafkaFlow(?:\.|$)/;
-/** With a global `using`, only the call of `UsingKafka` identifies the library. */
+/**
+ * If the `using` directive is global and in another file, only a call of `UsingKafka` shows that this file
+ * uses MassTransit.
+ */
 const massTransit = /^MassTransit(?:\.|$)|^UsingKafka$/;
 const streamiz = /^Streamiz\./;
 
@@ -49,8 +52,9 @@ const confluent: readonly LibraryRule[] = [
 ];
 
 /**
- * Moq, as in `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no declared type. An
- * expression tree cannot omit optional arguments, so a call of Confluent's producer always has three.
+ * Calls on Moq mocks, as in `producer.Verify(p => p.ProduceAsync(…))`. The parameter `p` has no declared
+ * type. C# requires all optional arguments in such a lambda (an expression tree), so a call of Confluent's
+ * producer always has three arguments.
  */
 const mocks: readonly LibraryRule[] = [
   {
@@ -168,8 +172,8 @@ const otherLibraries: readonly LibraryRule[] = [
 ];
 
 /**
- * `services.AddKafkaConsumer(options => options.Topic = "orders")`, where the project or a library defines
- * that method.
+ * Matches `services.AddKafkaConsumer(options => options.Topic = "orders")`. The project or a library may
+ * define `AddKafkaConsumer`.
  */
 const optionSetter: LibraryRule = {
   form: 'call',
@@ -195,8 +199,8 @@ export const csharpRules: readonly LibraryRule[] = [
 ];
 
 /**
- * Returns the name in a literal, or none if it has a placeholder such as `%Orders%`, which Azure reads from
- * the settings.
+ * Returns the topic name in a literal. Returns no name if the literal has a placeholder such as `%Orders%`,
+ * which Azure replaces with a setting.
  */
 export function expandCsharpLiteral({ value, start, end }: StringLiteral): RecogniserResult {
   return { names: value.includes('%') ? [] : [{ name: value, start, end }] };

@@ -98,7 +98,8 @@ export const csharpSyntax = createSyntax({
       const values = argumentList === undefined ? [] : readAttributeArguments(argumentList, read);
       return createCall(createReference(type, node.startIndex), values, node.startIndex, 'annotation');
     },
-    // An attribute is also an instance of its class, which the project may declare.
+    // Applying an attribute also counts as a constructor call, because the project may declare the attribute
+    // class.
     attribute_argument_list: (node, read) => {
       const type = createReference(getAttributeClassName(node.parent), node.startIndex);
       return createCall(type, readAttributeArguments(node, read), node.startIndex, 'new');
@@ -136,8 +137,8 @@ function readNameof(node: SyntaxNode): Expression | undefined {
 }
 
 /**
- * Represents any instance of an attribute class. Its values come from the places where the program applies
- * the attribute.
+ * Creates an expression that stands for any instance of an attribute class. Its property values come from
+ * every use of the attribute in the program.
  */
 function toAttributeInstance(type: SyntaxNode | undefined, read: ReadExpression): Expression | undefined {
   return type?.text.endsWith('Attribute') ? createCall(read(type), [], type.startIndex, 'new') : undefined;

@@ -60,8 +60,8 @@ export function declareEnumEntry(
     const offset = node.startIndex;
     const entry = textAt(node, name);
     const start = childAt(node, name)?.startIndex ?? offset;
-    // The range deliberately omits the identifier's last letter. The source text then differs from the name,
-    // so no quick fix replaces the identifier with a topic name.
+    // The range deliberately omits the last letter of the identifier, so that the text in the range differs
+    // from the topic name. This prevents quick fixes from replacing the identifier with a topic name.
     const entryName: StringLiteral = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
     const value = {
       ...createCall(createReference(owner, offset), readArguments(node, read), offset, 'new'),
@@ -90,7 +90,8 @@ export function keysAndValues(list: Expression, offset: number): readonly [Expre
 }
 
 /**
- * See `Parameter.argumentCount`. `isVariadic` means that the last parameter takes any number of arguments.
+ * Returns the minimum and maximum number of arguments of a function. `isVariadic` means that the last
+ * parameter takes any number of arguments.
  */
 export function getArgumentCountRange(
   count: number,

@@ -1,13 +1,19 @@
 /**
- * Records which files and outline lookups a result was computed from, so that a cached result can be
- * validated.
+ * Records the files and the symbol lookups that a result depends on, so that the scanner can check whether a
+ * cached result is still valid.
  */
 import type { OutlineIndex } from './imports.ts';
 import type { LanguageFamily } from './outline.ts';
 
-/** The prefix of a key for the content of a file. All other keys come from `outlineKey`. */
+/**
+ * The prefix of a dependency key that stands for the content of a file. The keys of symbol lookups come from
+ * `outlineKey`.
+ */
 export const fileKeyPrefix = '/';
-/** The key for all programs of the project. It replaces all other keys when there are more than `maxKeys`. */
+/**
+ * The key for a dependency on all source files of the project. It replaces the individual keys when there are
+ * more than `maxKeys`.
+ */
 export const wholeProjectKey = '*';
 const maxKeys = 1_000;
 
@@ -21,7 +27,7 @@ export function outlineKey(family: LanguageFamily, name: string): string {
 
 export class Dependencies {
   readonly #keys = new Set<string>();
-  /** The sets that were added, with their size at that time. */
+  /** The key sets that `addAll` has merged, each with its size at the time of the merge. */
   readonly #mergedSetSizes = new Map<ReadonlySet<string>, number>();
 
   /** A live view that grows with later lookups. */

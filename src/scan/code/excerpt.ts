@@ -1,15 +1,19 @@
 /**
- * Shortens a long Java or Scala file before it is parsed. It removes the methods and statements that cannot
- * affect a topic name, and the comments. In apache/kafka, that is two thirds of the text.
+ * Shortens a long Java or Scala file before it is parsed. The result, called an excerpt, omits the comments
+ * and all methods and statements that cannot affect a topic name. In the apache/kafka repository, this
+ * removes two thirds of the text.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
 import type { Import } from './program.ts';
 import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './sourceLayout.ts';
 
-/** The minimum length of a removable body. Shorter bodies include getters, setters and factories. */
+/**
+ * Method bodies that are shorter than this are not removed. Getters, setters and factories usually have such
+ * short bodies.
+ */
 const minBodyLength = 120;
-/** The maximum depth to which callers are followed. Beyond it, the whole file is parsed. */
+/** The maximum number of levels of callers to follow. If there are more levels, the whole file is parsed. */
 const maxCallerRounds = 12;
 
 /** Captures the variable that a statement declares or assigns: `String topic = …`, `this.topic = …`. */
@@ -89,8 +93,8 @@ function findRemovableCode(
 }
 
 /**
- * Finds the statements that can be removed. It walks the body backwards, and keeps each statement that
- * assigns a variable that later retained code uses.
+ * Finds the statements of a method that can be removed. Walks the body backwards, and keeps an assignment if
+ * the remaining code after it uses the variable.
  */
 function findRemovableStatements(
   text: string,
@@ -105,7 +109,8 @@ function findRemovableStatements(
     const code = text.slice(statement.start, statement.end);
     const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
     const statementMatch = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
-    // The tail of a statement with a lambda, or of a loop header, has unmatched parentheses and must stay.
+    // A fragment with unmatched parentheses must stay. It is the end of a loop header, or of a statement that
+    // contains a lambda.
     const isRemovable =
       statementMatch !== null &&
       !usedWords.has(statementMatch[1] ?? '') &&
@@ -126,7 +131,10 @@ function isBalanced(code: string): boolean {
 }
 
 function restoreOffsets(nodes: Int32Array, cuts: readonly OffsetRange[]): Int32Array {
-  /** For each cut, its offset in the excerpt and the total length that is removed up to its end. */
+  /**
+   * For each removed range, `positions` has its offset in the excerpt, and `shifts` has the total length
+   * removed up to and including that range.
+   */
   const positions: number[] = [];
   const shifts: number[] = [];
   for (const { start, end } of cuts) {

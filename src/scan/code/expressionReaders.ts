@@ -84,7 +84,7 @@ export function member(owner: ChildSelector, property: ChildSelector): Expressio
   return (node, read) => createMember(read(childAt(node, owner)), textAt(node, property), node.startIndex);
 }
 
-/** Reads `topics["created"]` or `topics[0]`. Any other index may select any element. */
+/** Reads `topics["created"]` or `topics[0]`. An index that is not a literal stands for any element. */
 export function element(list: ChildSelector, index: ChildSelector): ExpressionReader {
   return (node, read) =>
     createMember(read(childAt(node, list)), readIndexKey(childAt(node, index), read), node.startIndex);
@@ -177,8 +177,8 @@ export const spread: EntriesReader = (node, read) => {
 export type ArgumentsReader = (call: SyntaxNode, read: ReadExpression) => readonly Argument[];
 
 /**
- * Reads the argument list in a child of the call. `special` has the readers for arguments that are not plain
- * values.
+ * Reads the argument list in a child of the call. `specialReaders` has the readers for arguments that are not
+ * plain values.
  */
 export function argumentList(
   selector: ChildSelector | ((call: SyntaxNode) => SyntaxNode | undefined),
@@ -254,7 +254,10 @@ export function choice(...options: readonly ChildSelector[]): ExpressionReader {
   return (node, read) => createChoice(options.map((selector) => read(childAt(node, selector))));
 }
 
-/** Reads the arms of a `switch` or `match`. They are the nodes of the given types in the selected child. */
+/**
+ * Reads the branches of a `switch` or `match` as alternatives. `selector` selects the body, and `types` lists
+ * the node types of the branches.
+ */
 export function arms(selector: ChildSelector | undefined, types: string): ExpressionReader {
   const armTypes = new Set(splitNodeTypes(types));
   return (node, read) => {
@@ -287,10 +290,10 @@ export const concatOperator: BinaryOperator = (operands) =>
     ? { kind: 'sequence', items: operands }
     : { kind: 'concatenation', parts: operands };
 
-/** Has the value of either operand: `topic ?? "orders"`. */
+/** Evaluates to either operand: `topic ?? "orders"`. */
 export const eitherOperator: BinaryOperator = (operands) => createChoice(operands);
 
-/** Has the value of the right operand: `isOn && topic`. */
+/** Evaluates to the right operand: `isOn && topic`. */
 export const rightOperator: BinaryOperator = ([, value]) => value;
 
 /** Converts `"orders.%s" % region` to a call of `format`. */

@@ -1,6 +1,6 @@
 /**
- * Resolves the symbols that one file uses and other files declare, and records the dependencies of those
- * lookups.
+ * Resolves the symbols that a file uses but that are declared in other files. Also records what each lookup
+ * depends on.
  */
 import { selfReference } from './callPatterns.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
@@ -21,8 +21,8 @@ import {
 type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
 
 /**
- * The maximum number of names that are resolved in one type. Further generic arguments do not lead to a
- * topic.
+ * The maximum number of class names to resolve in a type such as `Map<String, Outbox>`. Later type arguments
+ * do not lead to a topic.
  */
 const maxNamesPerType = 6;
 
@@ -45,8 +45,8 @@ export class ExternalSymbols {
   }
 
   /**
-   * The keys of all direct and indirect lookups through this object. A result is valid until one of them
-   * changes.
+   * The dependency keys of all direct and indirect lookups through this object. A result is valid until a
+   * file or lookup behind one of these keys changes.
    */
   get dependencies(): ReadonlySet<string> {
     return this.#dependencies.keys;
@@ -73,7 +73,7 @@ export class ExternalSymbols {
     return resolution.values.map((value) => this.#importValue(value));
   }
 
-  /** Runs `read` on another file, and records its lookups as dependencies. */
+  /** Runs `read` on another file, and adds the dependencies of that file to those of this file. */
   inspect<T>(path: string, read: (file: OpenFile) => T): T | undefined {
     this.#dependencies.addFile(path);
     const file = this.#resolver.open(path);
@@ -107,8 +107,8 @@ export class ExternalSymbols {
   }
 
   /**
-   * Returns the other files that declare a name. `memberName` is the member that follows it, such as `ORDERS`
-   * in `Topics.ORDERS`.
+   * Returns the other files that declare a name. In `Topics.ORDERS`, `name` is `Topics` and `memberName` is
+   * `ORDERS`.
    */
   locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
     const key = `${name}.${memberName ?? ''}`;
@@ -144,8 +144,8 @@ export class ExternalSymbols {
   }
 
   /**
-   * Clears the origin of this file's own literals. They can come back from another file, for example as the
-   * result of a call.
+   * Clears the `origin` of literals that belong to this file. Another file can return such a literal, for
+   * example if this file passed it as an argument.
    */
   #importValue(value: Expression): Expression {
     if (value.kind === 'sequence')
@@ -174,8 +174,8 @@ function findFirstMember(expression: Expression): string | undefined {
 }
 
 /**
- * Replaces the root of a chain with its qualified name in another file. Returns undefined if the chain is
- * only that file's module.
+ * Replaces the first name of a chain such as `a.b().c` with the qualified name that it has in another file.
+ * Returns undefined if the whole chain refers only to the module of that file.
  */
 function translateChain(
   expression: Expression,

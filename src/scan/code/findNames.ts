@@ -1,7 +1,8 @@
 /**
- * Finds the topic names of a program. It collects the topic sites (the expressions that are used as topics)
- * from the library rules and from the sinks of other files, and resolves each site to its literals. Some of
- * those literals are in other files.
+ * Finds the topic names in a program, in two steps. First it collects the topic sites, which are the
+ * expressions that are used as topics. They come from the library rules, and from sinks (parameters and
+ * properties that other files use as topics). Then it resolves each site to string literals, which may be in
+ * other files.
  */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { formatAccessPath } from './accessPath.ts';
@@ -53,7 +54,7 @@ export interface AnalysisContext extends FileContext {
   readonly budget: WorkBudget;
 }
 
-/** The information that a file contributes to the contexts of other files. */
+/** The results of one file that the analysis of other files needs. */
 export interface FileExports {
   readonly externalLiterals: readonly ExternalLiteral[];
   readonly sinks: readonly Sink[];
@@ -118,7 +119,7 @@ export function findNames(
     const siteSinks =
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     for (const sink of siteSinks) sinks.set(sinkId(sink), sink);
-    // When a record is sent, its topic comes from the call that created the record.
+    // For `send(record)`, the topic is set by the call that created the record.
     const recordOffsets = values
       .resolve(value)
       .flatMap((resolved) => (resolved.kind === 'call' ? [resolved.offset] : []));
@@ -166,24 +167,27 @@ function findSitesFromContext(
   ];
 }
 
-/** Returns the parameters and properties through which other code supplies the topic of a site. */
+/**
+ * Returns the sinks of a topic expression: the parameters and properties through which other code supplies
+ * its value.
+ */
 function findSinks({ value, use }: TopicSite, file: OpenFile): readonly Sink[] {
   const purpose = { role: use?.role, tentative: use?.tentative, isAdministrative: use?.isAdministrative };
   return file.values.resolveElements(value).flatMap((element): readonly Sink[] => {
     if (element.kind !== 'instance' && element.kind !== 'parameter') return [];
     if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
     if (element.kind === 'parameter') return [createWrapperSink(file, element, purpose) ?? []].flat();
-    // Another service may create a request or DTO, so this file's role (reads or writes) does not apply to
-    // the code that sets its topic.
+    // A request or DTO may be created by another service. The code that sets its topic therefore does not
+    // inherit this file's role (reads or writes).
     const role = /(?:Request|Dto|DTO)$/.test(element.owner) ? undefined : purpose.role;
     return element.access.length > 0 ? [{ ...element, kind: 'property', purpose: { ...purpose, role } }] : [];
   });
 }
 
 /**
- * Returns true for an options object, or if the name of the object or its first member relates to messages.
- * Other objects are not followed. Tools and libraries pass partitions and nodes through hundreds of classes,
- * and following those finds almost no topics.
+ * Returns true for an options object, or if the name of the object or of its first accessed member relates to
+ * messages. The scanner does not trace other objects. Tools and libraries pass objects such as partitions and
+ * nodes through hundreds of classes, and tracing them finds almost no topics.
  */
 function isAboutMessages(object: Instance | ParameterValue): boolean {
   const description =

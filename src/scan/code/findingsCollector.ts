@@ -1,4 +1,4 @@
-/** Collects the names, uses and setting keys that the topic sites of one program resolve to. */
+/** Collects the topic names, topic uses and setting keys that are found in one program. */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import type { LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
@@ -11,7 +11,10 @@ export interface TopicUse extends TopicCallSite {
   readonly name: string;
   /** The key of the setting that contains the name. */
   readonly setting?: string;
-  /** The sinks through which other code may supply an unknown name. See `sinkId`. */
+  /**
+   * If the name is unknown, the IDs of the parameters and properties through which other code may supply it.
+   * See `sinkId`.
+   */
   readonly suppliedBy?: readonly string[];
 }
 
@@ -29,8 +32,8 @@ interface UnknownUse {
   readonly use: TopicCallSite;
   readonly suppliedBy: readonly string[];
   /**
-   * The offsets of the calls that may create the record. If one of them has a known topic, this use is not
-   * unknown.
+   * The offsets of the calls that may create the Kafka record. If one of these calls has a known topic, this
+   * use is not reported as unknown.
    */
   readonly recordOffsets: readonly number[];
 }
@@ -38,12 +41,12 @@ interface UnknownUse {
 export class FindingsCollector {
   readonly #expand: (text: StringLiteral) => RecogniserResult;
   readonly #names = new Map<string, NameOccurrence>();
-  /** The offsets of the names that are not tentative. */
+  /** The offsets of the names that are certainly topics (not tentative). */
   readonly #confirmedNameStarts = new Set<number>();
   readonly #topicProperties = new Set<string>();
   readonly #uses = new Map<string, TopicUse>();
   readonly #externalLiterals = new Map<string, ExternalLiteral>();
-  /** The offsets of the uses that have a value. */
+  /** The offsets of the uses whose topic name or setting key was found. */
   readonly #resolvedOffsets = new Set<number>();
   readonly #unknownUses = new Map<number, UnknownUse>();
 
@@ -53,7 +56,7 @@ export class FindingsCollector {
   }
 
   add(text: StringLiteral, { through, use, tentative = use?.tentative }: Omit<TopicSite, 'value'>): void {
-    // A key with an unknown section is a guess and may match no setting.
+    // If the prefix of a setting key is unknown, the key is only a guess and may not match any setting.
     if (use !== undefined && tentative === undefined && text.setting?.startsWith(unknownPrefix) !== true)
       this.#resolvedOffsets.add(use.offset);
     const expanded =
@@ -72,7 +75,9 @@ export class FindingsCollector {
     }
   }
 
-  /** Records a use that is reported without a name, unless a call of `add` resolves it. */
+  /**
+   * Records a use whose topic is not known yet. It is reported without a name, unless `add` finds the name.
+   */
   addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], recordOffsets: readonly number[]): void {
     if (use.certainty !== undefined || use.tentative !== undefined) return;
     const previous = this.#unknownUses.get(use.offset);
@@ -103,7 +108,7 @@ export class FindingsCollector {
   }
 
   #addName(name: NameOccurrence): void {
-    // A literal may be a name itself and also a part of another one, as in `ORDERS + ".DLT"`.
+    // One literal can be a complete topic name and also part of another name, as in `ORDERS + ".DLT"`.
     const key = `${name.start} ${name.name}`;
     if (name.tentative === undefined) this.#confirmedNameStarts.add(name.start);
     if (name.tentative === undefined || !this.#names.has(key)) this.#names.set(key, name);

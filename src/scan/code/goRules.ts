@@ -5,7 +5,7 @@ import type { LibraryRule } from './rules.ts';
 
 export const goLibraries = /kafka|sarama|franz-go|goka|redpanda/i;
 
-/** Matches every module except the clients of other brokers and messaging services. */
+/** Matches every module except the clients of messaging systems other than Kafka. */
 export const goNeutralModules =
   /^(?!.*(?:nats|mqtt|amqp|rabbitmq|redis|pulsar|pubsub|nsq|\bsqs\b|\bsns\b|kinesis|stomp|aws-sdk|cloud\.google|azure|zeromq|websocket|watermill-(?!kafka)))/i;
 
@@ -66,7 +66,7 @@ const kafkaGoRules: readonly LibraryRule[] = [
     topicAt: ['Topic', 'GroupTopics', 'Name'],
     library: kafkaGo,
   },
-  // A program builds a message only to write it.
+  // A `Message` literal indicates a producer.
   { form: 'struct', name: /^Message$/, topicAt: ['Topic'], library: kafkaGo, role: 'writes' },
   { form: 'struct', name: /^ConsumerGroupConfig$/, topicAt: ['Topics'], library: kafkaGo },
   {
@@ -114,7 +114,7 @@ const franzRules: readonly LibraryRule[] = [
     topicAt: ['0.@keys'],
     library: franz,
   },
-  // kadm
+  // franz-go's admin client, kadm.
   {
     form: 'call',
     name: /^(?:CreateTopic|CreateTopics|ValidateCreateTopics)$/,
@@ -217,7 +217,7 @@ const goCdkRules: readonly LibraryRule[] = [
   { form: 'call', name: /^OpenSubscription$/, on: /^kafkapubsub$/, topicAt: ['3'], role: 'reads' },
 ];
 
-/** Records and clients of the other libraries, and wrappers that look like them. */
+/** Message and configuration structs with these common names, from any other library or wrapper. */
 const genericRules: readonly LibraryRule[] = [
   {
     form: 'struct',

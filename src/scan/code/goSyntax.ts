@@ -286,8 +286,8 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
 function declareInterfaceMethod(node: SyntaxNode, collector: DeclarationCollector): void {
   const owner = textAt(findAncestor(node, new Set(['type_spec'])), 'name');
   declareParameters(node, collector);
-  // Use the interface's range, which distinguishes the method's parameters from those of other methods with
-  // this name.
+  // The method's scope is the interface. This distinguishes its parameters from the parameters of other
+  // methods with the same name.
   const range = toScopeRange(node.parent ?? node);
   collector.declare({
     name: textAt(node, 'name'),

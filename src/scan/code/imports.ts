@@ -15,11 +15,11 @@ export interface ImportContext {
   readonly imports: readonly Import[];
 }
 
-/** An index of the outlines of a folder. */
+/** An index of the symbols that each file in a folder may declare. */
 export interface OutlineIndex {
-  /** Returns the files of the family that may declare the name. */
+  /** Returns the files of the language family that may declare the name. */
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
-  /** Returns the files of the family that re-export symbols of other files. */
+  /** Returns the files of the language family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
 }
 
@@ -27,8 +27,8 @@ export interface OutlineIndex {
 export interface SymbolLocation {
   readonly path: string;
   /**
-   * The parts of the qualified name. Empty if the symbol is the module or package itself, so that its members
-   * are declared in the file.
+   * The parts of the qualified name. Empty if the symbol is the module or package itself. In that case, the
+   * file declares the members of the symbol.
    */
   readonly names: readonly string[];
 }
@@ -96,7 +96,8 @@ function resolveWithoutImport(
   };
   const declaring = outlines.findDeclaring(name, importer.family);
   const visible = declaring.filter(isVisible);
-  // C# may import namespaces for all files of a project at once.
+  // A global `using` in another C# file may import the namespace, so a unique declaration is accepted without
+  // an import.
   const matches =
     visible.length === 0 && importer.family === 'csharp' && declaring.length === 1 ? declaring : visible;
   return matches.map(({ path }) => ({ path, names: [name] }));
@@ -140,8 +141,8 @@ function findInModule(
 }
 
 /**
- * Returns the modules that a barrel file such as `index.ts` re-exports. Each path may end in a symbol name,
- * so both variants are returned.
+ * Returns the modules that a barrel file such as `index.ts` re-exports. The last part of a path may be a
+ * symbol name, so each path is returned with and without that part.
  */
 function getReExportedModules(barrel: Outline): readonly (readonly string[])[] {
   return barrel.reExports.flatMap((module) => {
@@ -188,7 +189,10 @@ function resolveRelative(folder: string, parts: readonly string[]): readonly str
   return ['', ...resolved];
 }
 
-/** Returns true if the parts refer to the file, to the folder whose main file it is, or to its package. */
+/**
+ * Returns true if the module name in `parts` refers to the file or to its package. For a main file such as
+ * `index.ts`, the name of the folder also matches.
+ */
 function matchesModule(
   parts: readonly string[],
   { module: file, family, package: packageName }: Outline,
@@ -205,8 +209,8 @@ function matchesModule(
 }
 
 /**
- * Returns true if a scoped package such as `@shop/topics` is in this repository, and the file is in the
- * folder of that name.
+ * Returns true if `parts` is a scoped package such as `@shop/topics`, and the file is in a folder with the
+ * package's name (`topics`).
  */
 function isInPackage(parts: readonly string[], file: readonly string[]): boolean {
   const [scope = '', name = ''] = parts;

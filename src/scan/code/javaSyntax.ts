@@ -71,7 +71,8 @@ export const javaSyntax = createSyntax({
     object_creation_expression: construction('type', readArguments),
     explicit_constructor_invocation: readConstructorCall,
     'annotation marker_annotation': annotation('name', readArguments),
-    // An annotation is also an instance of its type, which the project may declare.
+    // Applying an annotation also counts as a constructor call, because the project may declare the
+    // annotation type.
     annotation_argument_list: (node, read) =>
       createCall(
         read(field(node.parent, 'name')),

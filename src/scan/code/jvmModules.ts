@@ -21,7 +21,7 @@ export const jvmLibraries = containsAny(
 );
 
 /**
- * Matches every package except those of other brokers and network libraries. See
+ * Matches every package except those of network libraries and of messaging systems other than Kafka. See
  * `LanguageRules.neutralModules`.
  */
 export const jvmNeutralModules = startsWithNone(

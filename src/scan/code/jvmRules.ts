@@ -20,7 +20,10 @@ const kafkaCdi = /^(?:org\.aerogear|net\.wessendorf)\.kafka/;
 const spark = /^org\.apache\.spark/;
 const beam = /^org\.apache\.beam/;
 
-/** In `addSource(AutoOffsetReset.EARLIEST, "source", "orders")`, the topics start one argument later. */
+/**
+ * Matches an optional first argument that shifts the topics by one position:
+ * `addSource(AutoOffsetReset.EARLIEST, "source", "orders")`.
+ */
 const offsetReset = /\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$/;
 const notOffsetReset = /^(?!.*(?:\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$))/;
 
@@ -116,7 +119,8 @@ const springRules: readonly LibraryRule[] = [
     library: spring,
     role: 'reads',
   },
-  // The destination resolver of a recoverer returns the partition that failed records are sent to.
+  // The destination resolver of a `DeadLetterPublishingRecoverer` returns the partition that receives the
+  // failed records.
   {
     form: 'new',
     name: /^TopicPartition$/,
@@ -153,8 +157,8 @@ const springRules: readonly LibraryRule[] = [
 ];
 
 /**
- * Spark, whose options are strings. `subscribePattern` is skipped, because it is a regular expression. Scala
- * constructs a consumer strategy, and Java calls a factory.
+ * Spark, whose options are strings. `subscribePattern` is skipped, because it is a regular expression. For a
+ * consumer strategy, Scala code calls a constructor and Java code calls a factory method.
  */
 const sparkRules: readonly LibraryRule[] = [
   {
@@ -357,7 +361,10 @@ const camelRules: readonly LibraryRule[] = [
   },
 ];
 
-/** Calls that other rules match without a role, but whose call chain determines one. */
+/**
+ * Adds a role (reads or writes) to calls that other rules also match. The start of the call chain, such as
+ * `KafkaIO.read`, determines the role.
+ */
 const directions: readonly LibraryRule[] = [
   {
     form: 'call',

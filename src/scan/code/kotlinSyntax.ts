@@ -145,8 +145,8 @@ function findRoot(expression: Expression | undefined): Expression | undefined {
 }
 
 /**
- * Returns the implicit receiver in `consumer.apply { subscribe(topics) }` or `with(consumer) { … }`, unless
- * the file declares the called function.
+ * Returns the implicit receiver of a call, such as `consumer` in `consumer.apply { subscribe(topics) }` or
+ * `with(consumer) { … }`. Returns undefined if the file itself declares the called function.
  */
 function findImplicitReceiver(call: SyntaxNode, method: string): SyntaxNode | undefined {
   for (
@@ -329,7 +329,8 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
   if (functionNode === undefined) return;
   const count = namedChildren(node).filter(({ type }) => type === 'parameter').length;
   const optionalCount = node.children.filter(({ type }) => type === '=').length;
-  // An override inherits the defaults of its interface.
+  // An overriding function inherits the default arguments from its interface, so the number of required
+  // arguments is unknown.
   const hasUnknownArity =
     /\bvararg\s/.test(node.text) || /\boverride\b/.test(findChild(functionNode, 'modifiers')?.text ?? '');
   const argumentCount = hasUnknownArity ? undefined : getArgumentCountRange(count, optionalCount, false);

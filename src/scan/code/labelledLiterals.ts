@@ -1,7 +1,7 @@
 /**
  * Finds literals that are labelled as a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without
- * parsing. Other brokers have topics too, so such a literal counts only if the same name is a Kafka topic
- * elsewhere in the project.
+ * parsing. Other messaging systems have topics too, so such a literal counts only if the same name is a Kafka
+ * topic elsewhere in the project.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker, usesOtherBroker } from '../text/brokerKeywords.ts';
@@ -18,7 +18,10 @@ const labelledLiteral = new RegExp(
 );
 const otherLabel = /_(?:GROUP|KEY|PREFIX|SUFFIX|CONFIG|HEADER)(?![A-Z])/;
 const commentStart = /(?:^|\s)(?:\/\/|#|\/?\*|--)/;
-/** A file with more labels is data, or a test of a Kafka tool that the rules cover anyway. */
+/**
+ * The maximum number of literals per file. A file with more is either a data file or a test of a Kafka tool,
+ * and the library rules already cover such tests.
+ */
 const maxLiterals = 100;
 
 export function findLabelledLiterals(text: string): readonly NameOccurrence[] {

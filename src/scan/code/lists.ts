@@ -11,7 +11,7 @@ import {
 
 type Collection = Mapping | Sequence;
 
-/** The calls that create a list from a mapping, list or enum, by name. */
+/** The calls that create a list from a mapping, list or enum, keyed by method name. */
 export const collectionViews: ReadonlyMap<string, (collection: Collection) => Sequence> = new Map([
   ['keys', listKeys],
   ['keySet', listKeys],
@@ -48,8 +48,8 @@ function listPairs(collection: Collection): Sequence {
 export const joinCall = /^(?:join|Join|joinToString|implode|mkString)$/;
 
 /**
- * Returns the parts of the string that `["shop", "orders"].join(".")`, `".".join(parts)` or
- * `String.join(".", "shop", "orders")` builds.
+ * Returns the parts of a joined string, including the separators. Handles `["shop", "orders"].join(".")`,
+ * `".".join(parts)` and `String.join(".", "shop", "orders")`.
  */
 export function getJoinedParts(
   { callee, arguments: args }: Call,

@@ -1,7 +1,7 @@
 /**
- * Resolves members of values that are not literals: a parameter, an object from another file, any instance of
- * a class, or a configuration section. If the value is not known here, it records the access path for the
- * code that supplies the object.
+ * Resolves `object.member` where the object is not a literal. The object may be a parameter, an object from
+ * another file, any instance of a class, or a configuration section. If the value is not known in this file,
+ * the result records which members were read, so that they can be resolved where the object is supplied.
  */
 import { extendAccessPath, toPropertyKey } from './accessPath.ts';
 import {
@@ -108,8 +108,8 @@ export class MemberResolver {
     if (kind === 'missing' && (read.member.name === anyElement || returnsReceiver(read))) return [instance];
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
-    // The enum declares all of its entries, but only the code that supplies this instance shows which entry
-    // it is.
+    // An enum has several entries. Only the code that supplies this instance shows which entry is meant, so
+    // the member is resolved there.
     if (kind === 'enum') return deferredAccess;
     const declaredValues = externalSymbols.resolveIn(
       path,
@@ -142,7 +142,8 @@ export class MemberResolver {
       (supertype) => this.#readInstance(supertype, read, depth + 1),
     );
     if (inherited.length > 0 || !/^(?:find|save|where)/i.test(read.member.name)) return inherited;
-    // The receiver may also be a library's `Repository<Outbox>`, which resolves to the row class itself.
+    // The receiver may also have a library type such as `Repository<Outbox>`. In that case, `instance` is
+    // already the entity class `Outbox`.
     return [instance, ...resolveHeaderTypes('typeArguments')];
   }
 

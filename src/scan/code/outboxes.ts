@@ -1,13 +1,13 @@
 /**
- * Finds outbox tables. A connector may publish their rows, in which case no code in the project reads the
- * topic from a row. A value in such a row therefore counts as a topic only if another file uses the same
- * topic. See `UsePurpose.tentative`.
+ * Finds the classes that represent outbox tables. If a connector publishes the rows, no code in the project
+ * reads the topic column. A value in that column is therefore tentative: it counts as a topic only if another
+ * file uses the same topic. See `UsePurpose.tentative`.
  */
 import { toPropertyKey } from './accessPath.ts';
 import type { OpenFile } from './crossFileResolver.ts';
 import type { PropertySink } from './sinks.ts';
 
-/** The columns that a relay routes by. Debezium's default is `aggregatetype`. */
+/** The columns from which an outbox relay takes the topic name. Debezium's default is `aggregatetype`. */
 const routingColumn = /^(?:topic(?:name)?|destination|eventtype|aggregatetype)$/;
 
 export function declaresOutbox(text: string): boolean {

@@ -7,7 +7,10 @@
 export interface Outline {
   /** The path relative to the folder, with forward slashes. */
   readonly path: string;
-  /** The path parts as an import writes them, without the extension or the name of a folder's main file. */
+  /**
+   * The parts of the path as they appear in an import. The extension is omitted, and so is a main file name
+   * such as `index` or `__init__`.
+   */
   readonly module: readonly string[];
   readonly family: LanguageFamily;
   /** The package as it is written in the file: `demo.shop`, `Demo\Shop`. */
@@ -97,18 +100,23 @@ export interface ClassHeader {
 const maxHeaderTypes = 8;
 const classHeaders =
   /\b(?:class|interface|enum|object|record|trait)\s+([\w$]+)(?=([^{;]{0,2000}?)(?:[{;]|:[ \t]*\n|\n[ \t]*\n|$))/g;
-/** A line break that ends a class header. Ruby has no brace that ends it. */
+/**
+ * Matches a line break that ends a class header. This is needed for Ruby, where no brace follows the header.
+ */
 const endOfHeader =
   /(?<![,:(<[\s]|extends|implements|with)\s*\n(?!\s*(?:[,:)]|extends\b|implements\b|with\b))/;
 const rustImplementations = /\bimpl(?:<[^>]*>)?\s+(\w+)(?:<[^>]*>)?\s+for\s+(\w+)/g;
 
-/** Returns the headers of all classes in a file, by class name. A header may list too many types. */
+/**
+ * Returns the headers of all classes in a file, by class name. The search is approximate, so a result may
+ * include extra types.
+ */
 export function findClassHeaders(text: string): ReadonlyMap<string, ClassHeader> {
   const headers = new Map<string, ClassHeader>();
   const findTypeNames = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
   for (const [, name = '', headerText = ''] of text.matchAll(classHeaders)) {
     // Remove parentheses that are followed by more text, because they contain constructor parameters.
-    // Python's parentheses contain the supertypes, and nothing follows them.
+    // Parentheses at the end of the header stay, because Python lists the supertypes there.
     const [header = ''] = headerText.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
     const supertypes = findTypeNames(
       header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''),

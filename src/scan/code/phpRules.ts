@@ -4,7 +4,7 @@ import type { LibraryRule } from './rules.ts';
 
 export const phpLibraries = /kafka/i;
 
-/** Matches every namespace except those of other brokers. */
+/** Matches every namespace except those of messaging systems other than Kafka. */
 export const phpNeutralModules = startsWithNone(
   {
     amqp: /PhpAmqpLib|AMQP\w*|Bunny|OldSound/,
@@ -66,7 +66,7 @@ const jobcloud: readonly LibraryRule[] = [
   { form: 'new', name: /^TopicSubscription$/, topicAt: ['0'] },
 ];
 
-/** Enqueue's transport, in which a queue is a topic, and Ecotone's attributes. */
+/** Rules for Enqueue's Kafka transport, which calls a topic a queue, and for Ecotone's attributes. */
 const frameworks: readonly LibraryRule[] = [
   { form: 'call', name: /^create(?:Topic|Queue)$/, topicAt: ['0'], library: /RdKafka/ },
   { form: 'annotation', name: /^KafkaConsumer$/, topicAt: ['1', 'topics'] },

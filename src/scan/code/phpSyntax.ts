@@ -36,8 +36,8 @@ import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 
 /**
- * In PHP, only arrow functions and `use` clauses capture outer variables. As a simplification, every closure
- * sees all of them here.
+ * In PHP, only arrow functions and `use` clauses capture outer variables. For simplicity, the scanner assumes
+ * that every closure captures all outer variables.
  */
 const scopeFinder = new ScopeFinder({
   classes: 'class_declaration enum_declaration interface_declaration trait_declaration',
@@ -63,7 +63,7 @@ export const phpSyntax = createSyntax({
     cast_expression: inner('value'),
     assignment_expression: inner('right'),
     array_creation_expression: readArray,
-    // `topic ?: "orders"` has no body.
+    // The short form `topic ?: "orders"` has no `body` node, so the condition is the first alternative.
     conditional_expression: (node, read) =>
       createChoice([field(node, 'body') ?? field(node, 'condition'), field(node, 'alternative')].map(read)),
     match_expression: arms('body', 'match_conditional_expression match_default_expression'),

@@ -70,7 +70,7 @@ export interface Call {
   readonly form: 'call' | 'new' | 'annotation';
   readonly callee: Expression;
   readonly arguments: readonly Argument[];
-  /** For the construction of an enum entry, the value of its `name()`. */
+  /** If this call constructs an enum entry, the name of that entry, as returned by `name()`. */
   readonly entryName?: StringLiteral;
   /** The offset at which the call starts. */
   readonly offset: number;
@@ -116,7 +116,7 @@ export interface Choice {
   readonly options: readonly Expression[];
 }
 
-/** The value that any caller, in any file, passes to a parameter. */
+/** Stands for the arguments that callers in any file pass to a parameter. */
 export interface ParameterValue {
   readonly kind: 'parameter';
   readonly declaration: Declaration;
@@ -131,8 +131,8 @@ export interface AccessStep {
 }
 
 /**
- * A value of another file that is resolved only when it is read, such as an enum entry or the entry of a
- * mapping.
+ * A reference to a value in another file, such as an enum entry or a map entry. It is resolved only when it
+ * is read.
  */
 export interface ExternalValue {
   readonly kind: 'external';
@@ -142,8 +142,8 @@ export interface ExternalValue {
 }
 
 /**
- * Any instance of one of the project's classes, such as a row from a database, or a member of such an
- * instance.
+ * Stands for any instance of a class that the project declares, such as a database row. If `access` is not
+ * empty, it stands for a member of that instance.
  */
 export interface Instance {
   readonly kind: 'instance';
@@ -156,7 +156,10 @@ export interface Instance {
 /** An object that a framework fills from the configuration, or a member of such an object. */
 export interface ConfigSection {
   readonly kind: 'section';
-  /** The key of the object itself. See `unknownPrefix` in `sections.ts`. */
+  /**
+   * The configuration key of the object itself. If the key is not known, see `unknownPrefix` in
+   * `sections.ts`.
+   */
   readonly prefix: string;
   readonly keys: readonly string[];
 }
@@ -215,7 +218,7 @@ export interface Import {
 }
 
 export interface Program {
-  /** The source text, for the few properties that a regular expression finds in all languages. */
+  /** The source text. A few language-independent searches run regular expressions on it. */
   readonly text: string;
   /**
    * The declared package or namespace, such as `demo.shop` in Java. In Go it is only the last part of the
@@ -226,7 +229,7 @@ export interface Program {
   readonly declarations: ReadonlyMap<string, readonly Declaration[]>;
   /** The calls, constructor calls and annotations, in source order. */
   readonly calls: readonly Call[];
-  /** The mappings that have a type. */
+  /** The struct literals, which are mappings with a type. */
   readonly structs: readonly Mapping[];
   /** The topic names in the SQL strings of the program. */
   readonly sqlTopicNames?: readonly StringLiteral[];

@@ -1,4 +1,4 @@
-/** Finds which of the project's own classes an expression is an instance of, across files. */
+/** Finds the class of an expression, if any file of the project declares that class. */
 import { toPropertyKey } from './accessPath.ts';
 import { anchorAtTopLevel, type OpenFile } from './crossFileResolver.ts';
 import { type Expression, expressionText, type Instance, simpleTypeName, unknownValue } from './program.ts';
@@ -45,8 +45,8 @@ export function resolveFieldTypes(file: OpenFile, expression: Expression): reado
 }
 
 /**
- * Returns true if a project class has a method that looks like a library's, but whose first argument is not
- * the topic: `send(key, note)`.
+ * Returns true if a project class declares the method with a first parameter that is not the topic, as in
+ * `send(key, note)`. Such a method only has the same name as a library method.
  */
 export function takesPayloadFirst({ externalSymbols }: OpenFile, type: string, method: string): boolean {
   return externalSymbols.resolveType(type).some(({ path, owner }) =>

@@ -11,8 +11,8 @@ import { fromSparkAssignment, ifHelpMentionsKafka } from './topicExtractors.ts';
 export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confluent\b|^redpanda/i;
 
 /**
- * Matches every module except those of other brokers and network libraries, because a project's own modules
- * cannot be distinguished from the rest.
+ * Matches every module except those of network libraries and of messaging systems other than Kafka. The
+ * pattern lists exclusions, because a project's own modules cannot be recognised by name.
  */
 export const pythonNeutralModules = startsWithNone(
   {
@@ -28,7 +28,10 @@ export const pythonNeutralModules = startsWithNone(
   /\b/,
 );
 
-/** Excludes FastStream brokers, which take the message first. */
+/**
+ * Matches the name of a producer. Excludes FastStream's broker objects, whose first argument is the message
+ * and not the topic.
+ */
 const producer = /producer|kafka(?!\w*(?:broker|publisher))|^p$/i;
 const consumer = /consumer|kafka|^c$/i;
 const admin = /admin|kafka|^a$/i;
@@ -172,7 +175,7 @@ const infrastructure: readonly LibraryRule[] = [
   { form: 'call', name: /^Topic$/, topicAt: ['name'], library: /^pulumi_kafka/ },
 ];
 
-/** The default of an option of argparse or Click. */
+/** The default value of a command-line option that is declared with argparse or Click. */
 const topicOption = {
   form: 'call',
   name: /^(?:add_argument|option)$/,
