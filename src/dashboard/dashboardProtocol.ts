@@ -1,7 +1,7 @@
 /**
- * The types of all messages between the extension host ("the host") and the dashboard's webview. The webview
- * imports only this file from `src/dashboard`, and only as types, so the request schemas stay out of its
- * bundle.
+ * The types of all messages between the extension host ("the host") and the dashboard's webview. This is the
+ * only file of `src/dashboard` that the webview imports. The webview imports only types, so its bundle does
+ * not contain the request schemas.
  */
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';

@@ -117,8 +117,8 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /**
-   * Polls the cluster and posts the changes. Failures are shown, not thrown. Calls during a poll trigger one
-   * more poll after it, so that samples stay in order.
+   * Polls the cluster and posts the changes. Failures are shown in the dashboard, not thrown. If a poll is
+   * already running, one more poll runs after it. Polls never overlap, so their samples stay in order.
    */
   poll(): Promise<void> {
     this.#pollAgain = this.#polling !== undefined;
@@ -129,8 +129,8 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /**
-   * Posts the state that is available without a Kafka request. During an election, requests can block for
-   * seconds.
+   * Posts the state that is available without a Kafka request. This keeps the views current during an
+   * election, when Kafka requests can block for seconds.
    */
   async pollLocal(): Promise<void> {
     await Promise.all(this.#views.map((view) => view.pollLocal?.()));
@@ -193,7 +193,7 @@ export class DashboardSession implements DashboardFrame {
     await this.poll();
   }
 
-  /** True if the views' connection is still the selected one. */
+  /** True if the connection that the views use still belongs to the selected cluster. */
   get #isConnectionCurrent(): boolean {
     return this.#connection !== undefined && this.#connection === this.#deps.connection();
   }

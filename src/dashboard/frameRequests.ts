@@ -13,7 +13,8 @@ export const frameRequest = z.discriminatedUnion('type', [
   // A new page has loaded. The host sends its complete state again.
   request('ready', { view: dashboardViewId }),
   request('openView', { view: dashboardViewId }),
-  // Stores the state that the next page starts with. The host does not interpret it.
+  // Stores the webview's state, so that it can be restored when the webview loads again. The host does not
+  // interpret the state.
   request('savePageState', { page: anyObject }),
   // The ID is `embedded`, or the ID of a cluster that the user added.
   request('selectCluster', { id: resourceName }),

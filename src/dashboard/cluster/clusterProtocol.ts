@@ -43,7 +43,10 @@ export interface ClusterView {
 export interface TransactionList {
   /** Sorted oldest first. */
   readonly rows: readonly TransactionRow[];
-  /** The reason why the cluster rejects the listing. null if it succeeded or there was no response. */
+  /**
+   * The reason why the cluster rejected the request to list transactions. null if the request succeeded or
+   * got no response.
+   */
   readonly unavailableReason: 'unsupported' | 'forbidden' | null;
 }
 
@@ -70,9 +73,15 @@ export interface BrokerCard {
   readonly faults: readonly string[];
   /** The rate of client requests, or null if unknown. */
   readonly requestsPerSecond: number | null;
-  /** null if the lag is unknown or the broker is not a voter. */
+  /**
+   * The lag of this broker's copy of the metadata log. null if the lag is unknown or the broker is not a
+   * voter.
+   */
   readonly quorumLag: number | null;
-  /** The number of replicas on this broker. Of these, `leads` are leaders, and `inSync` are in the ISR. */
+  /**
+   * The number of replicas on this broker. `leads` counts those that are leaders, and `inSync` counts those
+   * that are in the ISR.
+   */
   readonly replicas: number;
   readonly leads: number;
   readonly inSync: number;
@@ -82,8 +91,8 @@ export interface BrokerCard {
 export interface TopicChips {
   readonly name: string;
   /**
-   * The partitions with a replica on this broker. Empty for internal topics and if there are too many to
-   * show.
+   * The partitions that have a replica on this broker. The list is empty if the topic is internal, or if
+   * there are too many partitions to show.
    */
   readonly partitions: readonly { readonly partition: number; readonly role: ReplicaRole }[];
   readonly counts: { readonly leads: number; readonly follows: number; readonly out: number };

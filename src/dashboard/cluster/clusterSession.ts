@@ -29,7 +29,9 @@ export interface ClusterDependencies {
   formatFault(fault: Fault): string;
 }
 
-/** The metadata is refreshed this often, because the user may be waiting to see a new leader. */
+/**
+ * The interval between metadata refreshes. It is short, because the user may be waiting to see a new leader.
+ */
 const maxMetadataAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
 
@@ -110,8 +112,8 @@ export class ClusterSession implements ViewSession {
   }
 
   /**
-   * Waits only briefly. DescribeQuorum gets no response without a leader, and must not delay the rest of the
-   * view.
+   * Sends DescribeQuorum, and waits only briefly for the response. A quorum without a leader does not
+   * respond, and that must not delay the rest of the view.
    */
   async #refreshQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
     this.#quorumRequest ??= admin

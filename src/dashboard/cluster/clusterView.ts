@@ -9,8 +9,8 @@ import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
 /**
- * Each replica is drawn as a small badge, called a chip. If a topic has more replicas on a broker, only their
- * counts are shown.
+ * A broker card draws each replica as a small badge, called a chip. If a topic has more than this many
+ * replicas on the broker, the card shows counts instead of chips.
  */
 const maxChips = 12;
 const maxTopics = 200;
@@ -91,8 +91,8 @@ function isConnected({ state, networkFault }: BrokerCard): boolean {
 }
 
 /**
- * Returns the IDs of unresponsive voters. A dedicated controller has no broker card, so it is judged by its
- * last fetch from the leader. Voters normally fetch every 500 ms.
+ * Returns the IDs of unresponsive voters. A dedicated controller has no broker card with a state, so the
+ * function checks the time of its last fetch from the leader instead. Voters normally fetch every 500 ms.
  */
 function findUnresponsiveVoters(
   { leader, voters }: QuorumInfo,

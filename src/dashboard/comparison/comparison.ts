@@ -13,8 +13,8 @@ import {
 import { createModelSettings, estimateInitialReads, simulateBrokerLoss } from './zookeeperModel.ts';
 
 /**
- * The topic size in the hypothetical large cluster. It is above average, so that partitions dominate the
- * cost.
+ * The number of partitions per topic in the hypothetical large cluster. It is above average, so that most
+ * ZooKeeper reads are for partitions and not for topics.
  */
 const partitionsPerTopic = 10;
 

@@ -5,11 +5,14 @@ import { type Infer, integer, request } from '../requestSchema.ts';
 export type ComparisonSelection = Infer<typeof selection>;
 const selection = z.object({
   /**
-   * The scenario to show: a fault, identified by its injection time in milliseconds since the epoch, or
-   * `latest`, or `zookeeper` for an outage of ZooKeeper itself.
+   * The scenario to show. A number selects the fault that was injected at that time, in milliseconds since
+   * the epoch. `latest` selects the newest fault, and `zookeeper` selects an outage of ZooKeeper itself.
    */
   fault: z.union([integer(0), z.enum(['latest', 'zookeeper'])]),
-  /** The size of the large cluster whose metadata a new controller reads. */
+  /**
+   * The number of partitions in a hypothetical large cluster. The comparison estimates how long a new
+   * controller needs to read the metadata of that cluster.
+   */
   partitions: integer(1, 1_000_000),
 });
 
@@ -44,12 +47,12 @@ export interface ComparedFault {
 export interface FaultComparison {
   readonly kind: 'fault';
   readonly fault: ComparedFault;
-  /** The end of the time axis that both lanes share. */
+  /** The end of the time axis. The KRaft lane and the ZooKeeper lane are horizontal bars on this axis. */
   readonly endMs: number;
   readonly kraft: Lane & {
     /** The ID of the newly elected controller, or -1 if no election was needed or it has not finished. */
     readonly controller: number;
-    /** True once the lost broker is back. */
+    /** True once the killed or isolated broker is back. */
     readonly isOver: boolean;
   };
   readonly zookeeper: Lane & {
@@ -58,9 +61,15 @@ export interface FaultComparison {
     readonly writes: number;
     readonly brokerRequests: number;
   };
-  /** The number of partitions that only the lost broker could lead. */
+  /**
+   * The number of partitions that are left without a leader, because the failed broker was their only in-sync
+   * replica.
+   */
   readonly withoutLeader: number;
-  /** The initial reads of a new controller in a large cluster, and their duration. */
+  /**
+   * The number of znodes that a new controller would read first in a large cluster, and the time that these
+   * reads would take.
+   */
   readonly largeCluster: { readonly partitions: number; readonly reads: number; readonly ms: number };
 }
 

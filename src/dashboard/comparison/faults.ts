@@ -1,6 +1,6 @@
 /**
- * Finds the brokers that were killed or isolated, and reconstructs their roles at that time by undoing later
- * events.
+ * Finds the brokers that were killed or isolated. Reconstructs the roles that each broker had before its
+ * fault, by undoing the later cluster events.
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../server/control.ts';
@@ -114,7 +114,7 @@ class PastCluster {
 
   /**
    * Makes the broker an in-sync replica again, and the leader of its leaderless partitions. Used if the
-   * cluster has not reacted to its loss yet.
+   * controller has not fenced the failed broker yet, so there is no event to undo.
    */
   restoreBroker(broker: number): void {
     for (const partition of this.partitions.values()) {

@@ -51,8 +51,8 @@ export interface ModelStep {
 }
 
 /**
- * Returns the model's settings. The tick is a sixth of the session timeout, as with the defaults. The request
- * latency is an assumption.
+ * Returns the model's settings. ZooKeeper's tick time is a sixth of the session timeout, which is the ratio
+ * of their default values. The request latency is an assumption.
  */
 export function createModelSettings(sessionMs: number): ZooKeeperSettings {
   return { sessionMs, tickMs: sessionMs / 6, requestMs: 2, maxInFlightRequests: 10 };
@@ -105,8 +105,8 @@ export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings
 }
 
 /**
- * Simulates a period in which ZooKeeper has no quorum majority. No metadata can change in this period. No
- * broker is lost either, because sessions do not expire.
+ * Simulates a period in which ZooKeeper has no quorum majority. No metadata can change in this period.
+ * ZooKeeper sessions do not expire either, so no broker is removed from the cluster.
  */
 export function simulateOutage(durationMs: number): readonly ModelStep[] {
   const simulation = new Simulation(createModelSettings(0));
@@ -164,8 +164,8 @@ class Simulation {
     topics,
     partitions,
   }: Pick<BrokerLoss, 'otherBrokers' | 'topics' | 'partitions'>): void {
-    // In order: /feature, two flags, two notification lists, brokers, topics, broker watches, partitions, and
-    // deletions.
+    // The number of znodes that each step reads. The steps are: /feature, two flags, two notification lists,
+    // brokers, topics, broker watches, partitions, and deletions.
     for (const count of [1, 1, 1, 1, 1, 1, otherBrokers, 1, topics, otherBrokers, partitions, 1])
       this.read(count);
   }

@@ -110,7 +110,7 @@ export class Example {
     this.stop();
     const connection = this.#connection;
     if (connection === undefined) return false;
-    // An order that is still in flight would create the topic again.
+    // Wait for the last send. If it arrived after the deletion, it would auto-create the topic again.
     await this.#pendingSend;
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await removeGroup(connection.service, exampleGroup);

@@ -1,4 +1,7 @@
-/** The messages between the example's status strip and the host. */
+/**
+ * The messages between the host and the example's status strip, the bar in the dashboard that shows and
+ * controls the example.
+ */
 import * as z from 'zod/mini';
 import { type Infer, request } from '../requestSchema.ts';
 

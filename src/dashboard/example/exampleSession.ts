@@ -1,4 +1,6 @@
-/** The host side of the example's status strip. */
+/**
+ * The host side of the example's status strip, the bar in the dashboard that shows and controls the example.
+ */
 import type { Disposable } from '../../base/disposable.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';

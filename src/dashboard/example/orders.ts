@@ -3,12 +3,13 @@ import type { Draft } from '../dashboardProtocol.ts';
 
 export const ordersPerSecond = 20;
 /**
- * The rate of one consumer. It is too slow for three partitions, so that lag grows, but fast enough for two.
+ * The rate of one consumer. A consumer that reads all three partitions is too slow, so its lag grows. A
+ * consumer that reads only two partitions keeps up.
  */
 export const consumedPerSecond = 15;
 export const sendIntervalMs = 200;
 
-/** Returns the topic name with the lowest version that is not in use. */
+/** Returns the first unused topic name. The names differ in their version suffix: `.v1`, `.v2`, and so on. */
 export function findUnusedTopicName(existingNames: readonly string[]): string {
   for (let version = 1; ; version++) {
     const name = `ecommerce.order.event.created.v${version}`;

@@ -9,7 +9,8 @@ import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 export interface DiagnosisPartition extends PartitionRates, ConsumerProgress {
   readonly partition: number;
   /**
-   * undefined if the committed or the end offset is missing, or if the committed offset is beyond the end.
+   * undefined if the committed offset or the end offset is missing, or if the committed offset is beyond the
+   * end offset.
    */
   readonly lag: number | undefined;
   readonly consumer: string | undefined;

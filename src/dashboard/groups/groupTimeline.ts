@@ -1,6 +1,6 @@
 /**
- * Builds a group's timeline from the embedded cluster's events. It lists broker faults and rebalances, each
- * rebalance with its generations and the members that joined or left.
+ * Builds a group's timeline from the embedded cluster's events. The timeline lists broker faults and
+ * rebalances. Each rebalance has its old and new generation, and the members that joined or left.
  */
 
 import { shortClientId } from '../../client/groups/members.ts';

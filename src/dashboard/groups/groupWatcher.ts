@@ -1,6 +1,6 @@
 /**
- * Samples the watched group and stores the lag histories, so that they survive a hidden or reloaded webview.
- * The caller decides when to poll.
+ * Samples the watched group. The lag histories are stored in the extension host, so they are not lost when
+ * the webview is hidden or reloaded. The caller decides when to poll.
  */
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -23,7 +23,10 @@ import { historySpanMs, LagHistory } from './lagHistory.ts';
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
 export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
 
-/** Large enough to switch between a few groups without losing data, while memory stays bounded. */
+/**
+ * The maximum number of stored lag histories. The user can switch between a few groups without losing data,
+ * and memory use stays bounded.
+ */
 const maxHistories = 8;
 const maxEvents = 50;
 
@@ -123,8 +126,8 @@ export class GroupWatcher {
   }
 
   /**
-   * Fetches end offsets if the group's description omits partitions, as it does for those without a commit or
-   * an owner.
+   * Fetches the topic's end offsets if some partitions are missing from the group's description. The
+   * description omits partitions that have no committed offset and no assigned consumer.
    */
   async #fetchEndOffsets(
     service: Pick<ClusterService, 'offsets'>,
@@ -195,8 +198,8 @@ async function fetchOffsetsRetention(
 }
 
 /**
- * Fills in each member's last assignment during a rebalance, when the coordinator reports none. Otherwise,
- * the view would briefly show all members without partitions.
+ * During a rebalance, the coordinator reports no assignments, so this function fills in each member's
+ * previous assignment. Otherwise, the view would briefly show all members without partitions.
  */
 function withLastAssignment(detail: GroupDetail, previousMembers: readonly GroupMember[]): GroupDetail {
   if (!isRebalancing(detail.state)) {

@@ -6,7 +6,7 @@ import type { PracticeProtocol } from './groupsRequests.ts';
 
 /** A message from the host to the Groups view. */
 export type GroupsUpdate =
-  /** `rejected` means that the requested consumers will not be started. */
+  /** `rejected` means that the requested practice consumers will not be started. */
   | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
   | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
   /**
@@ -16,8 +16,8 @@ export type GroupsUpdate =
   | { readonly type: 'group'; readonly group?: GroupSnapshot | null; readonly failure?: GroupFailure };
 
 /**
- * The cluster's support for the consumer protocol. `off` means that it can be enabled, and `absent` that the
- * brokers do not implement it.
+ * The cluster's support for the consumer protocol. `served` means that the protocol is enabled, `off` that it
+ * is disabled, and `absent` that the brokers do not implement it.
  */
 export type ProtocolSupport = 'served' | 'off' | 'absent';
 
@@ -98,11 +98,17 @@ export interface PartitionRow {
    * The start offset of a share group, which does not commit offsets. null if it has not read this partition.
    */
   readonly startOffset: number | null;
-  /** null if the committed or the end offset is missing, or if the committed offset is beyond the end. */
+  /**
+   * null if the committed offset or the end offset is missing, or if the committed offset is beyond the end
+   * offset.
+   */
   readonly lag: number | null;
   /** The number of messages that were deleted before the group read them. */
   readonly removed: number;
-  /** The age of the oldest uncommitted message, estimated from the sampled end offsets. */
+  /**
+   * The age of the oldest message that the group has not committed yet. It is estimated from the sampled end
+   * offsets.
+   */
   readonly timeLag: { readonly milliseconds: number; readonly atLeast: boolean } | null;
   readonly trend: LagTrend;
   /** The name of the assigned consumer. For a share group, a comma-separated list of names. */
@@ -147,7 +153,10 @@ export type LagTrend =
 export interface LagPoint {
   readonly at: number;
   readonly lags: readonly (number | null)[];
-  /** The age of the oldest uncommitted message in milliseconds, indexed by partition number. */
+  /**
+   * The age in milliseconds of the oldest message that the group has not committed yet, indexed by partition
+   * number.
+   */
   readonly ages: readonly (number | null)[];
   readonly total: number | null;
   readonly produced: number | null;
@@ -165,7 +174,10 @@ export type GroupEvent =
       /** null while the coordinator is waiting for members to join. */
       readonly to: number | null;
       readonly reason: RebalanceReason;
-      /** `joined` and `left` contain the client IDs that differ between the two generations. */
+      /**
+       * `joined` and `left` contain the client IDs of the members that joined or left between the two
+       * generations.
+       */
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
@@ -204,7 +216,10 @@ export type GroupDiagnosis =
       readonly consumer: string;
       readonly waiting: number;
     }
-  /** The group has read all committed messages, and is waiting for an open transaction to end. */
+  /**
+   * The group has read all messages up to the last stable offset, and is waiting for an open transaction to
+   * end.
+   */
   | {
       readonly kind: 'waitingForTransaction';
       readonly partition: number;

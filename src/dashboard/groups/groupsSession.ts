@@ -29,7 +29,8 @@ export interface GroupsDependencies {
   groupAction(action: GroupAction, group: string): Promise<unknown>;
   /**
    * Prompts whether practice consumers may join a group that an application may be using.
-   * @param totalLag The number of messages that they would consume in place of the application.
+   * @param totalLag The group's lag. The practice consumers would consume these messages, and the application
+   * would miss them.
    */
   confirmJoinGroup(group: string, totalLag: number): Promise<boolean>;
 }
@@ -37,7 +38,10 @@ export interface GroupsDependencies {
 /** Errors that affect only one group. They do not indicate a problem with the cluster. */
 const groupSpecificErrors = new Set(['GROUP_AUTHORIZATION_FAILED', 'UNSUPPORTED', missingSourceTopicsError]);
 
-/** The group name that the view suggests, and the example's group. */
+/**
+ * The groups that are intended for practice consumers: the group that the view suggests, and the group of the
+ * example.
+ */
 const practiceGroups: readonly string[] = ['practice', exampleGroup];
 
 export class GroupsSession implements ViewSession {
@@ -168,14 +172,14 @@ export class GroupsSession implements ViewSession {
   }
 
   /**
-   * Returns true if practice consumers may join the group. An application in the same group would never
-   * receive the messages that they commit.
+   * Returns true if practice consumers may join the group. Joining is risky, because an application in the
+   * same group would never receive the messages that the practice consumers commit.
    */
   async #mayJoin(service: PracticeCluster, group: string): Promise<boolean> {
     const isPracticeGroup = practiceGroups.includes(group);
     const isEmbedded = this.#deps.embedded() !== undefined;
-    // These groups need no check. For a practice group, the check could also block, because a new cluster has
-    // no coordinator yet.
+    // Approved groups, and practice groups on the embedded cluster, need no check. Describing a practice
+    // group could also block, because a new cluster has no coordinator yet.
     if (this.#approvedGroups.has(group) || (isPracticeGroup && isEmbedded)) return true;
     const { members, partitions } = await service.describeGroup(group);
     const isUnused = isPracticeGroup || (members.length === 0 && partitions.length === 0);
@@ -189,7 +193,10 @@ export class GroupsSession implements ViewSession {
     return isApproved;
   }
 
-  /** Checks on every poll until the consumer protocol is available, because it can be enabled at any time. */
+  /**
+   * Checks whether the cluster supports the consumer protocol. The check repeats on every poll until it does,
+   * because the protocol can be enabled at any time.
+   */
   async #checkProtocolSupport(connection: SessionConnection | undefined): Promise<void> {
     if (connection === undefined || this.#protocolSupport === 'served') return;
     const level = await connection.service.admin.featureLevel('group.version').catch(() => null);

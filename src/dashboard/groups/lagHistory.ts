@@ -4,11 +4,17 @@
  */
 import { type ConsumerProgress, computeLag, nextOffset } from '../../client/groups/lag.ts';
 
-/** The retention time of samples, and the largest gap across which the chart connects two samples. */
+/**
+ * `historySpanMs` is how long samples are retained. If two samples are more than `maxSampleGapMs` apart, the
+ * chart draws no line between them.
+ */
 export const historySpanMs = 15 * 60_000;
 export const maxSampleGapMs = 3_000;
 
-/** A sample that is this much older than the previous one means that the clock was set back. */
+/**
+ * If a new sample's time is at least this much earlier than the previous sample's time, the system clock was
+ * set back.
+ */
 const clockJumpMs = 1_000;
 
 /** Log start, end and committed offsets, indexed by partition number. Unavailable offsets are undefined. */
@@ -87,8 +93,9 @@ export function getTotalLag(sample: LagSample): number | undefined {
 }
 
 /**
- * Estimates the age of the oldest uncommitted message: the time since the end offset passed the group's next
- * offset. `atLeast` is true if that happened before the first sample.
+ * Estimates the age of the oldest message that the group has not committed yet. The age is the time since the
+ * end offset passed the offset that the group reads next. `atLeast` is true if that happened before the first
+ * sample, so the real age can be higher.
  */
 export function estimateTimeLag(
   samples: readonly LagSample[],
@@ -98,7 +105,8 @@ export function estimateTimeLag(
   const next = latest && nextOffset(getPartitionProgress(latest, partition));
   const lag = latest && getPartitionLag(latest, partition);
   if (latest === undefined || next === undefined || lag === undefined) return undefined;
-  // A share group may have acknowledged all records after its start offset.
+  // Check the lag, not the offsets. A share group can have no lag even if its start offset is before the end
+  // offset, because the later records can already be acknowledged.
   if (lag === 0) return { milliseconds: 0, atLeast: false };
   let earlier: { readonly at: number; readonly end: number } | undefined;
   for (const sample of samples) {

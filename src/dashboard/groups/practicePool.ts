@@ -48,8 +48,8 @@ export class PracticePool {
   #running: PracticeConsumer[] = [];
   #killed: PracticeConsumer[] = [];
   /**
-   * The member IDs of all consumers that this pool ever started. Cached metadata may still list those that
-   * have left.
+   * The member IDs of all consumers that this pool ever started. IDs are never removed, because cached
+   * metadata may still list a consumer that has left the group.
    */
   readonly #memberIds = new Set<string>();
   #rate = defaultRate;
@@ -142,7 +142,7 @@ export class PracticePool {
   }
 
   /**
-   * Stops a consumer without leaving the group, as in a crash, so that the user can observe the session
+   * Stops a consumer as if it had crashed: it does not leave the group. The user can then observe the session
    * timeout.
    */
   async kill(name: string): Promise<void> {

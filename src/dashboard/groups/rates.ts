@@ -10,8 +10,9 @@ import {
 } from './lagHistory.ts';
 
 /**
- * The produce window is short, so that the rate drops to zero soon after a burst. The commit window must fit
- * two commits, which Kafka clients send every 5 s by default.
+ * The time windows over which rates are averaged. The produce window is short, so that the rate drops to zero
+ * soon after a burst. The commit window must be long enough for two commits. Kafka clients commit every 5 s
+ * by default.
  */
 const produceWindowMs = 2_500;
 const commitWindowMs = 10_000;
@@ -59,7 +60,7 @@ export function computeLagTrend(
     return { kind: 'unknown' };
   }
   const difference = producedPerSecond - consumedPerSecond;
-  // Less than three seconds' worth of messages is normal between two commits, and is not a backlog.
+  // A lag that the consumer can process in three seconds is normal between two commits, and is not a backlog.
   const isSmallLag = lag <= Math.max(1, consumedPerSecond * 3) && difference > 0;
   if (
     isSmallLag ||
@@ -90,7 +91,8 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
       at: sample.at,
       lags,
       ages: partitions.map((partition) => ages[partition]?.[index] ?? null),
-      // A sum that omits partitions would look like a jump in the chart.
+      // The total is null if a partition has no end offset, because an incomplete sum would look like a
+      // sudden drop in the chart.
       total: known.length === 0 || isPartial(sample) ? null : known.reduce((sum, lag) => sum + lag, 0),
       produced: sumPartitionRates(window, partitions, (point, partition) => point.ends[partition]),
       consumed: sumPartitionRates(window, partitions, (point, partition) =>
@@ -160,9 +162,9 @@ function takeSinceLastGap(samples: readonly LagSample[]): readonly LagSample[] {
 }
 
 /**
- * Returns the samples from which a consumer's speed is measured. If the partition has lag, they start at the
- * last sample without lag, because the consumer was idle until then. Otherwise, they cover the last few
- * seconds.
+ * Returns the samples from which a consumer's speed is measured. If the partition has lag, the result starts
+ * at the last sample without lag, because the consumer was idle until then. Otherwise, the result covers the
+ * last few seconds.
  */
 function takeBusyPeriod(recent: readonly LagSample[], partition: number): readonly LagSample[] {
   const last = recent.at(-1);

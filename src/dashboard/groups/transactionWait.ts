@@ -1,6 +1,6 @@
 /**
- * Detects a group that has read all committed messages and is waiting for an open transaction. That diagnosis
- * is more useful than its lag.
+ * Detects a group that has read all messages up to the last stable offset and is waiting for an open
+ * transaction. This diagnosis is more useful than one that only reports the group's lag.
  */
 import { type BlockedPartition, findBlockedPartition } from '../../clusters/live/transactionSnapshot.ts';
 import type { GroupDiagnosis, GroupSnapshot } from '../dashboardProtocol.ts';

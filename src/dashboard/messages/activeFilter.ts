@@ -18,14 +18,18 @@ export class ActiveFilter {
   #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
   #hasUnevaluated = false;
-  /** The last summary and its input. Lists are immutable, so they can be compared by identity. */
+  /**
+   * The last summary, and the record array from which it was built. These arrays are immutable, so `===` is
+   * enough to detect a change.
+   */
   #cachedSummary:
     | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
     | undefined;
 
   /**
-   * The predicate for the list. It accepts either the matching records or only the unevaluated ones.
-   * undefined accepts all records.
+   * The predicate that selects the records to show. It normally accepts the records that match the filter.
+   * After `showUnevaluated(true)`, it accepts only the records that the filter could not evaluate. undefined
+   * means that all records are shown.
    */
   get test(): RecordTest | undefined {
     const test = this.#test;

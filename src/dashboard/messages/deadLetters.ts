@@ -17,7 +17,7 @@ export interface DeadLetterDependencies {
 export class DeadLetters {
   readonly #frame: DashboardFrame;
   readonly #dialogs: SendBackDialogs;
-  /** The position keys of the records that were sent back, by topic. */
+  /** The partition and offset of each record that was sent back, as a string, grouped by topic. */
   readonly #sentKeys = new Map<string, Set<string>>();
 
   constructor(frame: DashboardFrame, { sendBackDialogs }: DeadLetterDependencies) {
@@ -51,7 +51,10 @@ export class DeadLetters {
     return (position) => sentKeys.has(toPositionKey(position));
   }
 
-  /** The key includes the topic ID, because a recreated topic has different messages at the same offsets. */
+  /**
+   * Returns the positions of a topic's records that were sent back. The lookup includes the topic ID, because
+   * a recreated topic has different messages at the same offsets.
+   */
   #getSentKeys(topic: string): Set<string> {
     const { cluster } = this.#frame;
     const id = cluster?.topics.find(({ name }) => name === topic)?.id;

@@ -94,8 +94,8 @@ function formatJsonLine(record: StoredRecord): string {
 
 /**
  * Formats a record as one JSON object. A JSON value is embedded verbatim, so numbers keep their digits. Other
- * text becomes a string, and binary data becomes `{"base64": …}`. `exactValue` is added only if `value` does
- * not determine the original bytes.
+ * text becomes a string, and binary data becomes `{"base64": …}`. An `exactValue` field is added only if the
+ * original bytes cannot be restored from `value`.
  */
 export function formatRecordJson(record: StoredRecord): string {
   const { partition, offset, timestamp, value, headers, decoded } = record;

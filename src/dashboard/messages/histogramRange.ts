@@ -1,7 +1,7 @@
 /**
- * Finds the time range of the histogram: the last few minutes of an active topic, or else the range of nearly
- * all records. Outliers, such as timestamps in microseconds or in 1970, are excluded because they would leave
- * only empty bars.
+ * Finds the time range of the histogram. For an active topic, it is the last few minutes. For other topics,
+ * it covers nearly all records. Outliers, such as timestamps in microseconds or in 1970, are excluded. They
+ * would stretch the range so far that almost all bars are empty.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -20,7 +20,8 @@ export interface FutureOutliers {
   /** The offset of the first outlier in each partition that has one. */
   readonly offsets: ReadonlyMap<number, number>;
   /**
-   * The records with plausible timestamps that follow the first outlier. A lookup by time cannot find them.
+   * The records that come after the first outlier but have plausible timestamps. A lookup by time cannot find
+   * them.
    */
   readonly laterRecords: readonly TimedCount[];
   /** The timestamp of the record just before each partition's first outlier. */
@@ -44,7 +45,10 @@ const maxClockSkewMs = 24 * 3_600_000;
 /** The fraction of the topic's records that may be excluded from the range. */
 const maxOutlierRatio = 0.01;
 const minRecords = 10;
-/** Each round divides the range into this many parts, and drops the leading parts that are almost empty. */
+/**
+ * The search for early outliers runs in rounds. Each round divides the range into this many parts, and drops
+ * the leading parts that are almost empty.
+ */
 const partsPerRound = 8;
 const maxRounds = 12;
 
@@ -133,7 +137,8 @@ function toTimedCount({ timestamp }: StoredRecord): TimedCount {
 }
 
 /**
- * Returns an upper bound of the timestamps. Brokers before Kafka 3.0 cannot look up the maximum timestamp.
+ * Estimates an upper bound of the timestamps. Used for brokers before Kafka 3.0, which cannot look up the
+ * maximum timestamp.
  */
 async function estimateMaxTimestamp(
   service: ReaderService,

@@ -1,7 +1,7 @@
 /**
- * Counts a topic's records over time without reading them, by looking up the offsets at bucket boundaries and
- * subtracting them. Past boundaries are cached, and none is requested while the topic is unchanged.
- * `histogramRange.ts` finds the time range.
+ * Counts a topic's records per time bucket without reading them. A bucket's count is the offset at its end
+ * time minus the offset at its start time. Offsets for past times are cached, and no time is looked up while
+ * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../messages/buckets.ts';
@@ -27,7 +27,8 @@ export interface HistogramQuery {
 }
 
 /**
- * The offsets at a boundary that is this far in the past no longer change, unless producer clocks are wrong.
+ * Once a bucket boundary is this far in the past, its offsets no longer change, unless producer clocks are
+ * wrong.
  */
 const settleTimeMs = 10_000;
 const maxConcurrentRequests = 6;

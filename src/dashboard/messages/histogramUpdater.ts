@@ -55,7 +55,10 @@ export class HistogramUpdater {
     this.#frame.post({ type: 'histogram', histogram: this.#histogram, error: this.#error });
   }
 
-  /** Starts a background refresh if the target has changed or the refresh interval has elapsed. */
+  /**
+   * Starts a background refresh if the target (topic, partitions and live mode) has changed or the refresh
+   * interval has elapsed.
+   */
   refreshIfDue(target: HistogramTarget, { records, count }: ReadProgress): void {
     const now = this.#frame.now();
     const targetKey = JSON.stringify(target);

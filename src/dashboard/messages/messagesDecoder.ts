@@ -15,7 +15,7 @@ export interface TopicSchemas {
   /** Creates a decoder from the current registry and schema settings. Never rejects. */
   createDecoder(topic: string): Promise<TopicDecoder>;
   /**
-   * Prompts for a way to decode. Returns false if nothing changed.
+   * Prompts the user to select how the topic's keys or values are decoded. Returns false if nothing changed.
    * @param messages The message types of the current Protobuf schema.
    */
   choose(topic: string, side: RecordSide, messages: readonly string[]): Promise<boolean>;

@@ -38,7 +38,10 @@ export type MessagesPhase =
   | 'waiting'
   /** The existing records are being read. */
   | 'loading'
-  /** The time range has been read. Later offsets are being searched for timestamps in that range. */
+  /**
+   * The offsets of the time range have been read. Later offsets are being searched, because they can also
+   * hold records with timestamps in that range.
+   */
   | 'searching'
   /** All existing records have been read. New records appear as they arrive. */
   | 'live'
@@ -61,7 +64,10 @@ export interface MessagesState {
   readonly shown: number;
   /** An upper bound of the number of records to load, computed when reading started. */
   readonly total: number;
-  /** The number of offsets after the time range that were not searched for timestamps in that range. */
+  /**
+   * The number of offsets after the time range that were not searched. They may still hold records with
+   * timestamps in that range.
+   */
   readonly unsearched: number;
   /** The maximum number of retained records. `limitBytes` is their maximum total size. */
   readonly limit: number;

@@ -2,9 +2,9 @@
  * Reads a topic from the requested start to its current end, then follows new records unless the query has an
  * end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
  *
- * With read_committed, a partition ends at its last stable offset. A query that includes uncommitted records
- * also uses read_committed up to that offset, because only then does Kafka report aborted transactions. It
- * reads the rest with read_uncommitted.
+ * The reader always uses read_committed up to the last stable offset, because Kafka reports aborted
+ * transactions only at that isolation level. If the query includes uncommitted records, the reader then reads
+ * the remaining offsets with read_uncommitted.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
@@ -45,13 +45,16 @@ const maxPartitionBytes = 128 * 1024;
 /** The interval at which leaderless partitions are checked for a new leader. */
 const leaderPollIntervalMs = 500;
 
-/** The number of bytes after a time range that are searched for timestamps in that range. */
+/**
+ * The maximum number of bytes that are read after the end of a time range, to find more records with
+ * timestamps in that range.
+ */
 const maxSearchBytes = 128 * 1024 * 1024;
 
 export class MessagesReader {
   readonly #options: MessagesReaderOptions;
   readonly #transactions: OpenTransactions = new Map();
-  /** The partitions with broker-assigned timestamps, which are in offset order. */
+  /** The partitions that use LogAppendTime. Their timestamps increase with the offset. */
   readonly #logAppendTimePartitions = new Set<number>();
   #positions: ReadPosition[] = [];
   #phase: MessagesPhase = 'loading';
@@ -63,8 +66,8 @@ export class MessagesReader {
   #runId = 0;
   #hasStarted = false;
   /**
-   * Resolves when the last records are in the store, which may need to wait for a schema. Positions advance
-   * only after that.
+   * Resolves when the most recently fetched records are in the store. Adding them can be slow, because
+   * decoding may have to wait for a schema. The read positions advance only afterwards.
    */
   #pendingAdd: Promise<unknown> = Promise.resolve();
 
@@ -107,7 +110,7 @@ export class MessagesReader {
       if (!this.#hasStarted) await this.#initPositions(ends);
       if (runId !== this.#runId) return;
       this.#hasStarted = true;
-      this.#problems.delete(null); // An error that persists is reported again.
+      this.#problems.delete(null); // Clear the error that affects all partitions. If it persists, it is reported again.
       if (this.#isTail)
         this.#positions = this.#positions.map((position) =>
           extendToEnd(position, ends.get(position.partition)),
@@ -270,7 +273,8 @@ export class MessagesReader {
   }
 
   /**
-   * Ends the search in partitions with broker-assigned timestamps, where no later record can be in the range.
+   * Ends the search in partitions that use LogAppendTime. Their timestamps increase with the offset, so no
+   * later record can be in the time range.
    */
   #skipLogAppendTimePartitions(): void {
     for (const position of this.#positions) {
@@ -359,7 +363,10 @@ export class MessagesReader {
     }
   }
 
-  /** Moves the positions to the ends of the ranges, whose last offsets may hold no records. */
+  /**
+   * Moves the read positions to the ends of the ranges. `#advance` is not enough, because the last offsets of
+   * a range may hold no records.
+   */
   #advanceToRangeEnds(ranges: readonly ReadRange[]): void {
     const endOffsets = new Map(ranges.map(({ partition, until }) => [partition, until]));
     for (const position of this.#positions) {

@@ -9,10 +9,15 @@ const partition = integer(0, 1_000_000);
 const offset = integer(0);
 const timestamp = integer(0, maxDateMs);
 
-/** Also validates the column paths in the workspace state. */
+/**
+ * The schema of a column path. It validates both requests and the paths that are stored in the workspace
+ * state.
+ */
 export const columnPath = text(500);
 
-/** Also validates the saved filters in the workspace state. */
+/**
+ * The schema of a filter. It validates both requests and the filters that are stored in the workspace state.
+ */
 export const messagesFilter = z.object({
   text: text(2_000),
   mode: z.enum(['text', 'regex', 'expression']),

@@ -33,8 +33,8 @@ export interface MessagesDependencies
 
 const megabyte = 1024 * 1024;
 /**
- * The retention limits of the list. A live tail keeps only the newest records. A query with a start position
- * keeps more.
+ * The retention limits of the list. A live tail, which follows the end of the topic, keeps only the newest
+ * records. A query with a start position has higher limits.
  */
 const tailLimits = { records: 5_000, bytes: 64 * megabyte };
 const rangeLimits = { records: 100_000, bytes: 192 * megabyte };
@@ -136,7 +136,7 @@ export class MessagesSession implements ViewSession {
 
   async poll(): Promise<void> {
     if (this.#isActive && this.#query.uncommitted) {
-      this.#postAll(); // A transaction can end without a new record.
+      this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
     } else if (this.#hasNewRows) {
       this.#postRows();
     }
@@ -260,7 +260,8 @@ export class MessagesSession implements ViewSession {
     );
     const reader = new MessagesReader({
       service,
-      // If the view was waiting for the topic, all of its records are new, so none must be skipped.
+      // If the view was waiting for the topic to be created, all of its records are new. Use `tail`, because
+      // `latest` would skip the records that were already written.
       query: hasWaited && from.kind === 'latest' ? { ...this.#query, from: { kind: 'tail' } } : this.#query,
       partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
       store: this.#store,

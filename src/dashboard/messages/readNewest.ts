@@ -17,7 +17,10 @@ import type { RecordStore } from './recordStore.ts';
 interface ReadNewestOptions {
   readonly topic: string;
   readonly store: RecordStore;
-  /** Nothing before `next` is read. Afterwards, every position is at its end. */
+  /**
+   * The read position of each partition. No offset before `next` is read. When reading is complete, `next`
+   * equals `end`.
+   */
   readonly positions: readonly ReadPosition[];
   /** The transactions that are open at the end of the partitions. */
   readonly transactions: OpenTransactions;
@@ -25,8 +28,8 @@ interface ReadNewestOptions {
 }
 
 /**
- * If an older range turns out to hold this many times the store's record limit, it is abandoned and read
- * again in shorter ranges.
+ * Limits how much one step backwards may read. If the step returns this many times the store's record limit,
+ * it is abandoned and retried with shorter offset ranges.
  */
 const maxOverreadFactor = 4;
 
@@ -54,16 +57,16 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
     isFirst = false;
   }
   for (const position of positions) position.next = position.end;
-  // The commit or abort marker of an older open transaction may be in the skipped range, so its outcome is
-  // unknown. Drop the records of such transactions.
+  // The offsets before the newest records were skipped. They may hold the commit or abort marker of a
+  // transaction that was open earlier. The outcome of such a transaction is unknown, so drop its records.
   const isOpen = ({ transaction }: StoredRecord): boolean => transaction?.outcome === 'open';
   store.retain((record) => record.offset >= getStart(record.partition) || !isOpen(record));
   return true;
 }
 
 /**
- * Reads one set of ranges. Records of the first set are shown as they arrive. Older sets are added as a
- * whole, to avoid gaps.
+ * Reads one offset range per partition. In the first (newest) step, records are shown as they arrive. In
+ * later steps, they are added only after all ranges have been read, so that the list has no gaps.
  */
 async function readRanges(
   { topic, store, positions, transactions, read }: ReadNewestOptions,
@@ -87,7 +90,8 @@ async function readRanges(
     return readPositions.length < maxRecords * maxOverreadFactor && bytes < maxBytes;
   };
   for (const step of splitByIsolation(topic, ranges, positions)) {
-    // A transaction that ends in one range may have started in an earlier range, which is read later.
+    // Only the newest ranges share the map of open transactions. Ranges are read from newest to oldest, so
+    // the end of a transaction can be read before its start.
     const result = await read(step, onRecords, isFirst ? transactions : new Map());
     if (result !== 'read') return result;
   }

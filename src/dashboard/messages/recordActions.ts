@@ -18,7 +18,7 @@ export interface RecordActionsDependencies {
 }
 
 /**
- * Runs the actions. If the record was evicted from the list, its argument is undefined, and the action
+ * Runs the actions. A `record` argument is undefined if the record was evicted from the list. The action then
  * reports the eviction to the user.
  */
 export class RecordActions {
@@ -63,8 +63,8 @@ export class RecordActions {
 }
 
 /**
- * Converts a record for the Publish form. Uses decoded JSON and its schema if they reproduce the same
- * message, and otherwise the raw bytes.
+ * Converts a record for the Publish form. Uses the decoded JSON and its schema if publishing them would
+ * produce the same message. Otherwise, uses the raw bytes.
  */
 function toEditableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
   let text = toProducerText(record);
@@ -80,8 +80,8 @@ function toEditableText(record: StoredRecord, inspected: InspectedSides): Produc
 }
 
 /**
- * Formats part of a record as text. Binary data becomes hex, as the view shows it and the Publish form
- * accepts it.
+ * Formats part of a record as text. Binary data becomes hex, in the format that the Messages view shows and
+ * the Publish form accepts.
  */
 function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
   if (part === 'kafka') return writeProducerText(toProducerText(record));

@@ -1,6 +1,7 @@
 /**
- * Stores the records of one query: the visible list, and the records that arrive while it is paused. The
- * filter is applied once to each record. A new filter is applied to all records in time slices.
+ * Stores the records of one query: the visible list, and the records that arrive while the list is paused.
+ * The filter is applied once to each record. When the filter changes, all records are filtered again in short
+ * time slices, so that the event loop is not blocked.
  */
 
 import { forEachInSlices } from '../../base/slices.ts';
@@ -64,7 +65,7 @@ export class RecordStore {
     return Math.max(0, this.bounds.records - this.list.all.length - this.#buffered.all.length);
   }
 
-  /** True if the next record evicts another one. */
+  /** True if adding one more record would evict another record. */
   get isFull(): boolean {
     return this.remainingCapacity === 0 || this.isFullOfBytes;
   }

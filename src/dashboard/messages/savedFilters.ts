@@ -1,6 +1,6 @@
 /**
- * Stores each topic's filters in the workspace state: named filters until they are deleted, and the last few
- * unnamed ones.
+ * Stores each topic's filters in the workspace state. Named filters are stored until the user deletes them.
+ * Unnamed filters are limited to the few most recent ones.
  */
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';

@@ -24,7 +24,10 @@ export interface SendBackPlan {
   readonly missing: readonly SendBackRoute[];
   /** The number of messages that are not sent because their original topic is unknown. */
   readonly unknownOriginCount: number;
-  /** The number of messages that were sent back before. They are skipped unless there are no others. */
+  /**
+   * The number of messages that were already sent back. They are skipped, unless all selected messages were
+   * already sent back.
+   */
   readonly alreadySentCount: number;
   readonly isResend: boolean;
   /** True if the list contains only part of its topic. */
@@ -42,8 +45,8 @@ export interface SendBackDialogs {
   /** Returns false and notifies the user if the cluster is read-only. */
   checkWritable(service: Service): boolean;
   /**
-   * Prompts for a topic for messages without an original topic. Returns null to skip them, or undefined to
-   * cancel everything.
+   * Prompts for the target topic of the messages whose original topic is unknown. Returns null to skip these
+   * messages, or undefined to cancel everything.
    */
   chooseTopic(count: number, total: number, topics: readonly string[]): Promise<string | null | undefined>;
   /** Returns undefined if the user cancels. */
