@@ -50,13 +50,13 @@ export function diagnoseFile(file: KafkaFile, functions?: TemplateFunctions): re
   return fileProblems.length === 0 ? problems : sortByPosition([...problems, ...fileProblems]);
 }
 
-/** The result that all blocks without problems share, to save allocations. */
+/** A shared empty result. All blocks without problems use it, which saves allocations. */
 let noProblems: BlockDiagnostics = { functions: undefined, problems: [] };
 
 /**
  * Returns the problems of one block, with offsets relative to the block. The result is cached on the block
- * object, which survives edits elsewhere in the file. This also lets the editor check a large file
- * incrementally.
+ * object, which is reused after an edit elsewhere in the file. The cache also lets the editor check a large
+ * file incrementally.
  */
 export function diagnoseBlock(
   block: KafkaFileBlock,
@@ -98,7 +98,10 @@ function sortByPosition(problems: readonly KafkaFileProblem[]): readonly KafkaFi
   return problems.toSorted((a, b) => a.start - b.start || a.end - b.end);
 }
 
-/** Returns true if a template in the file calls a function. The functions are only loaded in that case. */
+/**
+ * Returns true if a template in the file calls a function. Callers load the template functions only in that
+ * case.
+ */
 export function callsFunctions(file: KafkaFile): boolean {
   return /\{\{[a-z]\w{0,99}\./.test(file.text);
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the expectation of a CONSUMER block from its pragmas. Expressions remain text here, and `run/`
- * compiles them.
+ * Reads the expectation of a CONSUMER block from pragmas such as `-- @expect:`. Expressions are returned as
+ * text. The code in `run/` compiles them.
  */
 import { readDuration } from './steps.ts';
 import {
@@ -33,7 +33,10 @@ export function hasExpectation(block: KafkaFileBlock): boolean {
   return block.kind === 'consumer' && block.pragmas.some(isExpectation);
 }
 
-/** Reads the expectation. The block must have one, and must have no `expectationProblems`. */
+/**
+ * Reads the expectation of a block. The caller must first check that the block has an expectation and that
+ * `expectationProblems` reports nothing.
+ */
 export function readExpectation(block: KafkaFileBlock): Expectation {
   const countPragma = block.pragmas.find(({ name }) => countPragmas.includes(name.text));
   const within = readDuration(findPragma(block, 'within')?.value.text ?? '');

@@ -211,7 +211,7 @@ function encodingError(text: string, formatName: string): ValueOrProblem<Uint8Ar
 export function decodeWithFormat(bytes: Uint8Array, format: DataFormat): ValueOrProblem<string> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (format.name) {
-    // Bytes that were not already decoded with their schema are shown as hex.
+    // The bytes reach this function only if they were not decoded with their schema. Show them as hex.
     case 'schema':
       return { value: buffer.toString('hex') };
     case 'string':

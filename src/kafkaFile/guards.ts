@@ -1,7 +1,7 @@
 /**
- * Finds cluster guards that do not protect the intended block. A guard is a `-- @cluster:` line, which
- * restricts a block to one cluster. It has no effect on the block if it is misspelled, belongs to the
- * consumer above, or comes after the last block.
+ * Finds mistakes in cluster guards. A guard is a `-- @cluster:` line, which lets a block run only on the
+ * named cluster. A guard does not protect the intended block if it is misspelled, if it is parsed as part of
+ * the CONSUMER block above, or if it comes after the last block.
  */
 import { pragmasAbove } from './outerPragmas.ts';
 import { readPragma } from './parse.ts';
@@ -17,8 +17,8 @@ import {
 const malformedGuardCache = new WeakMap<KafkaFile, readonly KafkaFileProblem[]>();
 
 /**
- * Finds a misspelled guard at the top of the file, above the block or inside it. Such a block must not run.
- * Offsets are relative to the block.
+ * Finds a misspelled `-- @cluster:` line at the top of the file, above the block or inside the block. If
+ * there is one, the block must not run. Offsets are relative to the block.
  */
 export function findMalformedGuard(
   file: KafkaFile,
@@ -50,8 +50,8 @@ function findMalformedGuards({ text }: KafkaFile): readonly KafkaFileProblem[] {
 }
 
 /**
- * Reports guards that appear directly above a block header, after an empty line, but still belong to the
- * preceding consumer.
+ * Reports `-- @cluster:` lines between an empty line and a block header that are parsed as part of the
+ * preceding CONSUMER block. They look as if they applied to the block below.
  */
 export function misattachedGuardProblems({ text, blocks }: KafkaFile): readonly KafkaFileProblem[] {
   if (!text.includes('@cluster')) return [];

@@ -5,7 +5,7 @@
  */
 import { createProblem, type Pragma, type TextSpan, type ValueOrProblem } from './syntax.ts';
 
-/** The format of a header with a null value. */
+/** The format name that marks a header value as null. */
 export const nullFormat = 'null';
 
 export interface HeaderField {

@@ -13,7 +13,10 @@ interface FunctionCall {
 export interface FunctionReplacement {
   readonly module: string;
   readonly method: string;
-  /** The arguments that make the replacement behave like the old function called without arguments. */
+  /**
+   * The arguments to pass to the replacement if the old call has no arguments. They reproduce the default
+   * behaviour of the old function.
+   */
   readonly defaults: readonly unknown[];
   /** True if the replacement can be called automatically instead of the old function. */
   readonly isDropIn: boolean;

@@ -1,7 +1,7 @@
 /**
- * Escapes template syntax: `{{'{{name}}'}}` renders as `{{name}}`. Escaping is needed when an existing
- * message is published again. The text between the quotes includes the escaped braces, and never contains
- * `'}}`.
+ * Escapes template syntax with literals: the literal `{{'{{name}}'}}` renders as `{{name}}`. Escaping is
+ * needed when an existing message is published again. The braces to escape are written between the quotes.
+ * The quoted text never contains `'}}`, because that ends the literal.
  */
 import type { Span } from './syntax.ts';
 
@@ -9,8 +9,8 @@ import type { Span } from './syntax.ts';
 const maxLiteralLength = 300;
 
 /**
- * Matches a call without its opening braces, such as `string.uuid}}`. It matches the braces first and then
- * looks behind, which is fast for nested JSON.
+ * Matches a call without its opening braces, such as `string.uuid}}`. The pattern matches `}}` first and then
+ * checks the name with a lookbehind. This order is fast for nested JSON.
  */
 export const unopenedCall =
   /\}\}(?<=(?<![\w.$-])([a-z]\w{0,99}\.[a-z]\w{0,99}(?:\([^{}]{0,500}\))?|\$timestamp|\$date\.(?:now|iso|unix))\}\})/g;

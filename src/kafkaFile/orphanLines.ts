@@ -18,8 +18,8 @@ const keywords = ['PRODUCER', 'CONSUMER'] as const;
 const properties = [...new Set([...producerProperties, ...consumerProperties])];
 
 /**
- * Free text is allowed between blocks. It is only checked if it contains one of these fragments or full-width
- * letters.
+ * Free text is allowed between blocks. That text is only checked if it matches this pattern, which finds
+ * parts of keywords, `@` and full-width letters.
  */
 const suspiciousText = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
 

@@ -36,7 +36,7 @@ export function parseKafkaFile(text: string, previous?: KafkaFile): KafkaFile {
 
 const keywordLength = 'PRODUCER'.length;
 const blockStart = /PRODUCER|CONSUMER/g;
-/** Only a separator ends a producer, because its value can contain any other text. */
+/** Only a `###` line ends a PRODUCER block, because the message value can contain any other text. */
 const producerEnd = /###/g;
 const consumerEnd = /###|PRODUCER|CONSUMER/g;
 
@@ -94,16 +94,16 @@ function trimTrailingPragmas(source: string, isBeforeHeader: boolean): string {
 }
 
 /**
- * Copies a string. Blocks outlive the text that they were parsed from, and a plain slice would retain the
- * full text of every edit.
+ * Copies a string. In V8, a slice keeps its whole source string in memory. Blocks are reused after edits, so
+ * slices would keep every old version of the file in memory.
  */
 function detachString(slice: string): string {
   return ` ${slice}`.slice(1);
 }
 
 /**
- * A block that is parsed on first access. Only the most recently parsed block caches its parts, because a
- * large file has tens of thousands of blocks, and retaining the parts of all of them is slow.
+ * A block that is parsed on first access. Only the most recently parsed block caches its parsed parts. A
+ * large file has tens of thousands of blocks, and keeping the parts of all of them in memory is slow.
  */
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
   static #lastParsed: LazyBlock<KafkaFileBlock> | undefined;
@@ -244,8 +244,8 @@ function startsWith(pattern: RegExp, text: string, at: number): boolean {
 }
 
 /**
- * Returns the end of the line that contains an offset. A regular expression would allocate a match object for
- * every line.
+ * Returns the end of the line that contains an offset. It uses a loop, because a regular expression would
+ * allocate a match object for every line.
  */
 function lineEnd(source: string, from: number): number {
   let end = from;

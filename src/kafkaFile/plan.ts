@@ -1,6 +1,6 @@
 /**
- * Validates a block once and turns it into a plan. `render.ts` creates records from the plan. Nothing is sent
- * here.
+ * Validates a block once and converts it to a plan, which holds the parsed settings and templates of the
+ * block. `render.ts` creates records from the plan. This module sends nothing.
  */
 
 import type { RecordSide } from '../schema/wire.ts';
@@ -259,8 +259,8 @@ function readConsumerFormat(text: string): ValueOrProblem<DataFormat> {
 }
 
 /**
- * Resolves the templates in a text that is the same for all messages of a block. Returns undefined if they
- * cannot be resolved.
+ * Resolves the templates in a field that is the same for all messages of a block, such as the topic. Returns
+ * undefined if the templates cannot be resolved.
  */
 function resolveVariables(
   text: TextSpan | undefined,

@@ -43,7 +43,7 @@ export function pragmaProblems(
 
 /**
  * Reports lines such as `# @cluster: prod` and `@expect-none`, and pragmas with whitespace before `--`. A
- * second `--` comments a pragma out.
+ * line that starts with `-- -- @` is not reported, because that is how users comment out a pragma.
  */
 export function checkMalformedPragma({ text, start }: TextSpan): KafkaFileProblem | undefined {
   if (!text.includes('@')) return undefined;

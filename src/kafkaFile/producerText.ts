@@ -9,7 +9,10 @@ import { findPragma, type KafkaFileProblem, type TextSpan, type ValueOrProblem }
 import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';
 import { readHeaders } from './values.ts';
 
-/** The fields as the user typed them. An empty field is unset, except for `value`. */
+/**
+ * The fields as the user typed them. An empty string means that the field is not set. The exception is
+ * `value`, where it means an empty value.
+ */
 export interface ProducerText {
   readonly topic: string;
   readonly key: string;
@@ -21,8 +24,8 @@ export interface ProducerText {
   readonly keyFormat: string;
   readonly valueFormat: string;
   /**
-   * The schema for a schema format, such as `orders-value 3` or `order.avsc`. Defaults to the latest version
-   * of the topic's subject.
+   * The schema to use with the Avro, Protobuf or JSON Schema format, such as `orders-value 3` or
+   * `order.avsc`. Defaults to the latest version of the topic's subject.
    */
   readonly keySchema?: string | undefined;
   readonly valueSchema?: string | undefined;
@@ -43,7 +46,10 @@ export interface HeaderText {
   readonly format?: string | undefined;
 }
 
-/** The format of a non-null key of zero bytes. The `key` field is ignored. */
+/**
+ * The key format that sends an empty key (zero bytes) instead of a null key. With this format, the `key`
+ * field is ignored.
+ */
 export const emptyFormat = 'empty';
 
 export interface FieldProblem {
@@ -172,8 +178,8 @@ function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[
 }
 
 /**
- * Writes headers into the `headers:` property until one does not fit. The rest become pragmas, which
- * preserves the order.
+ * Writes headers into the `headers:` property, up to the first header that this syntax cannot express. That
+ * header and all later ones become `@header` pragmas, so the order is preserved.
  */
 function headerLines(headers: readonly HeaderText[]): readonly string[] {
   const nonBlankHeaders = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
@@ -191,7 +197,9 @@ function headerLines(headers: readonly HeaderText[]): readonly string[] {
   ];
 }
 
-/** Returns true if the header is parsed back unchanged from a `headers:` property. */
+/**
+ * Returns true if the header can be written into a `headers:` property and parsed again without any change.
+ */
 function fitsHeadersProperty(key: string, value: string): boolean {
   if (!fitsOnLine(key) || !fitsOnLine(value)) return false;
   const [header, ...others] = readHeaders(`${key}=${value}, ${key}x=`).headers;
@@ -212,8 +220,8 @@ function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly
 }
 
 /**
- * Returns true if the value starts with lines that look like properties or comments. An empty line above it
- * suppresses the warning.
+ * Returns true if the value starts with lines that look like properties or comments. Such a value causes a
+ * warning unless there is an empty line above it.
  */
 function hasStrayLines(value: string): boolean {
   const [item] = parseKafkaFile(`PRODUCER\ntopic: a\n${value}`).blocks;

@@ -17,7 +17,8 @@ export function findUnchangedBlocks(previous: KafkaFile, text: string): Unchange
   const { blocks } = previous;
   const edit = findChangedRange(previous.text, text);
   const shift = text.length - previous.text.length;
-  // A block ends at the keyword of the next block, so that keyword must also be unchanged.
+  // A block ends at the keyword of the next block. It can therefore only be reused if that keyword is also
+  // unchanged.
   const next = firstBlockIndexFrom(blocks, edit.start - 'PRODUCER'.length + 1);
   return {
     above: blocks.slice(0, Math.max(next - 1, 0)),
@@ -50,8 +51,8 @@ function findChangedRange(oldText: string, newText: string): Span {
 }
 
 /**
- * Finds the length of the common part by binary search. Comparing long slices is much faster than comparing
- * characters.
+ * Finds the length of a common prefix or suffix by binary search. Comparing long slices is much faster than
+ * comparing single characters.
  */
 function commonLength(limit: number, isSame: (from: number, to: number) => boolean): number {
   let low = 0;

@@ -34,8 +34,8 @@ export function schemaExampleText(
 const maxFields = 200;
 
 /**
- * Templates by field name. The first one whose sample the schema accepts is used, because `country` may be an
- * enum and `id` a number.
+ * The templates to suggest, by field name. A template is only used if the schema accepts its sample value,
+ * because `country` may be an enum and `id` may be a number. The first accepted template wins.
  */
 const suggestions: readonly (readonly [names: RegExp, template: string, sample: string])[] = [
   [/(^|_)(uu)?id$/, '"{{string.uuid}}"', '"5f0c1c0e-8a4b-4c1d-9e2f-3a6b7c8d9e0f"'],

@@ -12,8 +12,8 @@ export interface SchemaFormat extends RequestedSchema {
 }
 
 /**
- * Parses a schema format. The argument is a file path, and for Protobuf a path, a message name or both. A
- * path may contain parentheses and commas.
+ * Parses a schema format. The argument in parentheses is a file path. For Protobuf, it can also be a message
+ * name, or a path and a message name. A path may contain parentheses and commas.
  */
 export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem<SchemaFormat> {
   const open = text.indexOf('(');

@@ -33,7 +33,10 @@ export interface SchemaUse {
   readonly text: TextSpan | undefined;
 }
 
-/** A fast check that rules out most files without parsing their blocks. */
+/**
+ * Returns true if the file may use a schema. This fast check excludes most files without parsing their
+ * blocks.
+ */
 export function usesSchemas({ text }: KafkaFile): boolean {
   return /-format[ \t]*:[ \t]*(?:avro|protobuf|json-schema)/.test(text);
 }

@@ -53,7 +53,8 @@ export function strayLineProblems(block: ProducerBlock): readonly KafkaFileProbl
     if (stray === undefined && !isValidSyntax) break;
     if (stray !== undefined) strayLines.push(stray);
   }
-  // Detect messages that consist of names and values, such as YAML.
+  // The message itself may consist of `name: value` lines, as in YAML. In that case, report only the lines
+  // that are certainly mistakes.
   const looksLikeYaml = /^\s*(?:- |["\w.-]+\s*:(?:\s|$))/.test(lines[next]?.text ?? '');
   return strayLines
     .filter(({ isCertain }) => isCertain || !looksLikeYaml)
@@ -139,7 +140,10 @@ function checkStrayProperty(
   };
 }
 
-/** Returns the pragma for a setting that other tools write as a property. */
+/**
+ * Returns the pragma for a setting that the user wrote as a property, as in other tools. For example,
+ * `partition: 2` gives `-- @partition:`.
+ */
 function guessPragma(name: string, value: string): string | undefined {
   const readers = { partition: readPartition, timestamp: readTimestamp, acks: readAcks };
   const pragma = findSimilarName(name, ['partition', 'timestamp', 'acks'])?.name;

@@ -150,7 +150,10 @@ export function shiftProblem(original: KafkaFileProblem, offset: number): KafkaF
   };
 }
 
-/** Returns true if the text appears in the file exactly as is, rather than as JSON in a pragma. */
+/**
+ * Returns true if the text appears unchanged in the file. Returns false if it was decoded from a JSON string
+ * in a pragma.
+ */
 export function isVerbatim({ text, start, end }: TextSpan): boolean {
   return text.length === end - start;
 }

@@ -66,8 +66,8 @@ const maxWarnings = 100;
 
 /**
  * Parses a template.
- * @param isInFile False for the Publish form, which has no variables and treats an unclosed template as an
- * error.
+ * @param isInFile True for text from a `.kafka` file, and false for text from the Publish form. The form has
+ * no variables, and it treats an unclosed template as an error.
  */
 export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
@@ -75,7 +75,8 @@ export function parseTemplate(text: string, isInFile = false): Template {
   let errorCount = 0;
   let at = 0;
   const acceptsWarnings = (): boolean => problems.length - errorCount < maxWarnings;
-  // In a file, the text after the last "}}" can only produce warnings.
+  // In a file, the text after the last "}}" can only produce warnings, so it is skipped once the warning
+  // limit is reached.
   const lastClosingBraces = isInFile ? text.lastIndexOf('}}') : text.length;
   while (at < (acceptsWarnings() ? text.length : lastClosingBraces) && errorCount < maxErrors) {
     const open = findOpeningBraces(text, at);
@@ -231,8 +232,8 @@ function findOpeningBraces(text: string, from: number): number {
 /** No handwritten call is this long. The limit keeps parsing fast for multi-megabyte lines. */
 const maxCallLength = 500;
 /**
- * Reports `}}` without a matching `{{`. Nested JSON objects also end this way, so it is only an error after
- * text that looks like a call.
+ * Reports `}}` without a matching `{{`. Nested JSON objects also end with `}}`, so the braces are only an
+ * error if the text before them looks like a call.
  */
 function unopenedCallProblems(text: string, from: number, to: number): readonly KafkaFileProblem[] {
   const fragment = text.slice(from, to);
@@ -305,7 +306,8 @@ function diagnoseInvalidCall(text: string, open: number, isInFile: boolean): Rea
   const relativeClose = text.slice(start, start + maxCallLength).indexOf('}}');
   const close = relativeClose === -1 ? -1 : start + relativeClose;
   const startsCall = /[a-z$]/.test(text[start] ?? '');
-  // Braces after the end of the current string or line do not close this template.
+  // If the JSON string or the line ends before "}}", the template is unclosed. Later braces do not belong to
+  // it.
   const unfinishedCall = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + maxCallLength))?.[0];
   if (close === -1 || unfinishedCall !== undefined) {
     const rest = unfinishedCall ?? text.slice(start, start + maxCallLength);

@@ -51,8 +51,8 @@ export function findSimilarName<Name extends string>(
 }
 
 /**
- * Returns true if one letter was added, removed or replaced, or if two were swapped. For short names only
- * swaps count, because other edits often yield a different word.
+ * Returns true if one letter was added, removed or replaced, or if two adjacent letters were swapped. For
+ * short names, only a swap counts as a typo, because the other edits often produce a different real word.
  */
 function isTypo(typed: string, name: string): boolean {
   let at = 0;

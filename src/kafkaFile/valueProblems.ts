@@ -49,7 +49,7 @@ function checkSmartQuotes({ text, start }: TextSpan): readonly KafkaFileProblem[
   return [{ ...createProblem('value-quotes', 'warning', { start: at, end: at + 1 }, template, quote), fix }];
 }
 
-/** Reports `＃＃＃`, and `###` with leading whitespace. */
+/** Reports separators that do not end the block: the full-width `＃＃＃`, and `###` with leading whitespace. */
 function checkMalformedSeparators({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   if (!/[#\uff03]{3}/.test(text)) return [];
   const lines = text.matchAll(/[\r\n]([^\S\r\n]*[#\uff03]{3,}[^\S\r\n]*)(?![^\r\n])/g);
@@ -61,7 +61,10 @@ function checkMalformedSeparators({ text, start }: TextSpan): readonly KafkaFile
   });
 }
 
-/** Matches the keyword first and then looks behind for the line start, which is several times faster. */
+/**
+ * Matches PRODUCER or CONSUMER at the start of a line. Matching the keyword first and checking the line start
+ * with a lookbehind is several times faster than the reverse order.
+ */
 const headerLine = /(?:PRODUCER|CONSUMER)(?<=[\r\n].{8})/g;
 
 function checkBlocksInValue({ text, start: offset }: TextSpan): readonly KafkaFileProblem[] {
@@ -83,7 +86,8 @@ function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProbl
     .filter(({ 1: name = '' }) => guessPragmaName(name) !== undefined)
     .map(({ index, 0: matched }) =>
       createProblem(
-        // A real message can start with "@group", so the block must still run.
+        // A real message can start with text such as "@group". That case gets a problem code that still lets
+        // the block run.
         /^(?:--|@cluster$)/.test(matched) ? 'pragma-in-value' : 'comment-misplaced',
         'warning',
         { start: start + index, end: start + index + matched.length },

@@ -95,7 +95,10 @@ export interface HeaderItem {
 }
 
 export interface HeaderList {
-  /** The headers to send. A duplicate key keeps its first position and its last value. */
+  /**
+   * The headers to send. If a key occurs more than once, one header is sent, at the position of the first
+   * occurrence and with the value of the last.
+   */
   readonly headers: readonly HeaderItem[];
   /** The items without "=", which are not sent. */
   readonly dropped: readonly TextSpan[];
@@ -193,7 +196,10 @@ function parseDigits(digits: string | undefined): number {
 
 const bracesAndSeparators = /\{\{|\}\}|[,=]/g;
 
-/** Splits at a separator outside of `{{…}}` and trims the pieces. Offsets use the same origin as `outer`. */
+/**
+ * Splits at a separator outside of `{{…}}` and trims the pieces. The offsets of the pieces are relative to
+ * the same text as the offsets of `outer`.
+ */
 function splitOutsideTemplates(outer: TextSpan, separator: ',' | '='): readonly TextSpan[] {
   const pieces: TextSpan[] = [];
   let start = 0;

@@ -1,6 +1,6 @@
 /**
- * Caches the analyses of files. An analysis is a function of the file's content, its context and the files
- * that it refers to, so it is reused exactly when all three are unchanged.
+ * Caches the analysis of each file. An analysis depends only on the file's content, its context (the
+ * information from other files), and the files that it refers to. It is reused if all three are unchanged.
  */
 import type { FileAnalysis } from './fileAnalysis.ts';
 import type { FolderPrograms } from './folderPrograms.ts';
@@ -8,7 +8,7 @@ import type { SourceFile } from './sourceFile.ts';
 
 export interface CachedAnalysis {
   readonly contextKey: string;
-  /** The fingerprint of `analysis.dependencies`. */
+  /** A hash of the dependencies in `analysis.dependencies`. It changes when any of them changes. */
   readonly fingerprint: string;
   readonly analysis: FileAnalysis;
 }
@@ -20,8 +20,9 @@ export interface CachedAnalysis {
 export class AnalysisCache {
   readonly #programs: FolderPrograms;
   /**
-   * The entries that this scan has used. A file may have several, because its context grows during a scan,
-   * and the next scan goes through the same contexts.
+   * The entries that this scan has used. A file may have several entries, because it is analysed again
+   * whenever its context grows. All of them are kept, because the next scan goes through the same sequence of
+   * contexts.
    */
   readonly #used = new Set<CachedAnalysis>();
   readonly #added = new Set<CachedAnalysis>();
@@ -53,8 +54,8 @@ export class AnalysisCache {
   }
 
   /**
-   * Removes all entries that this scan added if a file changed during the scan. They may be based on content
-   * that their fingerprints do not describe.
+   * If any file changed during the scan, removes all entries that this scan added. Such an entry may have
+   * been computed from newer content than its fingerprint describes.
    */
   discardUnreliable(files: readonly SourceFile[]): void {
     if (files.some(({ hasChanged }) => hasChanged)) retainEntries(files, (entry) => !this.#added.has(entry));

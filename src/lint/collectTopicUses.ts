@@ -11,7 +11,10 @@ import type { ReportedUse } from './report/lintReport.ts';
 interface ScannedTarget {
   readonly folder: string;
   readonly result: FolderScanResult;
-  /** Converts a relative path to the form that the user typed. */
+  /**
+   * Converts a path relative to `folder` to the path for the report, which starts with the user's
+   * command-line argument.
+   */
   readonly toDisplayPath: (path: string) => string;
 }
 

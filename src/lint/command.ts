@@ -287,7 +287,10 @@ function displayPath({ argument, isFile }: LintTarget, { path }: Pick<SkippedFil
   return isFile ? argumentPath : posix.join(argumentPath, path);
 }
 
-/** Like `displayPath`, but also works for the other files in the folder of a target that is a single file. */
+/**
+ * Like `displayPath`. If the target is a single file, this function also handles the other files in the same
+ * folder.
+ */
 function displayPathInFolder(target: LintTarget, path: string): string {
   return target.isFile
     ? posix.join(posix.dirname(displayPath(target, { path })), path)

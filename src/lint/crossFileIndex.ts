@@ -1,6 +1,7 @@
 /**
- * Collects the exports of the analysed files, and selects those that are relevant to one file. The index only
- * grows during a scan.
+ * Collects the information that analysed files provide to other files, such as functions that take a topic.
+ * For each file, it selects the relevant part, which is called the file's context. Nothing is removed from
+ * the index during a scan.
  */
 
 import { addTo } from '../base/multimap.ts';
@@ -12,7 +13,7 @@ import { getRequiredWords, type Sink, sinkId } from '../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../scan/code/wordSet.ts';
 import { type FileRecord, hashContent, type SourceFile } from './sourceFile.ts';
 
-/** A file whose context is requested. Its text may be unsaved. */
+/** The file to build a context for. Its text may be unsaved. */
 export interface ContextRequest {
   readonly path: string;
   readonly words: () => WordSet;
@@ -32,16 +33,23 @@ interface IndexedSink {
 
 export class CrossFileIndex {
   /**
-   * The sinks (see `scan/code/sinks.ts`), by language family and then by the hash of the word that a calling
-   * file must contain.
+   * The sinks, which are places that receive a topic, such as a parameter of a wrapper function (see
+   * `scan/code/sinks.ts`). The outer key is the language family. The inner key is the hash of a word that
+   * every file that uses the sink must contain.
    */
   readonly #sinks = new Map<LanguageFamily | undefined, Map<number, IndexedSink[]>>();
   /** A prefilter for `#sinks`, indexed by the low 16 bits of the word hash. */
   readonly #mayHaveSink = new Uint8Array(0x10000);
   readonly #sinkIds = new Set<string>();
-  /** The external uses, by the path of the declaring file and then by expression key. */
+  /**
+   * The uses of symbols that are declared in another file. The outer key is the path of the declaring file,
+   * and the inner key identifies the expression.
+   */
   readonly #externalUses = new Map<string, Map<string, ExternalUse>>();
-  /** The project-wide modules, by the folder that they apply to. */
+  /**
+   * The library modules that count as imported in all files of an application, by the application's source
+   * folder.
+   */
   readonly #modules = new Map<string, Set<string>>();
   readonly #pathsWithOtherBroker: readonly string[];
 
@@ -54,8 +62,8 @@ export class CrossFileIndex {
   add(path: string, { sinks, projectWideModules }: FileExports): void {
     for (const sink of sinks) this.#addSink(sink);
     const folder = findApplicationFolder(path);
-    // Skip the modules if the application also uses another message broker, because its message handlers
-    // could then belong to either broker.
+    // Skip the modules if the application also uses another messaging system. Its message handlers could then
+    // belong to that system instead of Kafka.
     if (
       projectWideModules.length === 0 ||
       this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))
@@ -122,7 +130,7 @@ export class CrossFileIndex {
       if (this.#mayHaveSink[word & 0xffff] === 0) continue;
       for (const indexed of byWord.get(word) ?? noSinks) {
         const { sink, alternatives } = indexed;
-        // Call sites in the declaring file are resolved without the index.
+        // Calls in the file that declares the sink are resolved without the index.
         if (sink.path === path && sink.kind !== 'property') continue;
         if (alternatives.some((requiredWords) => requiredWords.every((hash) => hasWord(words, hash))))
           matches.push(indexed);

@@ -10,7 +10,7 @@ import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { type LocatedName, locateNames } from './locatedName.ts';
 import { findTopicSettings, type TopicSetting, withSettingKeys } from './topicSettings.ts';
 
-/** A use whose topic may still have to be looked up in the configuration. */
+/** A use of a topic. The topic name may still have to be looked up in the configuration files. */
 export interface UnresolvedUse extends Omit<TopicUse, 'offset'> {
   readonly path: string;
   /** The zero-based line. */

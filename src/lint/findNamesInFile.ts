@@ -1,6 +1,6 @@
 /**
- * Finds the topic names in a single file, without cross-file analysis. It selects the recogniser, and parses
- * the text if the recogniser needs a syntax tree.
+ * Finds the topic names in a single file, without cross-file analysis. It selects the recogniser for the file
+ * type, and parses the text if the recogniser needs a syntax tree.
  */
 import type { ProgramFindings } from '../scan/code/findNames.ts';
 import { isGenerated } from '../scan/generated.ts';
@@ -18,7 +18,7 @@ import type { Parser } from './grammars.ts';
 /** The default limit in UTF-16 code units. Some file types have a smaller one. */
 const maxTextLength = 2 * 1024 * 1024;
 
-/** The reason why a text that may contain names is not analysed. */
+/** The reason why a text is skipped, although it may contain topic names. */
 export type TextSkipReason = 'generated' | 'large';
 
 export interface FileFindings
@@ -51,8 +51,8 @@ export async function findNamesInFile(
 }
 
 /**
- * A cheap prefilter. If it returns false, a name in the text can be a topic only through a use in another
- * file.
+ * A cheap prefilter. If it returns false, the file does not use Kafka itself. It can still declare a name
+ * that another file uses as a topic.
  */
 export function mayNameTopics({ prefilter, mayContainNames }: Recogniser, text: string): boolean {
   return prefilter.test(text) && (mayContainNames?.(text) ?? true);

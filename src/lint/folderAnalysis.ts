@@ -1,7 +1,8 @@
 /**
- * Analyses the files of one scan until their results no longer change. Each result may add sinks to the
- * index, which changes the context of other files. Every scan starts with an empty index and repeats the same
- * steps, so the cache only saves time.
+ * Analyses the files of one scan repeatedly, until their results no longer change. The analysis of a file may
+ * find new sinks, such as a function that takes a topic. The files that use those sinks must then be analysed
+ * again. Every scan starts with an empty index and repeats the same steps, so the cache does not affect the
+ * result.
  */
 import { getHeapStatistics } from 'node:v8';
 import { isTestPath } from '../naming/topicMap.ts';
@@ -30,11 +31,11 @@ export const defaultLimits: ScanLimits = { maxStepsPerFile, maxStepsPerScan: 100
 /** Parsing this many characters takes about as long as one step of the analysis. */
 const charactersPerStep = 4;
 /**
- * The maximum number of analysis rounds. Each round follows a name through at least one more wrapper in
- * another file.
+ * The maximum number of analysis rounds. Each round can follow a topic name through at least one more wrapper
+ * function in another file.
  */
 const maxRounds = 12;
-/** If heap usage exceeds this fraction of the limit, the scan ends with partial results. */
+/** If heap usage exceeds this fraction of the V8 heap limit, the scan ends with partial results. */
 const maxHeapFraction = 0.85;
 
 export interface AnalysisOptions {
@@ -59,7 +60,7 @@ export class FolderAnalysis {
   readonly #options: AnalysisOptions;
   readonly #cache: AnalysisCache;
   readonly #contextKeys = new Map<SourceFile, string>();
-  /** The files without a cached analysis at the start. Only these are worth parsing ahead. */
+  /** The files that had no cached analysis when the scan started. Only these files are parsed in advance. */
   readonly #uncachedFiles: ReadonlySet<SourceFile>;
   #steps = 0;
   #parsedLength = 0;
@@ -202,7 +203,8 @@ export class FolderAnalysis {
       if (skipReason !== undefined) return toFileAnalysis(path, text, { names: [], skipReason });
       parsed = toParsedFile(path, await parse(), language, excerpt);
       this.#parsedLength += parsed.parsedLength;
-      // Other files rarely refer to a test, so tests must not evict frequently used programs from the cache.
+      // Do not keep test files in memory. Other files rarely refer to them, and they would evict frequently
+      // used programs from the cache.
       if (isFullyParsed(parsed) && getLayer(file) < testLayer) this.programs.retain(parsed);
     }
     const { grammars, limits } = this.#options;

@@ -1,6 +1,6 @@
 /**
- * Completes the result of each file with information from the rest of the folder: settings, bindings and
- * callers.
+ * Completes the result of each file with information from the other files of the folder: configuration
+ * settings, Spring Cloud Stream bindings and callers.
  */
 
 import { addTo } from '../base/multimap.ts';
@@ -23,16 +23,22 @@ export class FolderLinker {
   readonly #outboxRoutes: readonly string[];
   /** The uses that create or manage a topic. */
   readonly #declarations: readonly UnresolvedUse[];
-  /** The sinks that application code passes a topic to. */
+  /**
+   * The IDs of the sinks that receive a topic from non-test code. A sink is, for example, the topic parameter
+   * of a wrapper function.
+   */
   readonly #suppliedSinks = new Set<string>();
   /** The role and name of each use that is not a fallback. */
   readonly #nonFallbackUses = new Set<string>();
-  /** The settings that programs use. Those programs determine whether the topic is read or written. */
+  /**
+   * The settings that source code reads. For these settings, the code determines whether the topic is
+   * consumed or produced to.
+   */
   readonly #usedSettings = new Set<string>();
 
   /**
-   * The roles of the settings that only a shared module uses. The use is attributed to the service that
-   * defines the setting.
+   * The topic roles (producer or consumer) for settings that a service defines but only a shared module
+   * reads. Such a use is reported for the service that defines the setting.
    */
   readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
 
@@ -70,8 +76,8 @@ export class FolderLinker {
   }
 
   /**
-   * Merges the names from a file's analysis with its labelled literals, and drops the tentative names that
-   * are not confirmed.
+   * Merges the names from a file's analysis with the literals that a label marks as topics. Drops a tentative
+   * name (a possible topic) unless it is a certain topic elsewhere in the folder.
    */
   linkNames(
     path: string,
@@ -139,10 +145,11 @@ export class FolderLinker {
   }
 
   #isUnknown({ tentative, certainty, setting, suppliedBy = [] }: UnresolvedUse): boolean {
-    // A tentative use may belong to another broker, and a guessed setting comes with a separate unknown use.
+    // Do not report these as unknown topics. A tentative use may belong to another messaging system. If the
+    // setting key was guessed, a separate use already reports the unknown topic.
     if (tentative !== undefined || certainty !== undefined || setting?.startsWith(unknownPrefix) === true)
       return false;
-    // If a caller passes a topic to the sink, the use is reported at that call site instead.
+    // If a caller passes the topic to this code as an argument, the use is reported at that call instead.
     return !suppliedBy.some((sink) => this.#suppliedSinks.has(sink));
   }
 

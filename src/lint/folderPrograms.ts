@@ -18,8 +18,8 @@ import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashContent, type SourceFile } from './sourceFile.ts';
 
 /**
- * The maximum total source length of the retained programs. A program takes about ten times the memory of its
- * source.
+ * The maximum total source length of the parsed programs that are kept in memory. A parsed program takes
+ * about ten times as much memory as its source.
  */
 const maxRetainedLength = 1_500_000;
 
@@ -33,7 +33,10 @@ export class FolderPrograms implements Project {
   parsedLength = 0;
   readonly #files: ReadonlyMap<string, SourceFile>;
   readonly #grammars: Grammars;
-  /** The outlines of the families in `#indexedFamilies`, by `outlineKey`. */
+  /**
+   * The outlines (the declared names of each file), by `outlineKey`. It covers only the language families in
+   * `#indexedFamilies`.
+   */
   readonly #outlinesByName = new Map<string, Outline[]>();
   readonly #indexedFamilies = new Set<LanguageFamily>();
   /** The parsed files that are kept in memory, from the least to the most recently used. */
@@ -54,7 +57,9 @@ export class FolderPrograms implements Project {
     return parsed;
   }
 
-  /** Returns the file's program if it is in memory and was not parsed from an excerpt. */
+  /**
+   * Returns the file's program if it is in memory and was parsed from the whole file, not from an excerpt.
+   */
   getRetained(path: string): ParsedFile | undefined {
     const parsed = this.#retainedFiles.get(path);
     return parsed !== undefined && isFullyParsed(parsed) ? parsed : undefined;

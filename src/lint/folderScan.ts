@@ -28,13 +28,16 @@ import { type FileRecord, findLabelledNames, getProjectWideFlags, SourceFile } f
 import { type SkippedFile, walkFiles } from './walk.ts';
 
 /**
- * Files are read with blocking calls, which are much faster for small files. The scan yields to other
- * requests after this many files.
+ * The scan yields to the event loop after this many files, so that other requests can run. This is necessary
+ * because files are read with blocking calls, which are much faster for small files.
  */
 const filesPerYield = 64;
 /** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
 const minFilesToCache = 200;
-/** A scan with fewer steps does not rewrite the disk cache. This many steps take about half a second. */
+/**
+ * The minimum number of analysis steps for which a scan rewrites the disk cache. This many steps take about
+ * half a second.
+ */
 const minStepsToSave = 200_000;
 
 export interface FileNames {
@@ -107,7 +110,7 @@ export class FolderScan {
   readonly #grammars: Grammars;
   readonly #options: FolderScanOptions;
   #records: Map<string, FileRecord> | undefined;
-  /** The last completed scan. Unsaved texts are analysed in its context. */
+  /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
   #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker };
   #latestScanPromise: Promise<unknown> | undefined;
 
@@ -256,7 +259,8 @@ export class FolderScan {
       language,
       excerpt,
     );
-    // Do not reuse the scan's resolutions, because their offsets may refer to the saved version of this text.
+    // Do not reuse the symbols that the scan resolved, because their offsets may refer to the saved version
+    // of this text.
     const project = {
       outlines: programs.outlines,
       read: (other: string) => programs.read(other),

@@ -9,8 +9,8 @@ import type { GrammarName } from '../scan/recogniser.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
 /**
- * The number of characters that tree-sitter reads at once. It copies a chunk each time it moves backwards, so
- * its default of 5,000 doubles the parse time for Scala.
+ * The number of characters that tree-sitter reads at once. The parser copies a chunk each time it moves
+ * backwards in the text. With the default of 5,000 characters, parsing Scala takes twice as long.
  */
 const chunkLength = 256;
 

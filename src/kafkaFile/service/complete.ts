@@ -22,7 +22,7 @@ export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
 
 /**
  * Returns true if the typed character should open the completion list. The list stays closed where the user
- * is likely to press Enter next, because that would accept an item.
+ * is likely to press Enter next, because Enter would accept a suggestion instead of starting a new line.
  */
 export function shouldTriggerCompletion({ kind, owner, part }: CursorContext, character: string): boolean {
   if (kind === 'template' || kind === 'pragma') return true;
@@ -82,8 +82,8 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
 }
 
 /**
- * Suggests a property or pragma name. At the end of a line, it also inserts the separator from the term's
- * example.
+ * Suggests a property or pragma name. At the end of a line, the suggestion also inserts the separator that
+ * follows the name, such as ": ". The separator is taken from `example`.
  */
 function termSuggestion(
   { name, example, description }: LanguageTerm,
@@ -109,7 +109,9 @@ function termSuggestion(
   };
 }
 
-/** The properties and pragmas whose values are not listed in the vocabulary. */
+/**
+ * The properties and pragmas whose suggested values are computed, instead of being listed in `vocabulary.ts`.
+ */
 const dynamicValueNames = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
 
 function completeSetting(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {

@@ -98,7 +98,7 @@ function completeSymbols(
     .map((symbol) => ({ label: JSON.stringify(symbol), kind: 'value', span }));
 }
 
-/** The maximum number of producer blocks that serve as sample messages for their topic. */
+/** The maximum number of PRODUCER blocks that are used as sample messages to infer the fields of a topic. */
 const maxProducerSamples = 20;
 
 function fieldsAt(

@@ -1,6 +1,6 @@
 /**
- * Completes the text between `{{` and `}}`: variables, data file columns, results of earlier blocks, and
- * functions with an example.
+ * Completes the text between `{{` and `}}`. It suggests variables, data file columns, results of earlier
+ * blocks, and functions. Each function is shown with an example result.
  */
 import { findProperty, type ProducerBlock, truncateText } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
@@ -51,7 +51,10 @@ function completeVariables(
   }));
 }
 
-/** Suggests the names of earlier producers and, after the dot, the parts of that producer's message. */
+/**
+ * Suggests the names of earlier PRODUCER blocks. After a name and a dot, it suggests the parts of that
+ * block's message, such as `key`.
+ */
 function completeResults({ file, index, part, offset }: CursorContext): readonly TemplateSuggestion[] {
   return file.blocks.slice(0, index).flatMap(({ block }): readonly TemplateSuggestion[] => {
     if (block.kind !== 'producer' || !isVariableName(block.label.text)) return [];

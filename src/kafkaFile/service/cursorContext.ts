@@ -114,7 +114,10 @@ function commentTargetAt({ text }: KafkaFile, line: TextSpan, offset: number): C
   return { kind: 'setting', owner: `@${pragma.name.text}`, part };
 }
 
-/** Returns the rest of the line, trimmed as far as possible while still containing the offset. */
+/**
+ * Returns the rest of the line without surrounding whitespace. Whitespace is kept where necessary, so that
+ * the span still contains `offset`.
+ */
 function restOfLine(line: TextSpan, from: number, offset: number): TextSpan {
   const { text } = sliceSpan(line, from);
   const start = Math.min(line.end - text.trimStart().length, offset);

@@ -1,6 +1,6 @@
 /**
- * Computes the quick fixes for a problem, with the preferred one first. Most problems include their fix. The
- * others need the surrounding text.
+ * Computes the quick fixes for a problem, with the preferred one first. Most problems already contain their
+ * fix. For the other problems, the fix is computed from the surrounding text.
  */
 import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';

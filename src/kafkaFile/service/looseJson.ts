@@ -43,8 +43,8 @@ export function tokenizeJson(json: string): readonly JsonToken[] {
 }
 
 /**
- * Infers the fields at a path from sample texts. Samples have no types, so `type` holds the field's first
- * value, and `symbols` holds its string values.
+ * Infers the fields at a path from sample messages. Samples have no type information, so `type` holds the
+ * first value seen for the field. `symbols` holds all string values seen for it.
  */
 export function inferFields(texts: readonly string[], parentPath: readonly string[]): readonly SchemaField[] {
   const values = texts

@@ -1,6 +1,6 @@
 /**
- * The data from outside the file that completion and hover use. The editor fetches only the parts that a
- * cursor position needs.
+ * The external data for completion and hover, such as topic names and schemas. The editor fetches only the
+ * parts that are needed at the cursor position.
  */
 import type { Schema } from '../../schema/schema.ts';
 import type { TemplateFunctions } from '../template.ts';

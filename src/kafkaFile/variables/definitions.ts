@@ -1,7 +1,7 @@
 /**
- * Finds the variables and the cluster guard that apply to a block. `-- @var` and `-- @cluster:` above the
- * first block apply to the whole file. Above or inside any other block, they apply only to that block.
- * Offsets are relative to the file.
+ * Finds the variables (`-- @var`) and the required cluster (`-- @cluster:`) that apply to a block. Above the
+ * first block, these pragmas apply to the whole file. Inside a block or above a later block, they apply only
+ * to that block. Offsets are relative to the file.
  */
 import { pragmasAbove } from '../outerPragmas.ts';
 import {
@@ -79,7 +79,7 @@ export function pragmasAt(
   return [...topPragmas, ...(index === 0 ? [] : pragmasAbove(file, index)), ...blockPragmas].filter(hasName);
 }
 
-/** Returns the start offset of the first PRODUCER block with each name. */
+/** Maps each PRODUCER block name to the start offset of the first block with that name. */
 export function producerBlockStartsByName(file: KafkaFile): ReadonlyMap<string, number> {
   const fileIndex = getFileIndex(file);
   fileIndex.producers ??= new Map(

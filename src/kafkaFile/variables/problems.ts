@@ -113,7 +113,10 @@ function withFix(
   return { ...problem, fix: replacementFix({ start, end }, newText) };
 }
 
-/** Returns the top of the file (as undefined) and the blocks that may define or use variables. */
+/**
+ * Returns the sections of the file that may define or use variables. A section is a block, or undefined for
+ * the text above the first block.
+ */
 function sectionsWithVariables({ text, blocks }: KafkaFile): readonly (PositionedBlock | undefined)[] {
   return [
     undefined,

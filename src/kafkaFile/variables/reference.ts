@@ -1,7 +1,7 @@
 /**
- * Parses references such as `{{region}}`, `{{env.HOME}}`, `{{row.id}}` and `{{created.value.items[0].id}}`.
- * Syntax alone distinguishes them from calls such as `{{string.uuid}}`, so a block can be parsed without the
- * rest of its file.
+ * Parses references such as `{{region}}`, `{{env.HOME}}`, `{{row.id}}` and `{{created.value.items[0].id}}`. A
+ * reference can be distinguished from a call such as `{{string.uuid}}` by its syntax alone. A block can
+ * therefore be parsed without the rest of its file.
  */
 import type { Span } from '../syntax.ts';
 
@@ -55,8 +55,8 @@ export function referencesIn(text: string): readonly VariableReference[] {
 }
 
 /**
- * Returns true if an undefined name is treated as plain text. "Tools for Apache Kafka" sends `{{Name}}`
- * unchanged, and so does Eddy unless the name is defined.
+ * Returns true if the reference is sent as plain text when its name is not defined. "Tools for Apache Kafka"
+ * sends `{{Name}}` unchanged. Eddy does the same, unless a variable has that name.
  */
 export function mayBeText({ name }: Pick<VariableReference, 'name'>): boolean {
   return !/^[a-z]/.test(name);

@@ -108,10 +108,13 @@ function maskEscapedSecret(text: string, secret: string): string {
     .join(secretMask);
 }
 
-/** A shorter prefix of a secret reveals nothing, and would match other text by chance. */
+/**
+ * The minimum length of a secret's prefix that is masked. A shorter prefix reveals nothing, and could match
+ * other text by chance.
+ */
 const minPrefixLength = 4;
 
-/** Masks the start of a secret at the end of a truncated excerpt. */
+/** Masks a secret that was cut off by truncation, so that only its first characters appear before "…". */
 function maskTruncatedSecret(text: string, secret: string): string {
   if (!text.includes('…')) return text;
   let masked = text;

@@ -128,8 +128,8 @@ function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOr
 }
 
 /**
- * Returns true if an unquoted value must be valid JSON. An empty cell would break `"total": {{row.total}},`,
- * and an expression would treat `2026-11-02` as a subtraction.
+ * Returns true if a value that is inserted without quotes must be valid JSON. For example, an empty CSV cell
+ * would make `"total": {{row.total}},` invalid, and an expression would treat `2026-11-02` as a subtraction.
  */
 function mustBeJson(
   value: string,
