@@ -24,7 +24,8 @@ export class AsyncSelection<Item extends Closable> {
   /**
    * Opens an item and then replaces the current one with it. `undefined` clears the selection.
    * @returns false if a later request superseded this one
-   * @throws the error of `open`, unless the request was superseded; the current item is retained
+   * @throws the error of `open`, and the current item stays selected. The error of a superseded request is
+   * ignored.
    */
   async select(open: (() => Promise<Item>) | undefined): Promise<boolean> {
     this.#latestRequestId += 1;

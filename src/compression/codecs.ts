@@ -1,7 +1,7 @@
 /**
  * The four compression codecs of Kafka's record batches. Node provides gzip and zstd. Snappy and lz4 are
- * implemented here and are safe for untrusted input. The codecs are used where batches are decoded (views,
- * replay, compaction), not to store or fetch them.
+ * implemented here and are safe for untrusted input. The codecs are used only where batches are decoded
+ * (views, replay, compaction). Storing and fetching batches does not need them.
  */
 import { constants, gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import type { Compression } from '../protocol/compression.ts';

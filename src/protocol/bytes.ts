@@ -66,7 +66,7 @@ export class Reader {
     return this.#buffer.readDoubleBE(this.#take(8));
   }
 
-  /** Reads an int64 whose maximum value means no limit, and returns Infinity for that value. */
+  /** Reads an int64 limit. The maximum int64 value means "no limit" and is returned as Infinity. */
   limit(): number {
     const position = this.#position;
     if (this.remaining < 8 || this.#buffer.compare(maxInt64Bytes, 0, 8, position, position + 8) !== 0)

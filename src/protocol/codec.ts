@@ -62,7 +62,10 @@ const compactLength: LengthCodec = {
   write: (writer, length) => writer.unsignedVarint(length + 1),
 };
 
-/** The data after a length prefix. `write` also writes the prefix, because only it can measure the value. */
+/**
+ * Reads and writes the data that follows a length prefix. `write` also writes the prefix, because the length
+ * depends on the type of the data.
+ */
 interface Content<T, E = T> {
   read(reader: Reader, length: number): T;
   write(writer: Writer, value: E, length: LengthCodec): void;

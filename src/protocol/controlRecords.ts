@@ -1,7 +1,7 @@
 /**
  * Control records, which Kafka writes between data records to mark events such as the end of a transaction or
- * a Raft leader change. This file handles their keys and the transaction marker. The Raft values are declared
- * as messages.
+ * a Raft leader change. This file handles their keys and the value of the transaction marker. The values of
+ * Raft control records are declared in `messages/`.
  */
 import { batchView, isControl, RecordError } from './recordBatch.ts';
 import { decodeRecords, encodeBatch } from './records.ts';

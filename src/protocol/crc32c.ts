@@ -1,18 +1,18 @@
 /**
- * Computes CRC-32C (Castagnoli), the checksum of record batches. It accounts for 40% of a small broker's
- * work, so it processes 16 bytes at a time and uses WebAssembly if available. It must stay synchronous,
- * because batches are checked inside the Produce request.
+ * Computes CRC-32C (Castagnoli), the checksum of record batches. The checksum accounts for 40% of a small
+ * broker's work, so this code processes 16 bytes at a time and uses WebAssembly if available. It must stay
+ * synchronous, because batches are checked while the Produce request is handled.
  */
 import { crc32cModule, tableBytes } from './crc32cModule.ts';
 
 /** The polynomial 0x1EDC6F41 with its bits reversed. */
 const polynomial = 0x82f63b78;
 /**
- * The number of lookup tables. Table n advances a byte's remainder by n zero bytes (slicing-by-16, Kounavis
- * and Berry, 2005).
+ * The number of lookup tables. Table n contains the CRC of each byte followed by n zero bytes (slicing-by-16,
+ * Kounavis and Berry, 2005).
  */
 const sliceCount = 16;
-/** Below this many bytes, copying into WebAssembly memory costs more than it saves. */
+/** For inputs smaller than this, JavaScript is faster, because WebAssembly needs a copy of the input. */
 const minWasmBytes = 96;
 
 type Update = (crc: number, bytes: Uint8Array, start: number, end: number) => number;

@@ -61,8 +61,8 @@ function foldSixteenBytes(): readonly number[] {
   const fold: number[] = [];
   for (let group = 0; group < 4; group++) {
     fold.push(...get(position), opcode.load, 0, ...unsigned(group * 4));
-    // Only the first four bytes are combined with the running CRC. The other tables already account for their
-    // distance.
+    // Only the first four bytes are XORed with the running CRC. For the other bytes, the choice of table
+    // already accounts for their position.
     if (group === 0) fold.push(...get(crc), opcode.xor);
     fold.push(opcode.localSet, word);
     for (let byte = 0; byte < 4; byte++) {

@@ -67,8 +67,8 @@ export class FrameReader {
   }
 
   /**
-   * Buffers bytes of a frame of `total` bytes. The buffer grows to four times the received size, so few bytes
-   * are copied twice.
+   * Buffers part of a frame of `frameSize` bytes. The buffer grows to four times the received size, which
+   * limits the copying when it grows.
    */
   #buffer(bytes: Buffer, frameSize: number): void {
     const bufferedBytes = this.#bufferedBytes + bytes.length;
@@ -108,7 +108,8 @@ export function requestHeaderVersion(api: ApiFlexibility, version: number): 1 | 
 }
 
 /**
- * ApiVersions always uses version 0, because the client does not know the broker's versions yet (KIP-511).
+ * An ApiVersions response always uses header version 0, because the client does not know the broker's
+ * versions yet (KIP-511).
  */
 export function responseHeaderVersion(api: ApiFlexibility, version: number): 0 | 1 {
   return api.key !== apiVersionsKey && version >= api.flexibleFrom ? 1 : 0;

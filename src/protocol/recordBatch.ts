@@ -144,16 +144,16 @@ export function readLastOffset(buffer: Buffer, position: number): number {
 }
 
 /**
- * Returns the timestamp to which the records' deltas are relative. If `deleteHorizonBit` is set, it is also
- * the delete horizon.
+ * Returns the base timestamp. Each record stores its timestamp as a delta from this value. If
+ * `deleteHorizonBit` is set, the value is also the delete horizon.
  */
 export function readBaseTimestamp(buffer: Buffer, position: number): number {
   return readInt64(buffer, position + baseTimestampOffset);
 }
 
 /**
- * Returns the time from which compaction can remove the batch's tombstones or marker, or undefined if it is
- * not set (KIP-534).
+ * Returns the delete horizon, or undefined if it is not set (KIP-534). After this time, compaction can remove
+ * the batch's tombstones or its transaction marker.
  */
 export function readDeleteHorizon(buffer: Buffer, position: number): number | undefined {
   const hasHorizon = (readAttributes(buffer, position) & deleteHorizonBit) !== 0;
@@ -187,8 +187,8 @@ export function readRecordCount(buffer: Buffer, position: number): number {
 }
 
 /**
- * The CRC covers neither the base offset nor the leader epoch, so writing them leaves all other bytes
- * unchanged.
+ * The CRC does not cover the base offset or the leader epoch, so they can be written without recomputing the
+ * CRC.
  */
 export function writeBaseOffset(buffer: Buffer, position: number, offset: number): void {
   writeInt64(buffer, position, offset);

@@ -41,7 +41,7 @@ export class VarintReader {
     return value;
   }
 
-  /** Reads a 64-bit zigzag varint. Throws if a number cannot represent it exactly. */
+  /** Reads a 64-bit zigzag varint. Throws if a JavaScript number cannot represent the value exactly. */
   varlong(): number {
     let value = 0;
     let scale = 1;

@@ -1,9 +1,10 @@
 /**
- * The schema language for Kafka messages. Each message is declared once, as data, for all versions and both
- * directions. Its TypeScript types are inferred from the declaration, and `codec.ts` compiles its codec.
+ * The schema language for Kafka messages. Each message is declared once, as data. The declaration covers all
+ * versions, and both encoding and decoding. The TypeScript types are inferred from it, and `codec.ts`
+ * compiles it into a codec.
  *
- * Field names are Kafka's JSON names in camelCase, in wire order. A field that a version lacks decodes to its
- * default. A field with an explicit default or a tag is optional when encoding.
+ * Field names are Kafka's JSON names in camelCase, in wire order. If a field does not exist in a version, it
+ * decodes to its default. A field with an explicit default or a tag is optional when encoding.
  */
 import { ProtocolError, Reader, Writer } from './bytes.ts';
 import { type Codec, compile } from './codec.ts';
@@ -20,7 +21,10 @@ export interface FieldOptions<T = unknown> {
   readonly default?: T;
   /** The tag of a tagged field (KIP-482), which is written only if it differs from its default. */
   readonly tag?: number;
-  /** If true, a version without this field silently drops its value instead of throwing. */
+  /**
+   * If true, the value is silently dropped when encoding a version that does not have this field. Otherwise,
+   * encoding throws.
+   */
   readonly ignorable?: true;
   /** If false, the field keeps its fixed-size length prefix in flexible versions. */
   readonly flexible?: false;

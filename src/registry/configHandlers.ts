@@ -1,4 +1,4 @@
-/** The handlers of `/config`, for the global compatibility level and those of subjects. */
+/** The handlers of `/config`. They manage the global compatibility level and the level of each subject. */
 import { type HandlerContext, type HandlerResult, isFlagSet } from './handlerContext.ts';
 import { readFields, readLevel } from './model.ts';
 import { levelRecord } from './records.ts';

@@ -1,6 +1,6 @@
 /**
- * The handlers that delete subjects and versions. A soft delete, which keeps old messages readable, must
- * precede a permanent one.
+ * The handlers that delete subjects and versions. A permanent delete requires a soft delete first. After a
+ * soft delete, old messages can still be decoded.
  */
 import {
   getSubjectParam,

@@ -92,7 +92,10 @@ function distinctSubjects(versions: readonly SchemaVersion[]): readonly string[]
   return [...new Set(versions.map(({ subject }) => subject))].sort();
 }
 
-/** Applies `format=serialized`, with which clients without a `.proto` parser request the descriptor. */
+/**
+ * Applies `format=serialized`. Clients that have no `.proto` parser use this parameter to request the
+ * Protobuf descriptor.
+ */
 function applyFormat({ query, schemas }: HandlerContext, version: SchemaVersion): SchemaVersion {
   const isDescriptorRequested = version.schemaType === 'PROTOBUF' && query.get('format') === 'serialized';
   return isDescriptorRequested ? { ...version, schema: schemas.descriptor(version) } : version;

@@ -30,14 +30,17 @@ export function levelRecord(subject: string | null, level: CompatibilityLevel | 
 }
 
 /**
- * Stores the highest assigned ID. Compaction removes all records of a deleted schema, but its ID remains in
- * messages and caches and must not be reused.
+ * Stores the highest assigned schema ID, so that IDs are never reused. Compaction removes all records of a
+ * deleted schema, but messages and caches can still contain its ID.
  */
 export function highestIdRecord(highestId: number): RegistryRecord {
   return { key: JSON.stringify({ keytype: 'NOOP', magic: 0 }), value: JSON.stringify({ highestId }) };
 }
 
-/** Soft-deletes the subject up to this version. Without a version, returns the tombstone for that record. */
+/**
+ * Returns the record that soft-deletes the subject up to this version. Without a version, returns the
+ * tombstone that removes that record.
+ */
 export function subjectDeletionRecord(subject: string, version: number | undefined): RegistryRecord {
   return {
     key: JSON.stringify({ keytype: 'DELETE_SUBJECT', subject, magic: 0 }),

@@ -19,8 +19,8 @@ import { versionRecord } from './records.ts';
 import { RegistryApiError } from './registryApiError.ts';
 
 /**
- * Registers a schema. A duplicate returns the existing version, and the same schema in another subject gets
- * the same ID.
+ * Registers a schema. If the subject already has the schema, returns the existing version. If another subject
+ * has it, the schema gets the same ID.
  */
 export function register(context: HandlerContext): HandlerResult {
   const { store, schemas } = context;
@@ -89,8 +89,8 @@ function readRequestDefinition({ schemas, body }: HandlerContext): SchemaDefinit
 }
 
 /**
- * Rejects a schema that has rules. Rules can encrypt fields, so ignoring them would publish those fields in
- * plain text.
+ * Rejects a schema that has data contract rules. Rules can encrypt fields. If the registry ignored the rules,
+ * clients would publish those fields in plain text.
  */
 function rejectRuleSet({ ruleSet }: JsonFields): void {
   if (Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0))
@@ -112,7 +112,10 @@ function getVersionsToCompare(context: HandlerContext): readonly SchemaVersion[]
   return context.store.level(subject).endsWith('_TRANSITIVE') ? versions : versions.slice(-1);
 }
 
-/** Returns the problems with the newest incompatible version. Older versions would mostly repeat them. */
+/**
+ * Returns the compatibility problems for the newest incompatible version only. Older versions would mostly
+ * have the same problems.
+ */
 function findIncompatibilities(
   context: HandlerContext,
   definition: SchemaDefinition,

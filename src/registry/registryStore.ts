@@ -61,7 +61,10 @@ export class RegistryStore {
     return this.#levels.get(subject);
   }
 
-  /** Returns the effective level: the subject's, the global one, or BACKWARD. */
+  /**
+   * Returns the effective compatibility level. The subject's level falls back to the global level, and then
+   * to BACKWARD.
+   */
   level(subject: string | null): CompatibilityLevel {
     return this.ownLevel(subject) ?? this.ownLevel(null) ?? 'BACKWARD';
   }

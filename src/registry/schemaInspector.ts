@@ -107,7 +107,10 @@ export class SchemaInspector {
     }
   }
 
-  /** Resolves the references transitively. If two references have the same name, the more direct one wins. */
+  /**
+   * Resolves the references transitively. If two references have the same name, the reference that is closer
+   * to the root schema is used.
+   */
   #toSource({ schemaType, schema, references }: SchemaDefinition): SchemaSource {
     const texts = new Map<string, string>();
     const pendingReferences = [...references];
@@ -137,9 +140,9 @@ export class SchemaInspector {
 }
 
 /**
- * Detects Protobuf text generated from a descriptor, which has an explicit message for each map. Clients that
- * parse it see a list and compute different message indexes, so it must not share an ID with the `map<…>`
- * form.
+ * Detects Protobuf text that was generated from a descriptor. Such text declares an explicit entry message
+ * for each map. Clients parse the map as a list and compute different message indexes. The text must
+ * therefore not get the same schema ID as the `map<…>` form.
  */
 function hasMapEntries({ schemaType, schema }: SchemaDefinition): boolean {
   return schemaType === 'PROTOBUF' && /\bmap_entry\s*=\s*true/.test(schema);

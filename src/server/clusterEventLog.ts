@@ -173,7 +173,7 @@ function isUnhealthy({ leader, isr, replicas }: PartitionRegistration): boolean 
   return leader === -1 || isr.length < Math.min(2, replicas.length);
 }
 
-/** Merges equal changes to several partitions into one event. */
+/** If several partitions have the same change, merges their events into one. */
 class PartitionChanges {
   readonly #changes = new Map<string, { readonly event: PartitionEvent; readonly names: string[] }>();
 
@@ -232,7 +232,10 @@ function getLeaderChangeReason(
   return reason === 'leadershipMoved' && current.leader === current.replicas[0] ? 'preferred' : reason;
 }
 
-/** @param names the names of the stray directories */
+/**
+ * @param names the names of the stray directories, which are partition directories that the metadata does not
+ * list
+ */
 export function formatStraysMessage(nodeId: number, names: readonly string[]): string {
   const folders = names.length === 1 ? 'a directory' : `${names.length} directories`;
   return `broker ${nodeId}: found ${folders} not listed in the cluster metadata, moved aside to ${names.join(', ')}`;

@@ -1,4 +1,4 @@
-/** Creates cluster IDs by which any Kafka client can recognize an Eddy cluster. */
+/** Creates cluster IDs with a fixed prefix. Any Kafka client can recognize an Eddy cluster by this prefix. */
 import { randomUuid } from '../broker/randomUuid.ts';
 
 /** The editor's port probe checks for this prefix. */

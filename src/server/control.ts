@@ -23,7 +23,8 @@ export type { ErrorName } from '../protocol/errors.ts';
 export type FlushPolicy = 'os' | 'always';
 
 /**
- * The outcome for unusable stored data: it was lost, or its directory was moved aside.
+ * What happened to stored data that could not be used: either the data was lost, or its directory was moved
+ * aside.
  */
 export type StorageLoss = 'lost' | 'movedAside';
 
@@ -96,8 +97,8 @@ export interface ServerOptions {
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /**
-   * The file to which an in-memory cluster is saved when its window closes, and from which it is restored at
-   * the next start. If omitted, the data ends with the process.
+   * An in-memory cluster is saved to this file when its window closes, and is restored from it at the next
+   * start. If omitted, the data is lost when the process exits.
    */
   readonly memoryFile?: string;
   /** The naming policy for new topics. If omitted, any valid Kafka name is allowed. */
@@ -148,7 +149,7 @@ export type NodeRequest =
   | { readonly type: 'injectFault'; readonly nodeId: number; readonly fault: Fault }
   | { readonly type: 'healAll' };
 
-/** The reason why a broker was fenced or lost a leadership. */
+/** The reason why a broker was fenced or is no longer a partition's leader. */
 export type BrokerAbsenceReason =
   | 'shuttingDown'
   | 'heartbeatTimeout'

@@ -5,7 +5,10 @@ import { formatFault, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';
 import { UsageError } from './usageError.ts';
 
-/** The default for `slow N`. It is noticeable in every acknowledgement, but below the failure timeouts. */
+/**
+ * The default delay for `slow N`. It is noticeable in every acknowledgement, but too short for the broker to
+ * be treated as failed.
+ */
 const defaultDelayMs = 200;
 
 export const controlCommandHelp = `  kill N       stop broker N without a clean shutdown, like a crash

@@ -1,6 +1,6 @@
 /**
  * Reads a data directory at startup. It has one subdirectory per broker (`node-1`, `node-2`, …) with Kafka's
- * files. Bytes that replicas have in common are held in memory once.
+ * files. Replicas with identical data share one buffer.
  */
 
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -29,7 +29,8 @@ export async function readNodeFiles(
     }
   }
   for (const [path, ownerIds] of nodeIdsByPath) {
-    // Read all copies of one file in sequence, so that duplicates are released early.
+    // Read all brokers' copies of a file one after another, so that the buffers of duplicates are released
+    // early.
     const copies: StoredFile[] = [];
     for (const nodeId of ownerIds) {
       const file = await readStoredFile(join(directory, nodeDirectoryName(nodeId), path));

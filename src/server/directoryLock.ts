@@ -95,8 +95,9 @@ async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
 }
 
 /**
- * Removes the lock of a dead process by moving it aside. If two processes do this at once, the slower one may
- * move the new lock of the faster one. It detects that by the file's text, and moves the lock back.
+ * Removes the lock file of a dead process by moving it aside. If two processes do this at the same time, the
+ * slower process may move the lock file that the faster process has just created. The slower process detects
+ * this from the file's content, and moves the file back.
  */
 async function removeStaleLock(path: string, staleText: string | undefined): Promise<void> {
   const movedPath = `${path}.${process.pid}`;

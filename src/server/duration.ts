@@ -2,8 +2,8 @@
 import { parseDuration } from '../base/duration.ts';
 
 /**
- * The maximum is ten years. A longer retention time is meant to be unlimited, so there is no need to advance
- * past it.
+ * The maximum is ten years. A retention time above ten years is intended as "unlimited", so the clock never
+ * needs to advance further.
  */
 const maxAdvanceMs = 3_653 * 86_400_000;
 

@@ -1,8 +1,11 @@
-/** Batches events and request traces, so that a busy cluster does not post one message for each. */
+/**
+ * Batches events and request traces, so that a busy cluster does not post a separate worker message for each
+ * of them.
+ */
 import type { ClusterEvent, RequestTrace } from './control.ts';
 
 const batchDelayMs = 150;
-/** A batch contains only this many of the newest requests. */
+/** The maximum number of request traces in a batch. Older traces are dropped. */
 const maxRequests = 2_000;
 
 export class EventBatcher {

@@ -2,7 +2,10 @@
 import { type Fault, faultableApis, supportsErrorFault } from '../broker/requestFaults.ts';
 import { errorCodes } from '../protocol/errors.ts';
 
-/** Requests between brokers time out within seconds, so a longer delay is equivalent to isolation. */
+/**
+ * Requests between brokers time out within seconds, so a longer delay has the same effect as isolating the
+ * broker.
+ */
 const maxDelayMs = 60_000;
 const maxTimes = 1_000_000;
 

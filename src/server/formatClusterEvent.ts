@@ -1,7 +1,10 @@
 /** Formats cluster events as log lines. Pure. */
 import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 
-/** The number of partitions that a line lists by name. The rest are counted. */
+/**
+ * The maximum number of partition names in a log line. For the remaining partitions, the line shows only
+ * their count.
+ */
 const maxListedNames = 4;
 
 const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {

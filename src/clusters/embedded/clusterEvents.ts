@@ -36,7 +36,10 @@ export class ClusterEvents {
     this.#requestCount += requests.length;
   }
 
-  /** Returns the events of a group and all actions on brokers, oldest first. */
+  /**
+   * Returns the events of a group, together with all broker actions such as a stop or a crash. The oldest
+   * event is first.
+   */
   getGroupEvents(groupId: string): readonly GroupTimelineEvent[] {
     return this.#events.filter(
       (event): event is GroupTimelineEvent =>

@@ -66,8 +66,8 @@ export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBar
 }
 
 /**
- * Returns the status bar item for a saved cluster. While one is selected, the embedded cluster's status is
- * not shown.
+ * Returns the status bar item for a saved remote cluster. While a remote cluster is selected, the status bar
+ * does not show the embedded cluster.
  */
 export function remoteStatusBarView(
   { name, readOnly, bootstrapServers }: SavedCluster,

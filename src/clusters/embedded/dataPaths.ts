@@ -10,7 +10,7 @@ import { basename, dirname, join } from 'node:path';
 export interface ClusterDataPaths {
   /** The data directory of a persistent cluster. */
   readonly dataDirectory: string;
-  /** The file to which an in-memory cluster is saved. It has its own directory. */
+  /** The file to which an in-memory cluster is saved. The file is in a separate directory. */
   readonly memoryFile: string;
 }
 

@@ -2,8 +2,8 @@
 import type { Localizer } from '../../base/localizer.ts';
 
 /**
- * Long enough to be noticeable in every acknowledgement, but too short for the broker to be treated as
- * failed.
+ * The default delay is noticeable in every acknowledgement. It is short enough that the cluster does not
+ * treat the broker as failed.
  */
 export const defaultSlowDelayMs = 200;
 const maxDelayMs = 60_000;

@@ -126,7 +126,9 @@ export class EmbeddedCluster {
     await this.refreshNodes();
   }
 
-  /** Replaces the naming policy of the running cluster. It does not carry over to the next start. */
+  /**
+   * Replaces the naming policy of the running cluster. The new policy applies only until the cluster stops.
+   */
   async enforceNaming(policy: NamingPolicy | undefined): Promise<void> {
     await this.#channel?.request({ type: 'enforceNaming', policy }, 'done');
   }
@@ -137,8 +139,8 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Reads the status of the nodes again, because a fault that affects a fixed number of requests ends without
-   * a notification.
+   * Reads the status of the nodes again. This is needed because a fault can end after a fixed number of
+   * requests, and the cluster sends no notification then.
    * @returns the number of client requests that each node has received, or undefined if the cluster is not
    * running
    */

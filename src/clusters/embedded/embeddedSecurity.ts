@@ -1,7 +1,7 @@
 /**
  * Derives the embedded cluster's listener security and client credentials from the settings and stored keys.
- * Eddy connects as its own super user, so that its views always work. Pure, except for signing that user's
- * token.
+ * Eddy connects as an internal super user, so that ACLs never block its views. The functions are pure, except
+ * for the signing of the internal user's token.
  */
 
 import { signToken } from '../../client/auth/signToken.ts';
@@ -135,8 +135,8 @@ export interface ChosenLogin {
 }
 
 /**
- * Returns the connection settings for an application. `caFile` is the cluster's certificate and `clientFile`
- * is the user's.
+ * Returns the connection settings for an application. `caFile` contains the cluster's certificate, and
+ * `clientFile` contains the user's certificate.
  */
 export function createClientAccess(
   { settings, keys }: EmbeddedSecurity,

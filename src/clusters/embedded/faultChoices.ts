@@ -5,7 +5,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ErrorName, Fault, FaultableApi, FaultEffect } from '../../server/control.ts';
 
-/** The errors that Kafka can return for each API, most instructive first. */
+/** The errors that Kafka can return for each API. The errors that are most useful for learning come first. */
 const errorsByApi: Readonly<Record<FaultableApi, readonly ErrorName[]>> = {
   Produce: [
     'NOT_ENOUGH_REPLICAS',
@@ -124,7 +124,10 @@ export function effectChoices(api: FaultableApi, l10n: Localizer): readonly Effe
   return [...errors, ...connectionEffects];
 }
 
-/** Describes an active fault in one line: its API, its effect and the remaining count. */
+/**
+ * Describes an active fault in one line: its API, its effect and the number of requests that it will still
+ * affect.
+ */
 export function describeFault({ api, effect, times }: Fault, l10n: Localizer): string {
   const effectText = describeEffect(effect, l10n);
   return times === undefined

@@ -1,7 +1,7 @@
 /**
  * Decides which window runs a workspace's cluster. After a lost connection, VS Code opens a new remote window
- * while the old extension host keeps running for hours. The new extension host requests the cluster. The old
- * one hands it over, unless its own window still responds.
+ * while the old extension host keeps running for hours. The new extension host requests the cluster from the
+ * old host. The old host hands the cluster over, unless the old window still responds.
  */
 
 import { readFile, rm, writeFile } from 'node:fs/promises';
@@ -11,8 +11,8 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**
- * The window that requests the cluster creates this file without content. If the owner keeps the cluster, it
- * writes its bootstrap servers into the file.
+ * The window that requests the cluster creates this file empty. If the owner of the cluster does not hand it
+ * over, the owner writes the bootstrap servers into the file.
  */
 const requestFile = '.wanted';
 
@@ -47,7 +47,8 @@ export async function requestCluster(directory: string): Promise<readonly string
       if (!(await isLockedByOtherProcess(directory))) break;
     }
   } catch {
-    // Ignore the error. The start that follows reports why the directory is unusable.
+    // Ignore the error. The caller starts the cluster next, and that start reports why the directory is
+    // unusable.
   } finally {
     await rm(path, { force: true }).catch(() => {});
   }
@@ -55,8 +56,9 @@ export async function requestCluster(directory: string): Promise<readonly string
 }
 
 /**
- * Responds to requests for this window's cluster. It polls only while a cluster runs here. A file watcher
- * would miss writes from other machines on a network file system.
+ * Responds when another window requests this window's cluster. Polls the request file while a cluster runs in
+ * this window. A file watcher is not used, because it would miss writes from other machines on a network file
+ * system.
  * @param pingWindow resolves when the window responds
  */
 export function serveClusterRequests(

@@ -2,15 +2,18 @@
  * Tracks an in-memory cluster across window reloads. The cluster is saved to a file whenever its window
  * closes, because VS Code does not distinguish a reload from closing.
  *
- * A window that reopens soon restores it automatically. A later window restores it when the user starts the
- * cluster. After a week, the file is deleted.
+ * If the window reopens soon, the cluster is restored automatically. Otherwise it is restored when the user
+ * starts the cluster. After a week, the file is deleted.
  */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ServerOptions } from '../../server/control.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
-/** Long enough for a reload, a VS Code update or a reboot. */
+/**
+ * The cluster is restored automatically if it was saved within this time. It is long enough for a reload, a
+ * VS Code update or a reboot.
+ */
 const autoRestoreMs = 10 * 60_000;
 const maxFileAgeMs = 7 * 24 * 60 * 60_000;
 const storageKey = 'eddy.cluster.inMemory';
@@ -59,15 +62,16 @@ export class MemoryClusterTracker {
     const ageMs = await readAgeMs(this.#file);
     if (ageMs !== undefined && ageMs < autoRestoreMs) return { kind: 'fresh', options };
     await this.markEnded();
-    // In a browser, a recent stop may not have been written to the workspace state. So a crash is reported
-    // only if a lock file was left behind.
+    // When VS Code runs in a browser, the workspace state may not record that the user recently stopped the
+    // cluster. A crash is therefore reported only if a lock file still exists.
     const lockFile = join(dirname(this.#file), '.lock');
     return { kind: ageMs === undefined && (await readAgeMs(lockFile)) !== undefined ? 'lost' : 'none' };
   }
 }
 
 /**
- * Deletes expired memory files in all workspaces, because some workspaces are never opened again.
+ * Deletes expired memory files (saved in-memory clusters) in all workspaces, because some workspaces are
+ * never opened again.
  * @param file the memory file of any workspace
  */
 export async function removeExpiredMemoryFiles(file: string): Promise<void> {

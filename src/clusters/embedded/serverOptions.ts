@@ -46,8 +46,8 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
 }
 
 /**
- * Returns the options with alternative ports, in the order to try: conventional Kafka ports, then any free
- * ports.
+ * Returns copies of the options with alternative ports, in the order in which to try them. Conventional Kafka
+ * ports come first. The last copy uses any free ports.
  */
 export function withFallbackPorts(options: ServerOptions): readonly ServerOptions[] {
   const portLists = fallbackFirstPorts.map((firstPort) => options.ports.map((_, index) => firstPort + index));

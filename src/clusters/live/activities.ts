@@ -1,12 +1,13 @@
 /**
- * The list of background activities, which run until they are stopped, even if their view is closed. The tree
- * and the status bar show it. Each feature registers its own activities.
+ * The list of background activities, such as a running consumer. An activity runs until it is stopped, even
+ * if its view is closed. The tree and the status bar show this list. Each feature registers its own
+ * activities.
  */
 import { Emitter } from '../../base/emitter.ts';
 import type { GroupProtocol } from '../../client/groups/membership.ts';
 
 export type Activity =
-  /** A repeating publish. `interval` is in milliseconds. */
+  /** A producer that publishes repeatedly. `interval` is in milliseconds. */
   | { readonly kind: 'schedule'; readonly topic: string; readonly interval: number }
   | {
       readonly kind: 'practice';

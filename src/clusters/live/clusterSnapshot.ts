@@ -28,8 +28,8 @@ export interface GroupSnapshot extends GroupDetail {
 }
 
 /**
- * The maximum number of groups per snapshot that are missing from the group list and are described
- * individually. The other missing groups keep their last known state.
+ * A group that is missing from the group list is described with a separate request. This is the maximum
+ * number of such requests per snapshot. The other missing groups keep their last known state.
  */
 const maxGroupLookups = 20;
 
@@ -67,8 +67,8 @@ export async function readClusterDetails(
 }
 
 /**
- * Reassignments are listed only if some replica is out of sync. That includes replicas on a broker that is
- * down, because the user may need to cancel such a stalled reassignment.
+ * Returns true if any replica is out of sync. Only then are the reassignments requested. Replicas on a broker
+ * that is down count too, because the user may need to cancel a reassignment that is stalled on that broker.
  */
 function mayHaveReassignments({ topics }: ClusterInfo): boolean {
   return topics.some(({ partitions }) =>
@@ -86,8 +86,9 @@ function hasController({ brokers, controllerId, isControllerAccessDenied }: Clus
 }
 
 /**
- * Reads all groups. A group is not listed while its coordinator moves, so a missing group is dropped only if
- * its coordinator reports it as dead. A group that cannot be described keeps its last known state.
+ * Reads all groups. While a group moves to another coordinator, it is missing from the group list. A missing
+ * group is therefore removed only if its coordinator reports the state Dead. A group that cannot be described
+ * keeps its last known state.
  */
 async function readGroups(
   service: ReadableCluster,

@@ -34,13 +34,13 @@ export interface WatchedCluster {
 export type VisibleTopicSelector = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
 
 /**
- * Other people share a remote cluster, and the Kafka view may stay open all day, so a remote cluster is
- * polled less often.
+ * A remote cluster is polled less often, because other people also use it and the Kafka view may stay open
+ * all day.
  */
 const remotePollIntervalMs = 5_000;
 /**
- * If reading the offsets and groups takes longer than this, the brokers and topics are shown before they
- * arrive.
+ * If reading the offsets and groups takes longer than this, the views show the brokers and topics without
+ * waiting any longer.
  */
 const detailsGraceMs = 1_000;
 
@@ -170,7 +170,7 @@ export class LiveCluster {
     const service = this.#clusters.current?.service;
     if (service === undefined || !this.#storeMetadata(service, await service.metadata())) return;
     this.#fireChange();
-    // The cluster responds again, so do not wait for the poller's backoff.
+    // The cluster is reachable again, so poll now instead of waiting for the poller's backoff.
     if (this.#failure !== undefined) void this.refresh();
   }
 
@@ -192,7 +192,8 @@ export class LiveCluster {
         transactions,
       );
       if (this.#clusters.current?.service === service) this.#details = details;
-      // Every broker has just been contacted, so one that was unreachable may be back.
+      // The requests above contacted every broker. Read the metadata again, because an unreachable broker may
+      // now be reachable.
       if (cluster.brokers.some(({ unreachable }) => unreachable))
         this.#storeMetadata(service, await service.metadata());
     } finally {
@@ -208,8 +209,8 @@ export class LiveCluster {
   }
 
   /**
-   * Discards all data after the connection changes. The topics are read even without watchers, because open
-   * files are checked against them.
+   * Discards all data after the connection changes. The topics are read even if no view is watching, because
+   * the topic names in open files are validated against them.
    */
   #reset(): void {
     this.#metadata = undefined;

@@ -1,6 +1,6 @@
 /**
- * Detects topics that were deleted from this window and then auto-created again by a client that still uses
- * them. Each is reported once.
+ * Detects when the user deletes a topic in this window, and a running client then causes it to be
+ * auto-created again. Each such topic is reported once.
  */
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
@@ -55,7 +55,7 @@ export class RecreatedTopicDetector {
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
-/** Returns the topic's latest event if that is a creation. */
+/** Returns the topic's latest event if it is a `created` event, and undefined otherwise. */
 function findCreationEvent(name: string, events: readonly ClusterEvent[]): TopicEvent | undefined {
   const topicEvents = events.filter(
     (event): event is TopicEvent => event.type === 'topic' && event.topic === name,

@@ -49,8 +49,8 @@ const retryDelayMs = 10_000;
 export class RegistryWatcher {
   readonly #onChange: () => void;
   /**
-   * The subjects whose tree rows are expanded. `undefined` represents the Schemas row. The rows stay expanded
-   * when the connection changes.
+   * The subjects whose tree rows are expanded. `undefined` represents their parent row, "Schemas". The rows
+   * stay expanded when the connection changes.
    */
   readonly #expanded = new Set<string | undefined>();
   #registry: RegistryAdmin | undefined;
@@ -147,8 +147,8 @@ export class RegistryWatcher {
 }
 
 /**
- * Reads the subjects. Errors for the compatibility level and the deleted subjects are ignored, because many
- * accounts may read only schemas.
+ * Reads the subjects. Ignores errors from reading the compatibility level and the deleted subjects, because
+ * many accounts have permission to read only the schemas.
  */
 async function readList(registry: RegistryAdmin): Promise<SubjectList> {
   const subjects = await registry.subjects();

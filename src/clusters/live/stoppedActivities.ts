@@ -1,5 +1,6 @@
 /**
- * Stores the running activities, so that the next window can report the ones that a close or reload stopped.
+ * Stores the list of running activities. After the window is closed or reloaded, the next window uses the
+ * list to report which activities were stopped.
  */
 
 import type { Disposable } from '../../base/disposable.ts';

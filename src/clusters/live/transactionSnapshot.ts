@@ -83,7 +83,8 @@ async function readBlockedPartitions(
   const longRunning = openTransactions.filter(({ startedAt }) => at - startedAt >= minBlockedMs);
   const topics = [...new Set(longRunning.flatMap((item) => item.topics.map(({ topic }) => topic)))];
   if (topics.length === 0) return [];
-  // Read the high watermarks first, so that messages that arrive in between do not appear blocked.
+  // Read the high watermarks before the last stable offsets. Otherwise, a message that arrives between the
+  // two requests would appear to be blocked.
   const highWatermarks = await service.offsets(topics);
   const lastStableOffsets = await service.offsets(topics, { isolation: 'read_committed' });
   const highWatermarkByPartition = new Map(highWatermarks.map((item) => [partitionKey(item), item.high]));

@@ -1,4 +1,4 @@
-/** The structures that ShareFetch and ShareAcknowledge share. */
+/** The structures that both ShareFetch and ShareAcknowledge use. */
 import { array, int8, int32, int64, string, struct } from '../schema.ts';
 
 export const acknowledgementBatches = array(

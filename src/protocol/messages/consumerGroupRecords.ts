@@ -1,6 +1,6 @@
 /**
- * The `__consumer_offsets` records of a consumer group (KIP-848). They use the same framing as committed
- * offsets.
+ * The `__consumer_offsets` records of a consumer group (KIP-848). Keys and values have an int16 prefix, as in
+ * `offsetCommitRecord.ts`.
  */
 import { array, bytes, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
 import {
@@ -49,8 +49,8 @@ export const consumerGroupMemberMetadataValue = message({
     subscribedTopicRegex: string({ nullable: true }),
     rebalanceTimeoutMs: int32({ default: -1 }),
     serverAssignor: string({ nullable: true }),
-    // Set for a classic protocol member. Null is written explicitly, because an absent tag means an empty
-    // struct.
+    // Set for a member that uses the classic protocol. Null is written explicitly, because a missing tagged
+    // field would be decoded as an empty struct.
     classicMemberMetadata: struct(
       {
         sessionTimeoutMs: int32(),

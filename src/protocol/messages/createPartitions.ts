@@ -15,7 +15,7 @@ export const createPartitionsApi = api({
     topics: array(
       struct({
         name: string({ mapKey: true }),
-        // The new total.
+        // The new total number of partitions.
         count: int32(),
         // The brokers of each new partition. Null lets the controller choose.
         assignments: array(struct({ brokerIds: array(int32()) }), { nullable: true }),

@@ -20,7 +20,7 @@ export const createTopicsApi = api({
         // -1 to use the broker default or the explicit assignments.
         numPartitions: int32(),
         replicationFactor: int16(),
-        // An alternative to the two counts, which must then be -1.
+        // If this is set, `numPartitions` and `replicationFactor` must be -1.
         assignments: array(struct({ partitionIndex: int32({ mapKey: true }), brokerIds: array(int32()) }), {
           default: [],
         }),

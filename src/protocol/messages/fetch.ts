@@ -33,7 +33,8 @@ export const fetchApi = api({
     minBytes: int32(),
     // The first batch is returned even if it exceeds this limit (KIP-74).
     maxBytes: int32({ default: 0x7fffffff, ignorable: true }),
-    // 0 up to the high watermark, 1 up to the last stable offset.
+    // 0 (read_uncommitted) reads up to the high watermark. 1 (read_committed) reads up to the last stable
+    // offset.
     isolationLevel: int8({ default: 0, ignorable: true }),
     // Session ID 0 with epoch -1 fetches without a session. Epoch 0 creates a session.
     sessionId: int32({ since: 7, default: 0, ignorable: true }),

@@ -1,6 +1,6 @@
 /**
- * The `__consumer_offsets` record of a classic group as of its last rebalance. It uses the same framing as
- * committed offsets.
+ * The `__consumer_offsets` record with the state of a classic group after its last rebalance. The key and the
+ * value have an int16 prefix, as in `offsetCommitRecord.ts`.
  */
 import { array, bytes, int32, int64, message, string, struct } from '../schema.ts';
 

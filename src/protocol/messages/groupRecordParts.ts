@@ -1,4 +1,4 @@
-/** The structures that the `__consumer_offsets` records of several group types share. */
+/** The structures that are common to the `__consumer_offsets` records of several group types. */
 import { array, int32, int64, string, struct, uuid } from '../schema.ts';
 
 /** The keys of group-level and member-level records. */

@@ -38,7 +38,7 @@ export const joinGroupApi = api({
     leader: string(),
     skipAssignment: boolean({ since: 9, default: false }),
     memberId: string(),
-    // Empty except in the leader's response.
+    // Only the group leader receives the members. The list is empty for all other members.
     members: array(
       struct({
         memberId: string(),

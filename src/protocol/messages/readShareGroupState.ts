@@ -1,6 +1,6 @@
 /**
- * ReadShareGroupState: a partition leader reads a share partition's state, which fences earlier leaders
- * (KIP-932).
+ * ReadShareGroupState: a partition leader reads a share partition's state (KIP-932). The request also fences
+ * earlier leaders.
  */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { partitionResult, stateBatches } from './shareGroupState.ts';

@@ -1,4 +1,4 @@
-/** The structures that the five share coordinator APIs share. */
+/** The structures that are common to the five share coordinator APIs. */
 import { array, int8, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
 /** The delivery states are 0 available, 2 acknowledged and 4 archived. */

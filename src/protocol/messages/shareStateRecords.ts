@@ -1,6 +1,6 @@
 /**
- * The `__share_group_state` records of a share partition (KIP-932): a snapshot and the updates after it. The
- * next snapshot supersedes both.
+ * The `__share_group_state` records of a share partition (KIP-932): a snapshot and the updates after it. A
+ * new snapshot replaces the previous snapshot and its updates.
  */
 import { int32, int64, message, string, struct, uuid } from '../schema.ts';
 import { stateBatches } from './shareGroupState.ts';

@@ -1,4 +1,4 @@
-/** The structures that the messages and records of streams groups share (KIP-1071). */
+/** The structures that are common to the messages and records of streams groups (KIP-1071). */
 import { array, int8, int16, int32, int64, string, struct, uint16 } from '../schema.ts';
 
 export const keyValues = struct({ key: string(), value: string() });

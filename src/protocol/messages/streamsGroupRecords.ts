@@ -1,6 +1,6 @@
 /**
- * The `__consumer_offsets` records of a streams group (KIP-1071). They use the same framing as committed
- * offsets.
+ * The `__consumer_offsets` records of a streams group (KIP-1071). Keys and values have an int16 prefix, as in
+ * `offsetCommitRecord.ts`.
  */
 import { array, int8, int32, int64, message, string, struct } from '../schema.ts';
 import { groupKeyStruct, memberKeyStruct, targetAssignmentMetadata } from './groupRecordParts.ts';

@@ -19,7 +19,7 @@ export const syncGroupApi = api({
     groupInstanceId: string({ since: 3, nullable: true, default: null }),
     protocolType: string({ since: 5, nullable: true, default: null, ignorable: true }),
     protocolName: string({ since: 5, nullable: true, default: null, ignorable: true }),
-    // Empty except in the leader's request.
+    // Only the group leader sends assignments. The list is empty for all other members.
     assignments: array(struct({ memberId: string(), assignment: bytes() })),
   }),
   response: struct({

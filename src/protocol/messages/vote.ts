@@ -21,8 +21,8 @@ export const voteApi = api({
           struct({
             partitionIndex: int32(),
             replicaEpoch: int32(),
-            // The candidate. A voter rejects it if the voter's log is more up to date, compared by epoch and
-            // then by offset.
+            // The candidate's ID. A voter rejects the candidate if the voter's own log is more up to date.
+            // Logs are compared by epoch and then by offset.
             replicaId: int32(),
             replicaDirectoryId: uuid({ since: 1, ignorable: true }),
             voterDirectoryId: uuid({ since: 1, ignorable: true }),
