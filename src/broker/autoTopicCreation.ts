@@ -46,7 +46,8 @@ export class AutoTopicCreation {
   readonly #host: AutoTopicCreationHost;
   readonly #inFlight = new Set<string>();
   /**
-   * Recent creation failures, by topic name. They limit the retries for topics that are requested repeatedly.
+   * Recent creation failures, by topic name. A failed topic is not retried before `retryAtMs`, even if
+   * clients request it repeatedly.
    */
   readonly #failures = new Map<string, CreationFailure>();
 

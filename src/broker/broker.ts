@@ -83,7 +83,10 @@ export class Broker {
   /** Undefined if authorization is disabled. */
   readonly authorizer: Authorizer | undefined;
   readonly quotaManager: ClientQuotaManager;
-  /** Tracks the controller mutation quotas of clients while this node is the active controller. */
+  /**
+   * Tracks how fast clients create and delete partitions (the controller mutation quota) while this node is
+   * the active controller.
+   */
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
@@ -149,8 +152,9 @@ export class Broker {
       image: this.image,
       purgatory: this.purgatory,
       memoryLimit,
-      // Replicas act on the metadata image, so read the epoch from there. The registration can appear in the
-      // image before the controller's response arrives.
+      // Replicas act on the metadata image, so read the broker epoch from the image too. The broker's
+      // registration can appear in the image before the controller's response to the registration request
+      // arrives.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
       sendToController: (api, version, body, reply) => this.controllerChannel.send(api, version, body, reply),
@@ -281,8 +285,8 @@ export class Broker {
     };
     return new BrokerLifecycle({
       registration,
-      // As in Kafka (KAFKA-14392), time out after half a session. This leaves time to reach a new controller
-      // before the session expires.
+      // As in Kafka (KAFKA-14392), a request times out after half of the broker session timeout. This leaves
+      // time to reach a new controller before the session expires.
       controllerChannel: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),
@@ -316,7 +320,8 @@ export class Broker {
     this.purgatory.batch(() => {
       if (this.#joined) for (const change of changes) this.#applyChange(change);
       else {
-        // Topic deletions are permanent, so it is safe to apply them before the node has joined.
+        // The node has not joined the cluster yet (see `#joinIfRegistered`). Topic deletions are permanent,
+        // so it is safe to apply them already.
         for (const change of changes) if (change.type === 'topicRemoved') this.#deleteLogs(change.topic);
         this.#joinIfRegistered();
       }
@@ -326,15 +331,16 @@ export class Broker {
   }
 
   /**
-   * Starts to act on metadata once the image contains this incarnation's registration. Earlier records are
-   * outdated, and applying them would make the node a leader in old epochs. The registration removes all
-   * leaderships of earlier incarnations, so the image is current from that record on.
+   * Joins the cluster: the node starts to act on metadata when the image contains its registration since the
+   * last start. The records before that registration are outdated. Applying them would make the node a leader
+   * in old leader epochs. The registration removes all leaderships that the node had before the restart, so
+   * the image is current from that record on.
    */
   #joinIfRegistered(): void {
     if (this.image.brokers.get(this.nodeId)?.incarnationId !== this.#lifecycle.incarnationId) return;
     this.#joined = true;
-    // Remove the clean shutdown marker only now. A crash before this point has not modified any of the node's
-    // data.
+    // Remove the clean shutdown marker only now. The node has not modified its data so far, so the marker is
+    // still valid after an earlier crash.
     this.#options.disk.saveCleanShutdown(undefined);
     const strayDirectories = this.replicas.moveStrayLogs();
     if (strayDirectories.length > 0) this.observer.strayLogsMoved?.(this.nodeId, strayDirectories);
@@ -387,7 +393,7 @@ export class Broker {
     this.#controller = new Controller({
       image,
       quorum: this.quorum,
-      // The controller reads its own image, so its config changes apply to it before they are committed.
+      // The controller reads configs from its own image, so it sees config changes before they are committed.
       configs: configs.withDynamicConfigs(dynamicConfigs(image, this.nodeId)),
       timers: this.timers,
       createTopicPolicy,

@@ -20,11 +20,14 @@ export interface BrokerLifecycleOptions {
 }
 
 const retryBackoffMs = 50;
-/** Kafka waits five minutes, which is too long for a user who has just pressed Stop. */
+/**
+ * The maximum duration of a controlled shutdown. Kafka waits five minutes, which is too long for a user who
+ * has just pressed Stop.
+ */
 const controlledShutdownTimeoutMs = 10_000;
 /**
- * The errors that mean the controller does not know this incarnation, because its registration was replaced
- * or lost.
+ * These errors mean that the broker must register again, because the controller has replaced or lost its
+ * registration.
  */
 const notRegisteredErrors: ReadonlySet<number> = new Set([
   errorCodes.STALE_BROKER_EPOCH,

@@ -1,7 +1,8 @@
 /**
  * Computes which metrics a client should push, based on the configured subscriptions (KIP-714). Eddy does not
- * store the metrics. Like Kafka without a telemetry plugin, it omits both APIs from ApiVersions, so clients
- * do not call them. A client that calls them anyway gets the responses of Kafka's ClientMetricsManager.
+ * store the metrics. Like Kafka without a telemetry plugin, Eddy omits GetTelemetrySubscriptions and
+ * PushTelemetry from ApiVersions, so clients do not call them. A client that calls them anyway gets the same
+ * responses as from Kafka's ClientMetricsManager.
  */
 import { zeroUuid } from '../protocol/bytes.ts';
 import { crc32c } from '../protocol/crc32c.ts';

@@ -28,14 +28,14 @@ export type ClientLink = Pick<ConnectionHost, 'write' | 'close' | 'drained'>;
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
 /**
- * If `advanceTo` is called late, at most this much of the delay counts toward timeouts. The rest is skipped
- * (see `Timers.skip`).
+ * If `advanceTo` is called late, at most this many milliseconds of the delay count toward timeouts. All
+ * deadlines are postponed by the rest of the delay (see `Timers.skip`).
  */
 const maxCatchUpMs = 500;
 
 /**
- * Limits the steps of one `leap`. One week then takes steps of five minutes, which is Kafka's retention check
- * interval.
+ * The maximum number of steps in one call of `leap`. With this limit, a leap of one week has steps of five
+ * minutes, which is Kafka's retention check interval.
  */
 const maxLeapSteps = 2_000;
 
@@ -62,7 +62,10 @@ export class Cluster {
   readonly memoryLimit: MemoryLimit;
   readonly #options: ClusterOptions;
   readonly #nodes: ReadonlyMap<number, Node>;
-  /** The timeouts of requests between nodes. Each node has separate timers for its own deadlines. */
+  /**
+   * The timers for the timeouts of requests between nodes. Each node has separate timers for its own
+   * deadlines.
+   */
   readonly #timers: Timers;
   #now: number;
   /** Callbacks of connections that are ready to process their next request. */
@@ -125,8 +128,8 @@ export class Cluster {
   }
 
   /**
-   * True if every running node is registered with its current epoch and unfenced, according to the metadata
-   * of all running nodes.
+   * True if every running node is unfenced and registered with its current broker epoch. The metadata images
+   * of all running nodes must show this.
    */
   get isReady(): boolean {
     const running = [...this.#nodes.values()].flatMap(({ broker }) => broker ?? []);
@@ -262,9 +265,10 @@ export class Cluster {
   }
 
   /**
-   * Runs everything that is due by `now`, each at its scheduled time. The call can be very late if the
-   * machine slept, the thread was blocked or the clock was changed. No heartbeats could be sent during such a
-   * gap, so all deadlines are postponed and no broker, leader or group member times out.
+   * Runs all timers and message deliveries that are due by `now`, each at its scheduled time. The call can be
+   * very late if the machine slept, the thread was blocked or the clock was changed. No heartbeats can be
+   * sent during such a gap. All deadlines are therefore postponed, so that no broker, leader or group member
+   * times out.
    */
   advanceTo(now: number): void {
     const dueAtMs = Math.max(this.#now, this.nextDeadline() ?? now);
@@ -278,8 +282,9 @@ export class Cluster {
   }
 
   /**
-   * Fast-forwards by `ms` for everything that expires: client sessions, transactions and stored data. Each
-   * expiration runs at its scheduled time, or at most one step late. Timeouts between nodes are not affected.
+   * Moves the clock forward by `ms`, so that client sessions, transactions and stored data can expire. Each
+   * expiration runs at its scheduled time, or at most one step late. The skipped time does not count toward
+   * timeouts between nodes.
    */
   leap(ms: number): void {
     const end = this.#now + ms;

@@ -1,5 +1,6 @@
 /**
- * Callbacks that report cluster events, for example to timelines. An observer cannot influence the cluster.
+ * Callbacks that report cluster events, for example to show them in a timeline. An observer cannot influence
+ * the cluster.
  */
 import type { ErrorName } from '../protocol/errors.ts';
 import type { GroupEvent } from './group/groupEvents.ts';
@@ -32,6 +33,9 @@ export interface ClusterObserver {
    * `clientId` if the creation fails.
    */
   topicAutoCreated?(name: string, clientId: string | undefined): void;
-  /** Adds a small cost to each request, so set it only while the traces are needed. */
+  /**
+   * Called for each completed client request. Tracing adds a small cost to each request, so set this callback
+   * only while the traces are needed.
+   */
   requestCompleted?: ((trace: RequestTrace) => void) | undefined;
 }

@@ -47,13 +47,13 @@ export interface ClusterOptions {
    */
   readonly processingClockMs?: (() => number) | undefined;
   /**
-   * Called for every topic creation, so the policy can change at runtime. If omitted, all legal names are
-   * allowed.
+   * Validates the name of a new topic. It is called for every topic creation, so its rules can change at
+   * runtime. If omitted, all legal names are allowed.
    */
   readonly createTopicPolicy?: CreateTopicPolicy;
   /**
-   * Simulations use this to serialize messages between nodes, which reveals objects that are accidentally
-   * shared.
+   * Serializes the messages between nodes. Simulations use it to detect objects that two nodes share by
+   * accident.
    */
   readonly messageSerializer?: MessageSerializer;
 }

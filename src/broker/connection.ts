@@ -1,8 +1,7 @@
 /**
- * A client connection. It reads requests and writes the responses in request order. Like a muted channel in
- * Kafka, it starts a request only after the previous one is complete, so a long poll delays the requests
- * behind it. The exception is consecutive Produce requests, which are appended together and share one round
- * of replication.
+ * A client connection. It reads requests and writes the responses in request order. As in Kafka, a request
+ * starts only after the previous one is complete, so a long poll delays the requests behind it. Consecutive
+ * Produce requests are the exception: their records are appended and replicated together.
  */
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
@@ -30,7 +29,10 @@ export interface ConnectionHost {
   readonly handlers: ReadonlyMap<number, Handler>;
   readonly broker: Broker;
   readonly maxRequestBytes: number;
-  /** Set if the listener uses SASL. Other requests are rejected until authentication is complete. */
+  /**
+   * Set if the listener uses SASL. Until the client has authenticated, only the requests needed for
+   * authentication are allowed.
+   */
   readonly authenticator?: Authenticator | undefined;
   /** A clock that measures processing time, in milliseconds. Without it, requests take no time. */
   readonly processingClockMs?: (() => number) | undefined;
@@ -39,13 +41,17 @@ export interface ConnectionHost {
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
   write(parts: readonly Buffer[]): void;
   /**
-   * Runs the callback after the current work has finished. A response can be sent in the middle of a state
-   * change, when it is not safe to start the next request.
+   * Runs the callback after the current work has finished. The connection uses this to start the next
+   * request. A response can be sent in the middle of a state change, and starting a request at that point is
+   * not safe.
    */
   defer(run: () => void): void;
   /** Closes the connection. `reason` is logged. */
   close(reason: string): void;
-  /** Called when the backlog is empty, so that a host that paused reading can resume. */
+  /**
+   * Called when no requests are waiting to start. A host that has paused reading from the socket can then
+   * resume.
+   */
   drained(): void;
 }
 
@@ -83,8 +89,9 @@ export class Connection {
   }
 
   /**
-   * The size of the complete requests that are waiting to start. The host pauses reading while this is large.
-   * A partially received request is not counted, because only further reading can complete it.
+   * The total size of the fully received requests that are waiting to start. The host pauses reading from the
+   * socket while this is large. A partially received request is not counted, because the host must keep
+   * reading to receive the rest of it.
    */
   get backlogBytes(): number {
     return this.#backlogBytes;
@@ -97,7 +104,8 @@ export class Connection {
 
   /**
    * Processes the next bytes from the client, in chunks of any size. Malformed input closes the connection.
-   * @param chunk is not modified, and must not be reused while `backlogBytes` is above zero
+   * @param chunk the received bytes. The connection does not modify them. The caller must not reuse the
+   * buffer while `backlogBytes` is above zero.
    */
   receive(chunk: Buffer): void {
     if (this.#closed) return;
@@ -124,15 +132,15 @@ export class Connection {
   }
 
   /**
-   * Starts as many queued requests as possible. It loops instead of recursing from each response, so that
-   * many small requests do not overflow the stack.
+   * Starts as many queued requests as possible. It uses a loop, because starting the next request from each
+   * response callback would overflow the stack with many small requests.
    */
   #processBacklog(): void {
     if (this.#isProcessing) return;
     this.#isProcessing = true;
     while (this.#canStartRequest()) {
-      // Retry delayed operations once for all these requests. That may complete some of them, which lets more
-      // requests start.
+      // The purgatory retries its delayed operations only once, after all these requests have started. The
+      // retry may complete some requests, so the outer loop checks whether more can start.
       this.#host.broker.purgatory.batch(() => {
         while (this.#canStartRequest()) this.#startRequest(this.#backlog.shift() as Buffer);
       });
@@ -276,8 +284,8 @@ export class Connection {
   }
 
   /**
-   * Responds to an unsupported version of ApiVersions in version 0, so that any client can read the supported
-   * range (KIP-511). For other APIs it throws.
+   * Rejects a request with an unsupported version. For ApiVersions, it sends a version 0 response, so that
+   * any client can read the supported versions (KIP-511). For other APIs, it throws.
    */
   #rejectVersion(header: RequestHeader, slot: ResponseSlot): void {
     if (header.apiKey !== apiVersionsApi.key) {

@@ -1,7 +1,7 @@
 /**
- * Manages a node's coordinators for one internal topic, like Kafka's CoordinatorRuntime. There is one shard
- * for each partition that the node leads. A shard is loaded from the partition's log when the node becomes
- * the leader, and unloaded when it loses the leadership.
+ * Manages a node's coordinators for one internal topic, like Kafka's CoordinatorRuntime. A shard is the
+ * coordinator for one partition of that topic. The node loads the shard from the partition's log when it
+ * becomes the partition's leader, and unloads the shard when it loses the leadership.
  */
 import { readEndTransactionMarker } from '../protocol/controlRecords.ts';
 import { errorCodes } from '../protocol/errors.ts';
@@ -84,7 +84,9 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
       : { shard: shardState.shard };
   }
 
-  /** True while any shard is still loading. A listing may then be incomplete. */
+  /**
+   * True while any shard is still loading. The results of requests such as ListGroups can then be incomplete.
+   */
   get isLoading(): boolean {
     return [...this.#shardStates.values()].some(({ shard }) => shard === undefined);
   }
@@ -107,8 +109,8 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
 
   /**
    * Loads the shard once the whole log is committed. The previous leader's last writes may not be on all
-   * in-sync replicas yet. If clients could read them now, they might find them missing after the next
-   * failover.
+   * in-sync replicas yet. If the shard were loaded earlier, a failover could lose writes that clients have
+   * already read.
    */
   #loadWhenCommitted(partition: Partition): void {
     const { purgatory } = this.#host;

@@ -7,7 +7,10 @@ export interface Timer {
 export interface Deadline extends Timer {
   /** The due time, in milliseconds relative to the heap's origin. */
   readonly at: number;
-  /** Breaks ties in scheduling order, which keeps the cluster deterministic. */
+  /**
+   * Deadlines with the same due time run in the order in which they were scheduled. This keeps the cluster
+   * deterministic.
+   */
   readonly sequence: number;
   run: ((now: number) => void) | undefined;
 }

@@ -38,11 +38,12 @@ export interface DiskOptions {
 /** The location of a disk's files, and the state recovered from them. */
 interface DiskFiles {
   /**
-   * The path of the node's directory. Undefined if the disk continues in memory and no longer uses the files.
+   * The path of the node's directory. Undefined if the disk has stopped using the files and now exists only
+   * in memory.
    */
   readonly path: string | undefined;
   readonly storage: Storage;
-  /** The voters of the quorum, which are stored together with the vote. */
+  /** The voters of the metadata quorum. They are stored together with this node's vote. */
   readonly voters: readonly number[];
   readonly recovered?: RecoveredDisk;
 }
@@ -152,8 +153,8 @@ export class Disk {
   }
 
   /**
-   * Unloads the logs of partitions that are not assigned to this node. Their directories are renamed and not
-   * deleted, because a topic that is missing from the metadata was not necessarily deleted.
+   * Unloads the logs of partitions that are not assigned to this node. Their directories are renamed instead
+   * of deleted, because a topic can be missing from the metadata even though it was never deleted.
    * @returns the renamed directories
    */
   moveStrayLogs(isAssigned: (name: PartitionName) => boolean): readonly string[] {

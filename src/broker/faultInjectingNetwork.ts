@@ -1,7 +1,8 @@
 /**
- * The production network, with fault injection. A node can be isolated from the other nodes, or its messages
- * can be delayed, until the fault is cleared. Clients are not affected and can still reach an isolated node.
- * Without faults, the only overhead over `FifoNetwork` is a check for an empty map.
+ * The network that Eddy uses outside of tests, with fault injection. A node can be isolated from the other
+ * nodes, or its messages can be delayed, until the fault is cleared. Clients are not affected and can still
+ * reach an isolated node. Without faults, the only overhead compared with `FifoNetwork` is a check for an
+ * empty map.
  */
 import { FifoNetwork, type Network } from './network.ts';
 import { type Timer, Timers } from './timers.ts';
@@ -41,8 +42,8 @@ export class FaultInjectingNetwork implements Network {
   injectFault(nodeId: number, fault: NetworkFault): void {
     this.#faults.set(nodeId, fault);
     const inFlight = this.#removeDelayed(nodeId);
-    // Deliver delayed messages first. If the new delay is shorter, later messages would otherwise overtake
-    // them.
+    // Deliver the messages that are already delayed now. Otherwise, if the new delay is shorter, later
+    // messages would overtake them.
     if (fault.kind === 'slow') this.#release(inFlight);
   }
 
@@ -63,7 +64,8 @@ export class FaultInjectingNetwork implements Network {
   }
 
   advanceTo(now: number): void {
-    // Released messages are older than those that are still delayed, so deliver them first.
+    // The FIFO queue can hold messages whose delay was cancelled. They are older than the messages that are
+    // still delayed, so deliver them first.
     this.#fifo.advanceTo();
     this.#timers.advanceTo(now);
     this.#fifo.advanceTo();

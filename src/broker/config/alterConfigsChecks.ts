@@ -132,8 +132,8 @@ function brokerValueAfter(change: AlterConfigOp, current: ReadonlyMap<string, st
 }
 
 /**
- * Runs the checks in Kafka's order, so that the first error is the same. Unknown names are allowed because a
- * plugin might use them.
+ * Validates broker configs. The checks run in Kafka's order, so that Eddy reports the same first error as
+ * Kafka. Unknown config names are allowed because a plugin might use them.
  */
 function checkBrokerConfigs(
   configs: ReadonlyMap<string, string>,
@@ -168,7 +168,10 @@ function isReadOnly(name: string): boolean {
   return definition !== undefined && definition.dynamic === undefined;
 }
 
-/** Listener configs are per-broker, except for the connection limits and the network thread count. */
+/**
+ * Returns true if a config must be set per broker and not cluster-wide. This includes all listener configs,
+ * except the connection limits and the network thread count.
+ */
 function isPerBroker(name: string): boolean {
   const base = stripListenerPrefix(name);
   if (base === name) return brokerConfigs.get(name)?.dynamic === 'per-broker';

@@ -28,7 +28,10 @@ export interface ConfigDefinition {
   readonly limitedBy?: { readonly min?: string; readonly max: string };
   /** For broker configs: the scope in which it can be changed at runtime (KIP-226). Read-only if omitted. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
-  /** True for a thread pool size, which Kafka allows to be at most halved or doubled in one step. */
+  /**
+   * True if the config is the size of a thread pool. In Kafka, one update can at most halve or double such a
+   * size.
+   */
   readonly isThreadCount?: boolean;
   /** The allowed values. For a LIST, they apply to each item. */
   readonly values?: readonly string[];

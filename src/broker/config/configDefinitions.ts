@@ -20,8 +20,9 @@ import { type ConfigDefinition, indexByName } from './configDefinition.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
 /**
- * Broker configs in milliseconds that have synonyms, such as one in hours. Unlike the matching topic configs,
- * they have no default and use their own limits.
+ * The differences between some broker configs and the topic configs that they are derived from. These broker
+ * configs are in milliseconds and have synonyms, such as `log.retention.hours`. They have no default and use
+ * their own limits.
  */
 const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
   ['log.flush.interval.ms', {}],
@@ -36,7 +37,7 @@ const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
   ['log.roll.ms', { min: 1 }],
 ]);
 
-/** All broker configs, including the topic defaults, which can be changed at runtime. */
+/** All broker configs. This includes the defaults for topic configs, which can be changed at runtime. */
 export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   ...groups,
   ...sasl,
@@ -57,8 +58,8 @@ export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName(
 ]);
 
 /**
- * Returns the base name of a config that is set for one listener
- * (`listener.name.internal.ssl.keystore.location`) or for one of its SASL mechanisms
+ * Removes the listener prefix from a config name. The prefix names a listener
+ * (`listener.name.internal.ssl.keystore.location`), and can also name a SASL mechanism
  * (`listener.name.internal.plain.sasl.jaas.config`).
  */
 export function stripListenerPrefix(name: string): string {

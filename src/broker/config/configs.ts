@@ -57,8 +57,8 @@ const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 
 /**
- * Equivalent configs, each with its unit in milliseconds. Within one source, the first that is set wins
- * (Kafka's brokerConfigSynonyms).
+ * Groups of equivalent configs (Kafka's brokerConfigSynonyms). Each number converts the config's unit to
+ * milliseconds. If one source sets several configs of a group, the first one takes precedence.
  */
 const synonyms: ReadonlyMap<string, ReadonlyMap<string, number>> = new Map([
   [

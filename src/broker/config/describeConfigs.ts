@@ -66,7 +66,10 @@ export function describeResourceConfigs(
   });
 }
 
-/** Kafka lists the default as a synonym for groups, but not for topics and client metrics subscriptions. */
+/**
+ * Returns the default value as a synonym. Kafka does this for group configs, but not for the configs of
+ * topics and client metrics subscriptions.
+ */
 function defaultSynonyms({ name, default: value }: ConfigDefinition, source: number): readonly Synonym[] {
   return source !== configSource.group || value === null
     ? []
@@ -103,8 +106,8 @@ function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly S
 }
 
 /**
- * Kafka accepts unknown configs for plugins and hides their values. A listener config is described like its
- * base config.
+ * Describes a config that has no definition. Kafka accepts such configs because plugins may use them, and
+ * hides their values. A config with a listener prefix is described like the config without the prefix.
  */
 function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedConfig {
   const definition = brokerConfigs.get(stripListenerPrefix(name));
@@ -124,8 +127,8 @@ function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedC
 }
 
 /**
- * Kafka omits the synonyms before the first value with the config's own name, and all of them if there is no
- * such value.
+ * Returns the synonyms that DescribeConfigs lists. As in Kafka, the list starts at the first entry that has
+ * the config's own name. It is empty if there is no such entry.
  */
 function visibleSynonyms(configs: BrokerConfigs, name: string): readonly Synonym[] {
   const all = [...configs.synonymsOf(name)];
@@ -154,7 +157,8 @@ function toDescribedConfig(
 }
 
 /**
- * Marks an unimplemented config in its first sentence, because the explorer's list shows only that sentence.
+ * Adds "(no effect in Eddy)" to the documentation of an unimplemented config. The note goes into the first
+ * sentence, because the config list in the explorer shows only that sentence.
  */
 function formatDocumentation({ documentation, implemented }: ConfigDefinition): string {
   return implemented === true ? documentation : documentation.replace(/\.(?= |$)/, ' (no effect in Eddy).');

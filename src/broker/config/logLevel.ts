@@ -1,6 +1,6 @@
 /**
  * The broker logger configs. The only logger is `root`, and its level does not affect the cluster's output.
- * As in Kafka, the level is retained until the broker stops.
+ * As in Kafka, a changed level lasts only until the broker stops.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';

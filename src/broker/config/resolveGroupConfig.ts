@@ -1,6 +1,6 @@
 /**
- * Resolves the effective value of a group config: the group's override within the broker's limits, or else
- * the broker's value, or else Kafka's default.
+ * Resolves the effective value of a group config. The group's own value is used first, and is clamped to the
+ * broker's limits. The fallbacks are the broker's value and then Kafka's default.
  */
 import { groupResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';

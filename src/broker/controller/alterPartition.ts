@@ -37,8 +37,9 @@ export function alterPartition(state: ControllerState, request: Request): Contro
       return alterSinglePartition(state, request.brokerId, topic, partitionRequest, records);
     }),
   }));
-  // A leader treats a rejection as final, so a controller that does not yet know that it was replaced must
-  // not send one. Committing a no-op record proves that this controller is still active.
+  // A partition leader treats a rejection as final, so only the active controller may send one. This
+  // controller may have been replaced without noticing. Committing a no-op record before the response proves
+  // that it is still active.
   if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isFinalResult))) {
     records.push({ type: 'NoOp', value: {} });
   }
@@ -111,8 +112,9 @@ function validateChange(
 }
 
 /**
- * A leader that is recovering from an unclean election must be the only ISR member. Only an election can set
- * the state back to recovering.
+ * Validates the requested leader recovery state. A leader that is recovering from an unclean election must be
+ * the only ISR member. A request cannot change the state from recovered to recovering, because only an
+ * election may do that.
  */
 function isValidRecoveryState(request: PartitionRequest, current: PartitionRegistration): boolean {
   if (request.leaderRecoveryState === leaderRecovered) return true;

@@ -1,7 +1,7 @@
 /**
- * AlterPartitionReassignments and ListPartitionReassignments: move partitions to other brokers while they
- * stay online (KIP-455). This file starts and cancels reassignments. The leader's AlterPartition request
- * completes them.
+ * AlterPartitionReassignments and ListPartitionReassignments. A reassignment moves a partition to other
+ * brokers while the partition stays online (KIP-455). This file starts and cancels reassignments. An
+ * AlterPartition request from the partition leader completes them.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';

@@ -27,9 +27,10 @@ export function registerBroker(
   const { image, sessions } = state;
   const existing = image.brokers.get(request.brokerId);
   const isNewIncarnation = existing !== undefined && existing.incarnationId !== request.incarnationId;
-  // A broker reports its previous epoch only after a clean shutdown. Otherwise it may have lost data
-  // (KIP-966). Unlike Kafka, accept a clean restart without waiting for the old session to expire. Kafka's
-  // brokers are fenced before they exit, but Eddy's can all exit at the same time.
+  // A broker reports its previous epoch only after a clean shutdown. Without that epoch, the broker may have
+  // lost data (KIP-966). Unlike Kafka, accept a clean restart without waiting for the old session to expire.
+  // Kafka's brokers are fenced before they exit. Eddy's brokers can all exit at the same time, without being
+  // fenced.
   const wasCleanShutdown = request.previousBrokerEpoch === existing?.epoch;
   if (
     isNewIncarnation &&

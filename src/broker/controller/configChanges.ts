@@ -29,8 +29,8 @@ interface Resource {
 type NewValues = ReadonlyMap<string, string | null>;
 
 /**
- * Used to find the LIST configs, which support APPEND and SUBTRACT. Kafka's controller knows these only for
- * topics and brokers.
+ * The config definitions by resource type. They identify the LIST configs, which support APPEND and SUBTRACT.
+ * Kafka's controller has these definitions only for topics and brokers.
  */
 const definitionsByResourceType = new Map([
   [topicResource, topicConfigs],
@@ -155,7 +155,8 @@ function checkTopicName(name: string): void {
 }
 
 /**
- * Eligible leader replicas depend on `min.insync.replicas`, so all brokers must use the same value (KIP-966).
+ * Rejects a per-broker value of `min.insync.replicas`, and the removal of the cluster-wide value. Eligible
+ * leader replicas depend on this config, so all brokers must use the same value (KIP-966).
  */
 function checkMinInsyncReplicas(state: ControllerState, brokerName: string, after: NewValues): void {
   const isEnabled = (state.image.featureLevels.get('eligible.leader.replicas.version') ?? 0) > 0;
@@ -177,7 +178,7 @@ function newValue(
   before: string | undefined,
 ): string | null {
   const operation = parseOperation(change);
-  // Kafka fails with an unexpected exception here, so it returns this error code.
+  // Kafka throws an unexpected exception for an unknown operation, so clients get UNKNOWN_SERVER_ERROR.
   if (operation === undefined) throw new ApiError(errorCodes.UNKNOWN_SERVER_ERROR, 'Unknown operation.');
   const definition = definitionsByResourceType.get(resourceType)?.get(change.name);
   if ((operation === 'APPEND' || operation === 'SUBTRACT') && definition?.type !== 'LIST') {

@@ -58,7 +58,7 @@ export interface ControllerOptions {
 
 /** Kafka's undocumented `unclean.leader.election.interval.ms`. */
 const uncleanElectionIntervalMs = 300_000;
-/** The delay between rounds of elections when one round is not enough, as in Kafka. */
+/** The delay before the next round of elections when a round has reached `maxElections`, as in Kafka. */
 const electionRoundDelayMs = 10;
 
 export class Controller {
@@ -106,7 +106,8 @@ export class Controller {
     const features = [...bootstrapFeatures].map(
       ([name, featureLevel]): MetadataRecord => ({ type: 'FeatureLevel', value: { name, featureLevel } }),
     );
-    // Eligible leader replicas depend on this config, so it must be the same for all brokers (KIP-966).
+    // Eligible leader replicas depend on `min.insync.replicas`, so its value must be the same for all brokers
+    // (KIP-966).
     const minIsr: MetadataRecord = {
       type: 'Config',
       value: {
@@ -125,9 +126,10 @@ export class Controller {
   }
 
   /**
-   * Runs an operation and appends its records. Responds when these and all earlier records are committed.
-   * @param respond receives undefined if this controller loses the leadership first. The caller should then
-   * retry with the next controller.
+   * Runs an operation and appends its records. Responds when these records and all earlier records are
+   * committed.
+   * @param respond receives undefined if this node stops being the active controller before the commit. The
+   * caller should then retry with the next controller.
    */
   apply<Response>(
     operation: (state: ControllerState) => ControllerResult<Response>,
@@ -156,14 +158,15 @@ export class Controller {
       this.state.image.replay(record, first + index);
     });
     this.#lastOffset = last;
-    // Kafka checks for leaderless partitions only every five minutes. Elect immediately, because a user who
-    // sets this config is waiting for a leader.
+    // Kafka checks for leaderless partitions only every five minutes. Eddy elects leaders immediately,
+    // because a user who sets `unclean.leader.election.enable` is waiting for a leader.
     if (records.some(setsUncleanElection)) this.#append(electUncleanLeaders(this.state));
     return last;
   }
 
   /**
-   * Schedules a check for when the first session would expire. Usually a heartbeat has renewed it by then.
+   * Schedules a check for the time when the next broker session expires. Usually a heartbeat renews the
+   * session before then.
    */
   #scheduleSessionCheck(): void {
     const { timers } = this.#options;

@@ -85,8 +85,8 @@ function createTopic(
 }
 
 /**
- * Returns a function that lists the effective configs of a new topic. Topics without overrides share one
- * list, because a request can create thousands of them.
+ * Returns a function that lists the effective configs of a new topic. It reuses one list for all topics
+ * without overrides, because a request can create thousands of topics.
  */
 function createConfigDescriber(
   state: ControllerState,

@@ -1,6 +1,6 @@
 /**
- * Computes the changes between two metadata images, in the same form as replayed records. A broker applies
- * them after it has loaded a snapshot.
+ * Computes the changes between two metadata images, in the format that `MetadataImage.replay` returns. A
+ * broker applies these changes after it has loaded a snapshot.
  */
 import type { MetadataChange, MetadataImage, ResourceConfigs } from './metadataImage.ts';
 

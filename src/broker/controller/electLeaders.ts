@@ -32,7 +32,7 @@ export function electLeaders(state: ControllerState, request: Request): Controll
     topic,
     partitionResult: partitions
       .map((partitionId) => electPartitionLeader(state, topic, partitionId, election, records))
-      // A request for all partitions omits those that need no election.
+      // If the request is for all partitions, the response omits the partitions that need no election.
       .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== electionNotNeededError),
   }));
   return { records, response: { errorCode: errorCodes.NONE, replicaElectionResults } };

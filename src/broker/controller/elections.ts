@@ -11,9 +11,10 @@ import { changePartition, type ElectionRules, noLeader } from './partitionChange
 export const maxElections = 1_000;
 
 /**
- * Builds the election rules from a topic's configs and the broker states. Elections are unclean if
+ * Builds the election rules from a topic's configs and the broker states. Unclean elections are allowed if
  * `unclean.leader.election.enable` is set.
- * @param mayLead overrides the image for a broker whose state is just changing
+ * @param mayLead returns true if a broker may be a leader. Pass it when a broker's state is changing and the
+ * image does not show the change yet.
  */
 export function electionRules(
   state: ControllerState,
@@ -51,9 +52,9 @@ export function electPreferredLeaders(state: ControllerState): MetadataRecord[] 
 }
 
 /**
- * Returns the ClearElr records that must accompany a change of `min.insync.replicas`. A replica that was
- * eligible under the old value may lack records committed under the new one. As in Kafka, a leaderless
- * partition then needs an unclean election.
+ * Returns the ClearElr records for a change of `min.insync.replicas`. They clear the eligible leader replicas
+ * (ELR), because a replica that was eligible under the old value may lack records that are committed under
+ * the new value. As in Kafka, a leaderless partition then needs an unclean election.
  */
 export function clearElrRecords(
   { image }: ControllerState,

@@ -22,8 +22,8 @@ export const bootstrapFeatures: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * The supported level range of each feature. Eligible leader replicas cannot be disabled, and the voters are
- * static.
+ * The supported level range of each feature. Eligible leader replicas cannot be disabled. `kraft.version` is
+ * always 0, because the quorum's voters are static.
  */
 export const supportedFeatures: ReadonlyMap<string, readonly [min: number, max: number]> = new Map([
   ['metadata.version', [7, 33]],
@@ -67,8 +67,8 @@ export function updateFeatures(
 }
 
 /**
- * Throws an `ApiError` if the update is invalid. Version 0 has no upgrade type and can only raise levels,
- * regardless of `allowDowngrade`.
+ * Throws an `ApiError` if the update is invalid. Version 0 of the request has no upgrade type. It can only
+ * raise levels, regardless of `allowDowngrade`.
  */
 function checkUpdate(
   { feature, maxVersionLevel: level, upgradeType: type }: Request['featureUpdates'][number],

@@ -31,7 +31,8 @@ export function* imageRecords(image: MetadataImage): Generator<MetadataRecord, v
   for (const value of image.acls.all()) yield { type: 'AccessControlEntry', value };
   for (const value of image.scramUsers.all()) yield { type: 'UserScramCredential', value };
   for (const value of image.quotas.records()) yield { type: 'ClientQuota', value };
-  // The broker that received the last block is irrelevant in a snapshot, as in Kafka's ProducerIdsImage.
+  // A snapshot does not record which broker received the last block of producer IDs, as in Kafka's
+  // ProducerIdsImage.
   const { nextProducerId } = image;
   yield { type: 'ProducerIds', value: { brokerId: -1, brokerEpoch: -1, nextProducerId } };
 }

@@ -19,8 +19,8 @@ export interface Endpoint {
 export interface BrokerRegistration {
   readonly id: number;
   /**
-   * The offset of the registration record. It increases with each registration, which identifies requests
-   * from stale incarnations.
+   * The broker epoch, which is the offset of the registration record. It increases with each registration, so
+   * the controller can detect requests that a broker sent before it restarted.
    */
   readonly epoch: number;
   readonly incarnationId: string;
@@ -36,7 +36,7 @@ export interface PartitionRegistration {
   readonly isr: readonly number[];
   /** The eligible leader replicas, which are not in sync but are known to have all committed records. */
   readonly elr: readonly number[];
-  /** The last leader while the partition has none. Holds at most one entry. */
+  /** While the partition has no leader, this list contains its last leader. It has at most one entry. */
   readonly lastKnownElr: readonly number[];
   readonly removingReplicas: readonly number[];
   readonly addingReplicas: readonly number[];
@@ -99,13 +99,15 @@ export class MetadataImage {
   /** The offset of the last replayed record, or -1 if there is none. */
   offset = -1;
   /**
-   * Interned registrations, by content. Most of the thousands of partitions are identical and share one
-   * object.
+   * A cache of partition registrations, keyed by their content. Most of the thousands of partitions have
+   * identical registrations, so they can use the same object.
    */
   readonly #registrations = new Map<string, PartitionRegistration>();
   readonly #configs = new Map<string, Map<string, string>>();
   #recentTopics = new TopicChangeHistory(-1);
-  /** Topic names by collision key. Built on first use, because only the controller needs it. */
+  /**
+   * Topic names by `collisionKey(name)`. The map is built on first use, because only the controller needs it.
+   */
   #collisionKeys: Map<string, string> | undefined;
 
   /** Returns the configs that are set on a resource, without defaults. */
@@ -134,7 +136,10 @@ export class MetadataImage {
     return this.#recentTopics.since(offset);
   }
 
-  /** Returns an existing topic whose metric name would collide with `name`. */
+  /**
+   * Returns an existing topic whose name differs from `name` only in '.' and '_'. The two topics would have
+   * the same metric names.
+   */
   findCollidingTopic(name: string): string | undefined {
     this.#collisionKeys ??= new Map(
       Array.from(this.topicsByName.keys(), (topicName) => [collisionKey(topicName), topicName]),

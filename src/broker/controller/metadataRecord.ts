@@ -23,7 +23,7 @@ import { userScramCredentialRecord } from '../../protocol/messages/userScramCred
 import type { Decoded, Message } from '../../protocol/schema.ts';
 import { assert } from '../assert.ts';
 
-/** The record types that Eddy writes, each in a version that has all fields it needs. */
+/** The record types that Eddy writes. Each uses a version that has all the fields that Eddy needs. */
 const recordTypes = {
   RegisterBroker: { version: 3, message: registerBrokerRecord },
   UnregisterBroker: { version: 0, message: unregisterBrokerRecord },

@@ -3,9 +3,9 @@
  * PartitionChangeBuilder with eligible leader replicas (KIP-966). The functions are pure and do not read the
  * metadata image.
  *
- * An eligible leader replica (ELR) is one that left the ISR when the ISR fell below `min.insync.replicas`.
- * Nothing can have been committed since, so it can safely become the leader. The ISR can therefore become
- * empty without data loss.
+ * An eligible leader replica (ELR) is a replica that left the ISR when the ISR fell below
+ * `min.insync.replicas`. No records are committed while the ISR is that small. The replica therefore has all
+ * committed records and can safely become the leader, even if the ISR becomes empty.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { noLeaderChange, type PartitionRegistration } from './metadataImage.ts';
@@ -29,8 +29,10 @@ export interface PartitionId {
 }
 
 /**
- * `online` keeps a valid leader, or else elects a replica that has all committed records. `preferred` tries
- * the first assigned replica before that. `unclean` falls back to any live replica.
+ * The type of a leader election.
+ * - `online` keeps a valid leader, or else elects a replica that has all committed records.
+ * - `preferred` tries the first assigned replica, and then works like `online`.
+ * - `unclean` works like `online`, but falls back to any live replica.
  */
 export type Election = 'online' | 'preferred' | 'unclean';
 
@@ -60,7 +62,7 @@ interface ElectionResult {
   readonly unclean: boolean;
 }
 
-/** The full state of the partition after the change, before the election. */
+/** The full state of the partition with the requested changes applied, but before the leader election. */
 interface DesiredState
   extends Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas'> {
   readonly isr: readonly number[];
@@ -92,7 +94,8 @@ export function changePartition(
     partitionId: id.partitionId,
     topicId: id.topicId,
     isr: nullIfUnchanged(after.isr, before.isr),
-    // Bump the leader epoch when a replica is removed, because only that stops it from fetching.
+    // Bump the leader epoch when a replica is removed, because only a new leader epoch stops that replica
+    // from fetching.
     leader: elected.leader !== before.leader || removesReplica ? elected.leader : noLeaderChange,
     replicas: nullIfUnchanged(desired.replicas, before.replicas),
     removingReplicas: nullIfUnchanged(desired.removingReplicas, before.removingReplicas),
@@ -133,9 +136,10 @@ export function newPartition(
 }
 
 /**
- * Returns the new ELR: the former ISR and ELR members that are outside the new ISR. It is empty if the ISR
- * has at least `minIsr` members. Unlike Kafka, it excludes replicas that a reassignment has removed. In
- * Kafka, a partition that loses all other replicas waits forever for the removed ones.
+ * Returns the new ELR: the former ISR and ELR members that are outside the new ISR. The ELR is empty if the
+ * ISR has at least `minIsr` members. Unlike Kafka, Eddy excludes replicas that a reassignment has removed.
+ * Kafka keeps them in the ELR, so a partition whose other replicas all fail waits forever for the removed
+ * ones.
  */
 function eligibleLeaders(
   before: PartitionRegistration,
@@ -159,8 +163,8 @@ function elect(before: PartitionRegistration, desired: DesiredState, rules: Elec
   if (isValid(before.leader)) return cleanElection(before.leader);
   const next = replicas.find(isValid);
   if (next !== undefined) return cleanElection(next);
-  // No replica is known to have all committed records. The last leader is the best candidate, so elect it
-  // when it returns.
+  // No replica is known to have all committed records. The last leader is the best candidate, so elect it as
+  // soon as it is online again.
   const [lastLeader] = before.lastKnownElr;
   if (isr.length === 0 && elr.length === 0 && lastLeader !== undefined && rules.mayLead(lastLeader)) {
     return { leader: lastLeader, unclean: true };
@@ -186,8 +190,8 @@ function afterElection(
 }
 
 /**
- * Returns the value of `lastKnownElr`: the leader at the time when the ISR became empty, until there is a new
- * leader.
+ * Returns the new value of `lastKnownElr`. It holds the broker that was the leader when the ISR became empty.
+ * It is cleared when there is a new leader.
  */
 function lastKnownLeader(
   before: PartitionRegistration,

@@ -1,12 +1,16 @@
 /**
  * Assigns the replicas of new partitions, based on Kafka's striped placement. Leaders are assigned
- * round-robin. The followers shift with each round, so that the load of a failed broker is spread evenly.
+ * round-robin. In each round, a leader gets different followers, so that the load of a failed broker is
+ * spread evenly over the others.
  */
 
 export interface UsableBrokers {
   /** The brokers that can be leaders. There must be at least one. */
   readonly alive: readonly number[];
-  /** Used only if there are too few live brokers. They catch up when they return. */
+  /**
+   * The fenced brokers. They get replicas only if there are too few live brokers, and catch up when they are
+   * online again.
+   */
   readonly fenced: readonly number[];
 }
 

@@ -37,7 +37,8 @@ export function reassignmentTo(
 }
 
 /**
- * Drops the replicas being removed once all others are in sync. Until then, returns the assignment unchanged.
+ * Completes a reassignment by dropping `removingReplicas`, if all other replicas are in sync. Otherwise
+ * returns the assignment unchanged.
  */
 export function completeReassignment(assignment: Assignment): Assignment {
   if (!isReassigning(assignment)) return assignment;
@@ -48,7 +49,7 @@ export function completeReassignment(assignment: Assignment): Assignment {
   return isComplete ? { replicas, isr, removingReplicas: [], addingReplicas: [] } : assignment;
 }
 
-/** Returns the original replicas and the part of the ISR that belongs to them. */
+/** Returns the replicas from before the reassignment, and an ISR that contains only those replicas. */
 export function revertReassignment({ replicas, addingReplicas, isr }: Assignment): RevertedAssignment {
   const original = replicas.filter((replica) => !addingReplicas.includes(replica));
   const remaining = isr.filter((replica) => !addingReplicas.includes(replica));

@@ -1,11 +1,11 @@
 /**
- * Records recent topic changes by metadata offset. Code that polls the metadata can then compare only the
- * changed topics instead of thousands.
+ * Records recent topic changes by metadata offset. With this history, code that polls the metadata compares
+ * only the changed topics, instead of thousands of topics.
  */
 
 /**
- * Normally enough for the changes between two polls. If the history overflows, the caller compares all
- * topics.
+ * The size of the history. It is normally enough for the changes between two polls. If the history overflows,
+ * the caller compares all topics.
  */
 const maxChanges = 2_000;
 

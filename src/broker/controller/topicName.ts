@@ -19,7 +19,8 @@ export function validateTopicName(name: string): string | undefined {
 }
 
 /**
- * Names that differ only in '.' and '_' would have the same metric names, so Kafka rejects the second one.
+ * Returns a key that is equal for topic names that differ only in '.' and '_'. Such topics would have the
+ * same metric names, so Kafka rejects the second topic.
  */
 export function collisionKey(name: string): string {
   return name.replaceAll('.', '_');

@@ -45,7 +45,10 @@ export class FetchRead {
    */
   readonly #isFull: boolean;
 
-  /** @param includesLeaderHints whether the client supports the current leader in error responses */
+  /**
+   * @param includesLeaderHints true if error responses should name the current leader, which only some
+   * clients support
+   */
   constructor(
     broker: Broker,
     request: FetchRequest,
@@ -73,7 +76,8 @@ export class FetchRead {
   isSatisfied(): boolean {
     const { maxWaitMs, minBytes } = this.#request;
     if (maxWaitMs <= 0 || this.#session.isEmpty) return true;
-    // Respond immediately. A follower needs its session ID before it can add more partitions.
+    // Respond immediately to a follower's full fetch. The follower needs the session ID from the response
+    // before it can add more partitions.
     if (this.#isFollower && this.#isFull && this.#session.id !== 0) return true;
     let bytes = 0;
     for (const fetched of this.#session.dirtyPartitions) {
@@ -187,8 +191,8 @@ export class FetchRead {
     }
     if (isOutOfRange(partition, fetched.request)) {
       const failed = this.#errorResponse(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
-      // Followers get the leader's offsets so that they can reset their log. Consumers, like Kafka's
-      // followers, must use ListOffsets.
+      // Followers get the leader's offsets with the error, so that they can reset their log. Consumers must
+      // request the offsets with ListOffsets. In Kafka, followers must do that too.
       return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
     }
     const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
@@ -236,8 +240,9 @@ function findDivergingEpoch(
 }
 
 /**
- * Checks for a new high watermark or log start offset that the follower has not received. Kafka holds back a
- * new log start offset until the fetch expires, which would delay DeleteRecords.
+ * Returns true if there is a new high watermark or log start offset that the follower has not received. Kafka
+ * sends a new log start offset only when the fetch times out. Eddy sends it immediately, so that
+ * DeleteRecords is not delayed.
  */
 function hasFollowerUpdate({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
   const hasAdvanced = fetched.followsHighWatermark && fetched.sentHighWatermark < highWatermark;

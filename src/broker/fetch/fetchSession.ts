@@ -22,7 +22,7 @@ export class FetchedPartition implements PurgatoryListener {
   /** The high watermark that was last sent to or reported by the client, or -1. */
   sentHighWatermark = -1;
   sentLogStartOffset = -1;
-  /** The purgatory key that is watched while the partition is idle. */
+  /** While the partition is idle, it listens for changes under this purgatory key. */
   watchKey: string | undefined;
   readonly #session: FetchSession;
 
@@ -35,8 +35,8 @@ export class FetchedPartition implements PurgatoryListener {
   }
 
   /**
-   * True if a change of the high watermark completes the fetch. Followers opt in by sending their own
-   * (KIP-1166).
+   * True if a change of the high watermark completes the fetch. A follower enables this by sending its own
+   * high watermark in the request (KIP-1166).
    */
   get followsHighWatermark(): boolean {
     return this.request.highWatermark < Number.POSITIVE_INFINITY;
@@ -44,7 +44,8 @@ export class FetchedPartition implements PurgatoryListener {
 
   updateRequest(request: PartitionRequest): void {
     this.request = request;
-    // A response may have been lost or ignored, so the offsets that the follower reports take precedence.
+    // The follower may have missed or ignored a response. The offsets in its request therefore replace the
+    // offsets that were last sent to it.
     if (this.followsHighWatermark) this.sentHighWatermark = request.highWatermark;
     if (request.logStartOffset >= 0) this.sentLogStartOffset = request.logStartOffset;
   }
@@ -67,7 +68,10 @@ export class FetchSession {
   isClosed = false;
   readonly #purgatory: Purgatory;
   readonly #partitions = new Map<string, FetchedPartition>();
-  /** The partitions that may have new data. Recently served partitions come last, so that none starves. */
+  /**
+   * The partitions that may have new data. Partitions that recently returned records come last, so that every
+   * partition is eventually read.
+   */
   readonly #dirtyPartitions = new Set<FetchedPartition>();
   #usesTopicIds = false;
 

@@ -5,9 +5,9 @@ import type { Purgatory } from '../purgatory.ts';
 import { type FetchRequest, FetchSession } from './fetchSession.ts';
 
 /**
- * A consumer session is evicted after this idle time. Kafka evicts only when the cache is full
- * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS), but here every session adds work whenever one of its
- * partitions changes.
+ * A consumer session is evicted after this idle time (Kafka's MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS).
+ * Kafka evicts sessions only when the cache is full. Eddy always evicts them, because even an idle session
+ * causes work whenever one of its partitions changes.
  */
 const idleTimeoutMs = 120_000;
 const initialEpoch = 0;
@@ -52,7 +52,7 @@ export class FetchSessionCache {
     if (session.nextEpoch !== sessionEpoch) return { error: errorCodes.INVALID_FETCH_SESSION_EPOCH };
     if (!session.accepts(request)) return { error: errorCodes.FETCH_SESSION_TOPIC_ID_ERROR };
     session.epoch = sessionEpoch;
-    // A new request supersedes the session's waiting fetch.
+    // Wake the session's previous fetch if it is still waiting, because the new request replaces it.
     this.#purgatory.touch(session);
     if (replicaId < 0) {
       this.#consumerSessions.delete(sessionId);
@@ -100,8 +100,8 @@ export class FetchSessionCache {
 }
 
 /**
- * Returns the fetching replica, whose ID is -1 for a consumer. Up to version 14, the ID is a top-level field
- * and there is no broker epoch.
+ * Returns the ID and broker epoch of the fetching replica. The ID is -1 for a consumer. Up to Fetch version
+ * 14, the ID is a top-level field and there is no broker epoch.
  */
 function getReplicaState({ replicaId, replicaState }: FetchRequest): {
   readonly replicaId: number;

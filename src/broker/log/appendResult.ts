@@ -12,7 +12,10 @@ export interface AppendResult {
   /** -1 on error. For a duplicate, both offsets are those of the original batch. */
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** The leader's time with LogAppendTime, the original's timestamp for a duplicate, and otherwise -1. */
+  /**
+   * The leader's time if the topic uses LogAppendTime. For a duplicate, it is the timestamp of the original
+   * batch. Otherwise it is -1.
+   */
   readonly logAppendTime: number;
   readonly duplicate: boolean;
   /** Bytes added to the log. */

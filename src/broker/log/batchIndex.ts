@@ -10,8 +10,8 @@ const offsetField = 0;
 const locationField = 1;
 const timestampField = 2;
 /**
- * A location is encoded as extent * 2^32 + position, so that locations compare as numbers. See `Extent` in
- * `segment.ts`.
+ * An extent is a contiguous range of a segment's bytes (see `Extent` in `segment.ts`). A location is encoded
+ * as extent * 2^32 + position, so that locations can be compared as numbers.
  */
 const extentUnit = 0x100000000;
 
@@ -84,7 +84,10 @@ export class BatchIndex {
     );
   }
 
-  /** Returns the last entry with only older timestamps before it. The search for `timestamp` starts there. */
+  /**
+   * Returns the index entry at which the search for `timestamp` starts. This is the last entry for which all
+   * earlier batches are older than `timestamp`.
+   */
   floorTimestamp(timestamp: number): number {
     return this.#lastWhere((entry) => this.maxTimestampBefore(entry) < timestamp);
   }
@@ -93,7 +96,10 @@ export class BatchIndex {
     return this.#entries[entry * stride + field] ?? 0;
   }
 
-  /** Binary search for the last entry that satisfies a predicate which holds for a prefix of the entries. */
+  /**
+   * Returns the last entry for which `predicate` is true, using binary search. All entries for which it is
+   * true must come before the others.
+   */
   #lastWhere(predicate: (entry: number) => boolean): number {
     let low = 0;
     let high = this.#length;

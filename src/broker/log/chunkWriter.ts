@@ -1,12 +1,15 @@
 /**
- * Copies a leader's batches into append-only chunks, whose size doubles from 1 KB to 1 MB. Written bytes must
- * never be overwritten, because queued responses and follower logs hold views of them.
+ * Copies a leader's batches into append-only buffers, called chunks. Each new chunk is twice as large as the
+ * previous one, from 1 KB up to 1 MB. Written bytes must never be overwritten, because queued responses and
+ * follower logs hold views of them.
  */
 import type { LogMemory } from './logMemory.ts';
 
 const firstChunkBytes = 1024;
 const maxChunkBytes = 1024 * 1024;
-/** A batch of at least this size gets its own chunk, because it would waste too much of a shared one. */
+/**
+ * A batch of at least this size gets its own chunk, because it could leave too much of a shared chunk unused.
+ */
 const dedicatedChunkMinBytes = 64 * 1024;
 
 export class ChunkWriter {
@@ -21,7 +24,7 @@ export class ChunkWriter {
 
   /**
    * Copies `source[start, start + size)` and returns a view of the copy. The caller may modify the view until
-   * it is published.
+   * other code can read it.
    */
   copy(source: Buffer, start: number, size: number): Buffer {
     const target = size >= dedicatedChunkMinBytes ? allocate(size) : this.#reserve(size);
@@ -56,9 +59,9 @@ export class ChunkWriter {
 }
 
 /**
- * Allocates a SharedArrayBuffer, although no other thread uses it. With ordinary buffers, V8 would run a full
- * garbage collection after every 64 MB. Node's buffer pool is avoided too, because a chunk would keep
- * unrelated memory alive.
+ * Allocates a chunk as a SharedArrayBuffer, although no other thread uses it. With ordinary buffers, V8 would
+ * run a full garbage collection after every 64 MB. Node's buffer pool is not used either, because a pooled
+ * chunk would prevent the rest of the pool from being freed.
  */
 function allocate(size: number): Buffer {
   return Buffer.from(new SharedArrayBuffer(size));

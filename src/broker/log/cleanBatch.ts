@@ -1,6 +1,7 @@
 /**
- * Compacts one batch by the rules of Kafka's Cleaner and KIP-534. A batch that loses records keeps its
- * offsets, producer, sequence and epochs, so the remaining records keep their offsets.
+ * Compacts one batch by the rules of Kafka's Cleaner and KIP-534. When records are removed, the batch keeps
+ * its offset range, producer, sequence and epochs. The offsets of the remaining records therefore do not
+ * change.
  */
 import { type Compression, compressionCodec } from '../../protocol/compression.ts';
 import { crc32c } from '../../protocol/crc32c.ts';
@@ -51,18 +52,23 @@ export interface CleaningRules {
   isFirstOfEpoch(batch: Buffer): boolean;
 }
 
-/** Far in the future, but small enough that the delta to a record's timestamp is an exact integer. */
+/**
+ * The latest time that can be set for removing tombstones and transaction markers. It is far in the future,
+ * but small enough that its difference from a record's timestamp is an exact integer.
+ */
 const maxDeleteHorizonMs = 2 ** 52 - 1;
 
 /**
- * Returns the same batch if nothing changes, a rewritten batch, or undefined if the batch can be removed.
- * @param isDiscardable true for aborted records, and for a marker whose transaction has no records left
+ * Compacts a batch. Returns the same batch if nothing changes, a rewritten batch if something does, or
+ * undefined if the batch can be removed.
+ * @param isDiscardable true for aborted records, and for a transaction marker whose transaction has no
+ * records left
  */
 export function cleanBatch(batch: Buffer, isDiscardable: boolean, rules: CleaningRules): Buffer | undefined {
   if (readRecordCount(batch, 0) === 0) return mustKeepEmptyBatch(batch, rules) ? batch : undefined;
   const horizon = readDeleteHorizon(batch, 0);
-  // Markers are retained as long as tombstones, so that a consumer in the middle of a transaction still finds
-  // its end.
+  // Transaction markers are retained for the same time as tombstones, so that a consumer that has read part
+  // of a transaction still finds its end.
   const canDiscardNow = !isControl(batch, 0) || (horizon !== undefined && horizon <= rules.now);
   const retained = isDiscardable && canDiscardNow ? [] : filterRetainedRecords(batch, rules);
   if (retained === undefined) return batch;
@@ -89,9 +95,11 @@ export function tryDecodeRecords(
 }
 
 /**
- * Returns true if a batch without records is still needed. It can preserve a producer's last sequence for a
- * new leader, the end of the cleaned range for consumers, or the start of a leader epoch. A follower that
- * later becomes leader needs the epoch to detect diverging replicas.
+ * Returns true if a batch without records must be kept. There are three reasons:
+ * - It holds a producer's last sequence number, which a new leader needs.
+ * - It marks the end of the cleaned range, which consumers need.
+ * - It starts a leader epoch. A follower that later becomes the leader needs the epoch to detect diverging
+ *   replicas.
  */
 function mustKeepEmptyBatch(batch: Buffer, rules: CleaningRules): boolean {
   const endsCleanedRange = readLastOffset(batch, 0) + 1 === rules.upperBound;

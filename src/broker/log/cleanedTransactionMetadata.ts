@@ -1,7 +1,7 @@
 /**
  * Tracks transactions while the cleaner scans a log in order, like Kafka's class of the same name. The
- * cleaner uses it to remove aborted records, and to remove a marker only after all records of its
- * transaction.
+ * cleaner uses it to remove aborted records. It removes a transaction marker only after all records of that
+ * transaction have been removed.
  */
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import {
@@ -19,7 +19,10 @@ interface OpenAbort {
 }
 
 export class CleanedTransactionMetadata {
-  /** The aborted transactions that still had batches before their marker. They must stay in the index. */
+  /**
+   * The aborted transactions that still had batches in the log before their abort marker. They must stay in
+   * the index of aborted transactions.
+   */
   readonly retainedAborts = new Set<AbortedTransaction>();
   /** Sorted by first offset. */
   readonly #aborts: readonly AbortedTransaction[];

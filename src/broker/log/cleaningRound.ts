@@ -1,9 +1,10 @@
 /**
- * One round of compaction of one log (Kafka's Cleaner). It finds the last offset of each dirty key, then
- * rewrites the inactive segments without superseded records.
+ * One round of compaction of one log (Kafka's Cleaner). It finds the last offset of each key in the dirty
+ * range, which is the part of the log that is not compacted yet. Then it rewrites the inactive segments
+ * without the older records of those keys.
  *
  * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
- * consistent and can be read and appended to. A truncation ends the round.
+ * consistent and can be read and appended to. A truncation of the log ends the round.
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
@@ -104,8 +105,8 @@ export class CleaningRound {
   }
 
   /**
-   * Merges the group into one cleaned segment. Returns undefined if a single segment is unchanged, so that
-   * replicas keep sharing its bytes.
+   * Merges a group of segments into one cleaned segment. Returns undefined if the group has only one segment
+   * and nothing in it changes. The replicas can then continue to use the same buffers for that segment.
    */
   *#cleanGroup(
     group: readonly Segment[],
@@ -115,7 +116,8 @@ export class CleaningRound {
     const [first] = group;
     const last = group.at(-1);
     if (first === undefined || last === undefined) return undefined;
-    // The memory is counted only when the log adopts the segment, because the round can end at any step.
+    // Track the new segment's memory separately, because the round can be cancelled at any step. The memory
+    // counts as log memory only after the segment is added to the log.
     const scratchMemory = new LogMemory();
     const chunks = new ChunkWriter(scratchMemory);
     const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
@@ -125,7 +127,7 @@ export class CleaningRound {
         const batch = segment.batch(location);
         const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
         if (cleanedBatch !== batch) isChanged = true;
-        // Always copy, because a view would keep the whole old chunk alive.
+        // Always copy the batch, because a view of it would prevent the whole old chunk from being freed.
         if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
         if (this.#consumeStepBudget(batch.length)) yield;
       }

@@ -1,6 +1,7 @@
 /**
  * Maps each leader epoch to its start offset in one replica's log (KIP-101). Followers and consumers use it
- * to detect divergence. It must contain only epochs whose records or start this log has seen.
+ * to detect divergence. An epoch may be added only if this log has received records of that epoch, or has
+ * reached the offset at which it started.
  */
 import { assert } from '../assert.ts';
 
@@ -39,8 +40,8 @@ export class LeaderEpochCache {
   }
 
   /**
-   * Records that `epoch` starts at `startOffset`. Removes conflicting entries, whose epoch or offset is not
-   * lower.
+   * Records that `epoch` starts at `startOffset`. Removes existing entries with the same or a higher epoch or
+   * offset, because they conflict with the new entry.
    */
   assign(epoch: number, startOffset: number): void {
     assert(epoch >= 0 && startOffset >= 0, `Leader epoch ${epoch} at offset ${startOffset}`);
