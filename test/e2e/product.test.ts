@@ -380,10 +380,12 @@ describe('packaged extension', function () {
     host.changeSettings({ 'eddy.cluster.brokers': 2 });
     await reloadAndStart();
     const failureRow = page.getByRole('treeitem', {
-      name: /The cluster failed.*The stored cluster has 3 brokers/,
+      name: /The cluster failed.*The stored cluster has a broker count of 3/,
     });
     await failureRow.waitFor({ timeout: 60_000 });
-    await page.locator('.notification-toast', { hasText: 'The stored cluster has 3 brokers' }).waitFor();
+    await page
+      .locator('.notification-toast', { hasText: 'The stored cluster has a broker count of 3' })
+      .waitFor();
     await page.screenshot({ path: join(screenshotDir, 'refused.png') });
     await runCommand(page, 'Eddy: Delete Stored Data');
     const dialog = page.getByRole('dialog', { name: 'Delete all stored cluster data?' });
