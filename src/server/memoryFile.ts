@@ -35,7 +35,10 @@ export interface WriteBudget {
 
 export interface MemoryFileContents {
   readonly nodes: ReadonlyMap<number, StoredFiles>;
-  /** The number of omitted messages by topic. They are the oldest of their partitions. */
+  /**
+   * The number of messages that were not saved, by topic. These are always the oldest messages of a
+   * partition.
+   */
   readonly missing: ReadonlyMap<string, number>;
 }
 
@@ -53,7 +56,7 @@ interface FileTableEntry {
   readonly modified: number;
 }
 
-/** A segment, and the nodes that share its bytes. */
+/** A log segment, and the nodes that have an identical copy of it. */
 interface SharedSegment {
   readonly path: string;
   readonly exported: ExportedLog;
@@ -64,11 +67,14 @@ interface SharedSegment {
   readonly newestTime: number;
 }
 
-/** The last bytes of the footer, which starts with the table's length and checksum. */
+/**
+ * The bytes that end the footer. Before them, the footer has the length and checksum of the table of
+ * contents.
+ */
 const magic = Buffer.from('eddy-memory-1\n');
 const footerBytes = 8 + magic.length;
 
-/** Returns the path that the file has until it is complete. */
+/** Returns the temporary path that is used while the file is being written. */
 export function temporaryPath(path: string): string {
   return `${path}.tmp`;
 }
@@ -156,11 +162,14 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   footer.writeUInt32BE(table.length, 0);
   footer.writeUInt32BE(crc32c(table), 4);
   for (const part of [table, footer, magic]) position += writeFully(file, part, position);
-  // An entry that the deadline interrupted may extend past the footer.
+  // If the deadline interrupted an entry, its partial data may extend past the footer. Remove that data.
   ftruncateSync(file, position);
 }
 
-/** Yields an empty segment for each log with no saved segment, to preserve its end offset. */
+/**
+ * If none of a log's segments were saved, yields an empty segment for that log. The empty segment preserves
+ * the log's end offset.
+ */
 function* emptySegmentPaths(
   nodes: ReadonlyMap<number, ExportedDisk>,
   entries: readonly FileTableEntry[],
@@ -214,7 +223,7 @@ function areSameMemory(parts: readonly Buffer[], otherParts: readonly Buffer[]):
   );
 }
 
-/** Counts, by topic, the messages that were saved for no replica. */
+/** Counts the messages that were not saved for any replica, by topic. */
 function countMissingMessages(
   skippedSegments: readonly SharedSegment[],
   entries: readonly FileTableEntry[],
@@ -238,8 +247,8 @@ function writeFully(file: number, bytes: Buffer, position: number): number {
 }
 
 /**
- * Reads into an unpooled buffer, so that the memory is freed when a log releases it. The result is shorter at
- * the end of the file.
+ * Reads into a buffer outside Node's buffer pool, so that the memory is freed when a log releases the buffer.
+ * Returns fewer than `length` bytes at the end of the file.
  */
 function readFully(file: number, position: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length);

@@ -148,8 +148,8 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
 }
 
 /**
- * A storage that ignores all writes. Recovery writes to it when it repairs a log, but those changes need not
- * be saved, because the memory file is never read again.
+ * A storage that ignores all writes. Recovery writes to this storage when it repairs a log. Those repairs do
+ * not need to be saved, because the memory file is never read again.
  */
 const discardingStorage: Storage = {
   append: () => {},

@@ -1,5 +1,6 @@
 /**
- * The naming convention as the cluster's create-topic policy. It can change at any time, without a restart.
+ * Enforces the naming convention as the cluster's create-topic policy. The convention can change at any time,
+ * without a restart.
  */
 import { findViolation, type NamingPolicy } from '../naming/policy.ts';
 

@@ -39,7 +39,10 @@ export class Persistence {
   readonly #disks: ReadonlyMap<number, Disk>;
   readonly #queue: StorageQueue;
   readonly #files: FileStorage;
-  /** The held responses in order, each with the queue position that must be written first. */
+  /**
+   * The responses that are waiting for a disk write, in order. Each is sent once the write queue has been
+   * written up to its `position`.
+   */
   #heldResponses: { readonly position: number; readonly send: () => void }[] = [];
   #writtenPosition = 0;
   /** True if a client was paused since the last `onDrain`. */

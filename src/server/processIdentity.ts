@@ -33,8 +33,9 @@ export function parseProcess(text: string): ProcessIdentity | undefined {
 }
 
 /**
- * Returns true if the process may still be running, which is always assumed for another host. A lock with
- * this process's own PID is stale, because a process never acquires a lock twice.
+ * Returns true if the process may still be running. A process on another host is always assumed to be
+ * running. If a lock file contains this process's own PID, the lock is stale, because a process never
+ * acquires a lock twice.
  */
 export function isRunning({ pid, startTime: recordedStart, host: recordedHost }: ProcessIdentity): boolean {
   if (recordedHost !== undefined && recordedHost !== getHostName()) return true;

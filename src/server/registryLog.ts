@@ -1,6 +1,6 @@
 /**
- * Stores the schema registry's data in the topic `_schemas`. Like a group coordinator, it accesses the
- * partition leader in-process, so it needs no authentication. Like a client, it reads only committed records.
+ * Stores the schema registry's data in the topic `_schemas`. It accesses the partition leader in-process, as
+ * a group coordinator does, so it needs no authentication. It reads only committed records.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Broker } from '../broker/broker.ts';
@@ -44,7 +44,7 @@ interface PartitionLeader {
 export class RegistryLog {
   readonly #host: RegistryLogHost;
   #topicId: string | undefined;
-  /** Undefined if the topic exists but has not had a leader to read from yet. */
+  /** Undefined if the topic exists but could not be read yet, because it has had no leader. */
   #store: RegistryStore | undefined = new RegistryStore();
   /** The leader epoch in which the store was loaded, and the next offset to read. */
   #position = { leaderEpoch: -1, offset: 0 };
@@ -192,7 +192,7 @@ export class RegistryLog {
     const partition = this.#findLeader()?.partition;
     if (partition === undefined || partition.isHighWatermarkStale) return;
     const { leaderEpoch, log, highWatermark } = partition;
-    // Reload in each leader epoch, because an unclean election can change the log.
+    // Reload the store when the leader epoch changes, because an unclean election can change the log.
     if (this.#store === undefined || leaderEpoch !== this.#position.leaderEpoch) {
       this.#store = new RegistryStore();
       this.#position = { leaderEpoch, offset: 0 };
@@ -234,8 +234,8 @@ export class RegistryLog {
   }
 
   /**
-   * Returns the leader once all its records are committed. A write that timed out may still commit, which
-   * would change the next schema ID.
+   * Returns the leader only if all its records are committed. Otherwise, an earlier write that timed out
+   * could still be committed and change the next schema ID.
    */
   #getStableLeader(): PartitionLeader | undefined {
     const leader = this.#findLeader();

@@ -23,8 +23,8 @@ export class RegistryServer {
   readonly #log: (message: string) => void;
   #onReady: ((storage: RegistryLog) => void) | undefined;
   /**
-   * The port opens before the brokers start, so that their configs can include its URL. Requests wait for
-   * this promise.
+   * Resolves when the brokers are ready, and requests wait for it. The registry's port opens before the
+   * brokers start, so that the broker configs can include the registry URL.
    */
   readonly #storage = new Promise<RegistryLog>((resolve) => {
     this.#onReady = resolve;

@@ -1,6 +1,6 @@
 /**
- * Connects the pure cluster to the outside world: sockets on 127.0.0.1, the clock, randomness, and one timer
- * for the next deadline. It contains no Kafka logic.
+ * Connects the cluster logic, which does no I/O, to the outside world: sockets on 127.0.0.1, the clock,
+ * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
 import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
@@ -232,8 +232,8 @@ export class KafkaServer {
   }
 
   /**
-   * Performs a controlled shutdown, which moves the node's leaderships first. Resolves when the node is down,
-   * even if it was killed in the meantime.
+   * Performs a controlled shutdown, which first moves partition leadership to other nodes. Resolves when the
+   * node is down, even if it was killed in the meantime.
    */
   stopNode(nodeId: number): Promise<void> {
     this.#getListener(nodeId);

@@ -9,8 +9,8 @@ import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
 
 /**
- * Overrides of Kafka's defaults for development. All brokers share one process, so failures can be detected
- * sooner, and logs are held in memory.
+ * Overrides of Kafka's defaults for development. Failures can be detected sooner, because all brokers run in
+ * one process. Other overrides are needed because logs are held in memory.
  */
 export const developmentConfigs: Readonly<Record<string, string>> = {
   'broker.heartbeat.interval.ms': '100',
@@ -78,8 +78,8 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
     configs: {
       ...developmentConfigs,
-      // The editor's port probe compares this with its own machine. Windows and WSL share a host name, so the
-      // platform is included.
+      // The editor reads this config to check whether the cluster runs on the editor's machine. The platform
+      // is included because Windows and WSL have the same host name.
       'eddy.machine': `${hostname()} (${platform()})`,
       ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
       'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),

@@ -1,6 +1,6 @@
 /**
  * Tracks the files and directories that have changed since the last flush. Files are grouped by directory,
- * because there can be tens of thousands and logs are removed by directory.
+ * because there can be tens of thousands of files, and deleting a log removes a whole directory.
  */
 import { basename, dirname, join } from 'node:path/posix';
 

@@ -1,6 +1,6 @@
 /**
- * Notifies the user of activities that a window reload stopped, and offers to restart them where one click is
- * enough.
+ * Notifies the user of activities that were stopped by a window reload. Offers to restart an activity if that
+ * needs no further input.
  */
 
 import * as vscode from 'vscode';

@@ -14,7 +14,8 @@ export interface ClusterConnection {
    */
   readonly service: ClusterService;
   /**
-   * Starts a real group member over the Kafka protocol, so that users can watch lag without an application.
+   * Starts a practice consumer: a real group member that uses the Kafka protocol. It lets users watch
+   * consumer lag without writing an application.
    */
   readonly startPracticeConsumer: StartPracticeConsumer;
   /** The cluster's schema registry, if it has one. */

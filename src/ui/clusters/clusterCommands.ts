@@ -86,7 +86,8 @@ async function restart(clusters: Clusters): Promise<void> {
 }
 
 /**
- * Prompts before an in-memory cluster loses its topics. A persistent or empty cluster needs no confirmation.
+ * Prompts for confirmation before an action deletes the topics of an in-memory cluster. A persistent or empty
+ * cluster needs no confirmation.
  */
 async function confirmDataLoss(clusters: Clusters, action: string): Promise<boolean> {
   if (clusters.local.status.kind !== 'running' || clusters.local.isPersistent) {

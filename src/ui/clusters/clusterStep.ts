@@ -51,7 +51,7 @@ export function optionalStep(
 
 interface SecretLabels {
   readonly prompt: string;
-  /** The label of the choice to use no secret. If omitted, the secret is required. */
+  /** The label of the "no secret" option. If omitted, the secret is required. */
   readonly none?: string;
 }
 

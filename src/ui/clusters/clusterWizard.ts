@@ -21,7 +21,10 @@ export function promptForCluster(
   return runWizard(title, clusterSteps(l10n), draft);
 }
 
-/** For an imported cluster, whose address and credentials are already known. */
+/**
+ * Prompts only for the name and the access mode. Used for an imported cluster, whose address and credentials
+ * are already known.
+ */
 export function promptForNameAndAccess(
   draft: ClusterDraft,
   _isNew: boolean,

@@ -1,6 +1,6 @@
 /**
- * Selects the cluster that all views of this window use: the local (embedded or attached) cluster, or a saved
- * cluster that the user has added.
+ * Selects the cluster that all views of this window use. It is either the local cluster or a saved cluster
+ * that the user has added. The local cluster runs in this window (embedded) or in another process (attached).
  */
 
 import * as vscode from 'vscode';

@@ -161,7 +161,10 @@ export class LocalCluster implements vscode.Disposable {
     this.#update();
   }
 
-  /** Restarts with the current settings for security and the schema registry. The data and ports stay. */
+  /**
+   * Restarts with the current settings for security and the schema registry. The data and the broker ports do
+   * not change.
+   */
   async restartWithData(): Promise<void> {
     const { state } = this.#embedded;
     if (state.kind !== 'running' || this.#options === undefined) return;
@@ -212,7 +215,10 @@ export class LocalCluster implements vscode.Disposable {
     await offerRestart({ reason, isPersistent: false }, this.#log, () => this.start());
   }
 
-  /** A workspace has one data directory. If another window runs a cluster on it, this window attaches. */
+  /**
+   * Starts the cluster. If another window already runs this workspace's cluster, attaches to it instead,
+   * because a workspace has only one data directory.
+   */
   async #startOrAttach(requestedOptions: ServerOptions): Promise<void> {
     const { memoryFile } = this.storagePaths;
     const reportFailure = ({ message }: Error): void => void notifyStartFailed(message, this.#log);

@@ -68,8 +68,8 @@ async function add(clusters: Clusters, remotes: RemoteClusters, runTest: RunConn
 }
 
 /**
- * A file has no display name or access mode, so the user is always prompted for those. If it lacks other
- * settings, the full wizard runs.
+ * Always prompts for the display name and the access mode, because a configuration file does not contain
+ * them. If other settings are missing too, the full wizard runs.
  */
 async function importCluster(
   clusters: Clusters,
@@ -236,8 +236,8 @@ async function testConnection(
 }
 
 /**
- * Prefixes a diagnosis with the cluster's name, unless it already starts with it. Many clusters are named
- * after their address, with which a diagnosis starts.
+ * Prefixes the diagnosis with the cluster's name, unless the diagnosis already starts with that name. This is
+ * common, because a diagnosis starts with the address, and many clusters are named after their address.
  */
 function prefixWithName({ name }: SavedCluster, text: string): string {
   return text.startsWith(name) ? text : `${name}: ${text}`;

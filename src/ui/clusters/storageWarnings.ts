@@ -12,7 +12,10 @@ export class StorageWarnings {
   #lines: string[] = [];
   #hasStrayLogs = false;
 
-  /** @param restore Restarts the cluster and restores the stray logs that it had set aside. */
+  /**
+   * @param restore Restarts the cluster and restores the stray logs. These are partition directories that
+   * were moved aside because the metadata did not list them.
+   */
   constructor(log: vscode.LogOutputChannel, restore: () => Promise<void>) {
     this.#log = log;
     this.#restore = restore;

@@ -1,6 +1,6 @@
 /**
  * Code lenses above topic names in source files. They show the topic's consumer groups and lag, or that the
- * topic does not exist. `.kafka` files have their own lenses, and documentation gets none.
+ * topic does not exist. `.kafka` files have their own lenses. Documentation files have no lenses.
  */
 
 import * as vscode from 'vscode';
@@ -15,7 +15,7 @@ import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
-/** A file with more topic names than this is a plain list, in which lenses are not useful. */
+/** A file with more topic names than this is probably just a list of topics, so it gets no lenses. */
 const maxLenses = 500;
 
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {

@@ -33,7 +33,8 @@ export class WorkspaceTopics implements vscode.Disposable {
     'eddy.workspaceTopics.open': openLocation,
     'eddy.workspaceTopics.exportAsyncApi': () =>
       this.#export('yaml', (topics) => formatAsyncApi(vscode.workspace.name ?? '', topics)),
-    // Markdown, so that the preview renders the diagram. The first line becomes the title of the tab.
+    // The export is Markdown, so that the Markdown preview renders the diagram. The first line becomes the
+    // title of the editor tab.
     'eddy.workspaceTopics.exportMermaid': () =>
       this.#export(
         'markdown',

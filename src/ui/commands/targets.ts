@@ -1,6 +1,7 @@
 /**
- * Resolves the target of a command from its arguments, and prompts if they do not name one. Any extension can
- * call a command, so arguments are validated. A resolver returns undefined if the command must not run.
+ * Resolves the target of a command, such as a topic or a group, from the command's arguments. Prompts the
+ * user if the arguments contain no target. Any extension can call a command, so arguments are validated. A
+ * resolver returns undefined if the command must not run.
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -59,10 +60,10 @@ export const argumentResolvers = {
   user: ([row]) => ({ user: typeof row === 'string' ? row : readRow(row).user }),
   clusterId: ([row]) => ({ id: readClusterId(row) }),
   savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),
-  /** The block of a lens, or else the block at the cursor. */
+  /** The block whose code lens was clicked, or else the block at the cursor. */
   block: ([reference]) => toBlockReference(reference) ?? requireBlockAtCursor()?.reference,
   blockAtCursor: requireBlockAtCursor,
-  /** A URI as text, or else the document in the active editor. */
+  /** The document whose URI is passed as a string, or else the document in the active editor. */
   document: ([uri]) =>
     typeof uri === 'string' ? vscode.Uri.parse(uri) : vscode.window.activeTextEditor?.document.uri,
 } satisfies Record<
@@ -85,7 +86,7 @@ export function readRow(argument: unknown): Row {
   return Object.fromEntries(validFields.map(([name]) => [name, fields[name]]));
 }
 
-/** Prompts if there is no ID. */
+/** Returns the saved cluster with this ID. Without an ID, prompts the user to select a cluster. */
 export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
   if (id !== undefined) return clusters.find((saved) => saved.id === id);
   const items = clusters.map((saved) => ({ label: saved.name, saved }));

@@ -1,7 +1,7 @@
 /**
- * Identifies the blocks of open `.kafka` files by a key that survives edits, so that a running block can be
- * found after its text changes. Each document version is parsed once. This file imports only types from VS
- * Code.
+ * Identifies the blocks of open `.kafka` files by a key that is stable across edits. A running block can
+ * therefore be found after its text changes. Each document version is parsed once. This file imports only
+ * types from VS Code.
  */
 import type { TextDocument } from 'vscode';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';

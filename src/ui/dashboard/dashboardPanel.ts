@@ -166,9 +166,9 @@ class DashboardPanel {
 
   #receive(message: unknown): void {
     void this.#session.receive(message);
-    // A hidden webview reloads when it is shown again, and it cannot receive anything until it has posted to
-    // the extension. The previous page can still post while the panel is hidden, so only a visible panel is
-    // marked as ready.
+    // A hidden webview reloads when it is shown again. The new page cannot receive messages until it has sent
+    // its first message to the extension. The old page can still send messages while the panel is hidden, so
+    // only a visible panel is marked as ready.
     if (this.panel.visible) {
       this.#isReady = true;
       this.#flush();
@@ -298,8 +298,8 @@ async function openDocument(language: string, content: string): Promise<void> {
 }
 
 /**
- * Prompts before practice consumers join an application's group, where they would consume its unread
- * messages.
+ * Prompts before practice consumers (Eddy's demo consumers) join an application's group. They would consume
+ * messages that the application has not read yet.
  */
 async function confirmJoinGroup(group: string, unreadCount: number): Promise<boolean> {
   const { t } = vscode.l10n;

@@ -19,7 +19,7 @@ interface DecodingOptions {
   readonly protoPaths: readonly string[];
   /** The user's previous choice. */
   readonly userChoice: SchemaChoice | undefined;
-  /** The choice in effect: the user's, or else the workspace's. */
+  /** The schema choice in effect. The user's choice overrides the workspace's choice. */
   readonly current: SchemaChoice | undefined;
   /** The message types of the Protobuf schema in use. */
   readonly messageTypes: readonly string[];
@@ -28,7 +28,9 @@ interface DecodingOptions {
 type DecodingSelection = SchemaChoice | 'automatic' | 'share';
 
 interface DecodingItem extends vscode.QuickPickItem {
-  /** Returns the selection, possibly after further prompts. Informational items omit it. */
+  /**
+   * Returns the selection, possibly after further prompts. Undefined for items that only show information.
+   */
   readonly pick?: () => DecodingSelection | Promise<DecodingSelection | undefined>;
 }
 

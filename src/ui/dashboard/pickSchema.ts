@@ -101,7 +101,9 @@ async function pickFileOrigin(hasRegistry: boolean): Promise<SchemaOrigin | unde
   return picked && { type: picked.type, path };
 }
 
-/** Returns a relative path with forward slashes, as `.kafka` files use on every platform. */
+/**
+ * Returns a relative path with forward slashes, because `.kafka` files use forward slashes on every platform.
+ */
 function toRelativePath(file: vscode.Uri): string {
   return relative(getBaseFolder(), file.fsPath).replaceAll(sep, '/');
 }

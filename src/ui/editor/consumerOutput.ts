@@ -10,7 +10,10 @@ import type { RecordFormats } from '../../run/formatRecord.ts';
 import { RecordHistory } from '../../run/recordHistory.ts';
 
 const scheme = 'eddy-consumer';
-/** Each refresh sends the whole text to the editor, and faster updates would be unreadable anyway. */
+/**
+ * The minimum time between refreshes. Each refresh sends the whole text to the editor, and users could not
+ * read faster updates.
+ */
 const refreshIntervalMs = 200;
 
 export class ConsumerOutput {
@@ -54,7 +57,9 @@ export class ConsumerOutput {
     this.#scheduleRefresh();
   }
 
-  /** Opens the document at its end, next to the `.kafka` file, which keeps the focus. */
+  /**
+   * Opens the document next to the `.kafka` file and scrolls to the end. The `.kafka` file keeps the focus.
+   */
   async show(): Promise<void> {
     const isVisible = vscode.window.visibleTextEditors.some(({ document }) =>
       isSameUri(document.uri, this.#uri),

@@ -232,8 +232,9 @@ export class Consumers implements vscode.Disposable {
   }
 
   /**
-   * Returns the output document for a consumer. Each group or topic has one, which remains after the consumer
-   * stops. If another consumer is using it, a second one is created with a number in its name.
+   * Returns the output document for a consumer. Each group or topic has one document, which remains after the
+   * consumer stops. If another consumer is using that document, a second document is created with a number in
+   * its name.
    */
   #getOutput(plan: ConsumerPlan): ConsumerOutput {
     const name =

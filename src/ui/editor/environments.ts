@@ -77,8 +77,8 @@ export class WorkspaceEnvironments implements vscode.Disposable {
 
   /**
    * Creates the variables for running a whole file, or one block. A single block also gets the results of
-   * blocks that ran earlier. Returns undefined if the user does not enter a required secret, or after showing
-   * an error in the environments file.
+   * blocks that ran earlier. Returns undefined if the user does not enter a required secret. If the
+   * environments file has an error, shows the error and returns undefined.
    */
   async createVariables(
     document: vscode.TextDocument,
@@ -116,8 +116,8 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   /**
-   * Creates the scope for running a single block. Returns undefined, after showing the reason, if the block
-   * cannot run on this cluster.
+   * Creates the variable scope for running a single block. If the block cannot run on this cluster, shows the
+   * reason and returns undefined.
    */
   async createScope(
     openedBlock: OpenBlock<KafkaFileBlock>,

@@ -20,7 +20,10 @@ export interface VariableListItem {
 
 const maxVariablesInLens = 3;
 
-/** Lists the environment's variables first, because the file's own are already visible in the editor. */
+/**
+ * Lists the environment's variables first, because the variables that the file defines are already visible in
+ * the editor.
+ */
 export function fileVariables(
   file: KafkaFile,
   { values, secrets }: Environment,

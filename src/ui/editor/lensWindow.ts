@@ -7,8 +7,8 @@ import type { PositionedBlock } from '../../kafkaFile/syntax.ts';
 /** In a file with more blocks than this, only those near the visible ranges get lenses. */
 export const maxBlocksWithLenses = 500;
 /**
- * The number of blocks that get lenses in a large file. It exceeds what the tallest screen shows, but stays
- * small because VS Code renders all lenses again after each scroll.
+ * The number of blocks that get lenses in a large file. This is more than fit on the tallest screen. It must
+ * stay small, because VS Code renders all lenses again after each scroll.
  */
 export const lensWindowSize = 200;
 

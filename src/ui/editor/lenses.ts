@@ -37,7 +37,7 @@ export interface BlockState {
   readonly cluster: string | undefined;
   /** The cluster that the block requires, if it differs from the connected one. */
   readonly otherCluster?: string | undefined;
-  /** The number of rows in the file that `-- @messages:` refers to. */
+  /** The number of rows in the data file of the `-- @messages:` directive. */
   readonly rowsInFile?: number | undefined;
 }
 
@@ -95,7 +95,7 @@ function producerLenses(
   ];
 }
 
-/** Warns before publishing if the message includes text that was probably not meant to be sent. */
+/** Returns a warning lens if the message contains text that the user probably did not intend to send. */
 function strayTextLens(block: KafkaFileBlock, reference: BlockReference, l10n: Localizer): readonly Lens[] {
   const text = findAccidentalContent(block)[0]?.values[0];
   if (text === undefined) return [];

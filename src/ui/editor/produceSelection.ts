@@ -91,7 +91,10 @@ function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly
   return selected.length > 0 ? selected : [document.getText()];
 }
 
-/** Text with one JSON object per line can mean one message or several, so the user decides. */
+/**
+ * If the text has one JSON object per line, prompts whether to send it as one message or as one message per
+ * line.
+ */
 async function promptToSplitLines(values: readonly string[]): Promise<readonly string[] | undefined> {
   const [value, ...others] = values;
   const lines = value === undefined || others.length > 0 ? undefined : splitJsonLines(value);

@@ -63,7 +63,10 @@ export class Producers implements vscode.Disposable {
   readonly #states = new Map<string, ProducerState>();
   readonly #schedules = new Map<string, RunningSchedule>();
   readonly #subscription: vscode.Disposable;
-  /** Kept in memory, because an output channel would write the messages to a log file. */
+  /**
+   * The log of published messages. It is held in memory, because a VS Code output channel would write the
+   * messages to a log file.
+   */
   readonly #log: ConsumerOutput;
 
   /** Fires when the state of any block changes. */
@@ -184,7 +187,7 @@ export class Producers implements vscode.Disposable {
     await Promise.all([...this.#schedules.values()].map(({ reference }) => this.stopSchedule(reference)));
   }
 
-  /** Reveals the first line that the block's message probably includes by accident. */
+  /** Reveals the first line of the message that the user probably did not intend to send. */
   async revealStrayText(reference: BlockReference): Promise<void> {
     const openedBlock = await openBlock(reference, 'producer');
     const problem = openedBlock === undefined ? undefined : findAccidentalContent(openedBlock.block)[0];
@@ -335,7 +338,8 @@ export class Producers implements vscode.Disposable {
 
   #endSchedule(schedule: RunningSchedule): void {
     const { reference, scheduler, topic } = schedule;
-    // The last send of an ended schedule can finish after the same block was started again.
+    // The user may have stopped and restarted the schedule while its last send was in progress. Do not remove
+    // the new schedule.
     if (this.#schedules.get(blockId(reference)) !== schedule) return;
     this.#schedules.delete(blockId(reference));
     scheduler.stop();

@@ -117,8 +117,9 @@ export class SchemaChecks
   }
 
   /**
-   * Each link runs a command that finds the schema when it is clicked. A fixed target could become outdated,
-   * because the registry can change and VS Code requests links only when the text changes.
+   * Each link runs a command that looks up the schema when the user clicks it. A fixed link target could
+   * become outdated: the registry can change at any time, but VS Code requests links only when the text
+   * changes.
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
     return this.#getCheckedBlocks(document).flatMap(({ block, start }) =>
@@ -212,9 +213,9 @@ export class SchemaChecks
   }
 
   /**
-   * Returns false if a failure to load the schema does not affect the block. A consumer does not need the
-   * subject if it can decode with a local file or with the schema ID in each message. A missing registry is
-   * reported only while the block's cluster is connected.
+   * Returns false if the block can run even though its schema failed to load. For example, a consumer does
+   * not need the subject if it can decode with a local file or with the schema ID in each message. A missing
+   * registry is reported only while the block's cluster is connected.
    */
   #shouldReportFailure(
     document: vscode.TextDocument,
@@ -282,7 +283,7 @@ function createRegisterSchemaActions({ failure }: LoadedSchemaUse): readonly vsc
 
 /**
  * Returns quick fixes that insert an example key or value. They are offered if the cursor is in the existing
- * key or value, or anywhere in a block that has none.
+ * key or value. If the block has no key or value yet, they are offered anywhere in the block.
  */
 function createExampleActions(
   document: vscode.TextDocument,

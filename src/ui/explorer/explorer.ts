@@ -133,7 +133,10 @@ export class Explorer implements vscode.Disposable {
     if (this.isVisible) await this.#revealTopic(topic);
   }
 
-  /** Focuses the view and selects the topic. If the topic is hidden, the filter is replaced with its name. */
+  /**
+   * Focuses the view and selects the topic. If the filter hides the topic, the filter is set to the topic's
+   * name.
+   */
   async showTopic(topic: string): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     await this.refresh();
@@ -223,7 +226,10 @@ export class Explorer implements vscode.Disposable {
     void this.registry.refreshIfNeeded(snapshot.offsets.find(({ topic }) => topic === schemasTopic)?.high);
   }
 
-  /** A new topic takes a moment to appear in the view. If it does not appear, it is not revealed. */
+  /**
+   * Retries, because a new topic does not appear in the view immediately. Gives up if the topic does not
+   * appear.
+   */
   async #revealTopic(topic: string): Promise<void> {
     const options = { maxAttempts: 5, delayMs: 200, signal: this.#abortController.signal };
     await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);

@@ -132,7 +132,8 @@ function notifyResult(
       topic,
       ensurePeriod(failure.message),
     );
-    // The acknowledged messages of a failed batch are not contiguous, so report the range of the batch.
+    // In a failed batch, the acknowledged messages are not contiguous. Report the range of the whole batch as
+    // unconfirmed.
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
     const unconfirmedText =
       failure.acknowledged === 0

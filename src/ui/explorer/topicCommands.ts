@@ -128,7 +128,10 @@ async function deleteTopics(
   }
 }
 
-/** Other people may use a remote cluster, so a click is not enough to confirm a deletion. */
+/**
+ * Requires the user to type a confirmation for a deletion. A click is not enough, because other people may
+ * use a remote cluster.
+ */
 async function confirmByTyping(
   question: string,
   expected: string,

@@ -101,7 +101,10 @@ class LearnView implements vscode.WebviewViewProvider {
     }
   }
 
-  /** Menus use the key for an open lesson, and the walkthrough uses the keys for completed lessons. */
+  /**
+   * Updates the context keys. Menus check whether a lesson is open, and the walkthrough checks which lessons
+   * are completed.
+   */
   #updateContextKeys(): void {
     const { run, lessons } = this.#controller;
     const setContextKey = (key: string, value: boolean): void => {

@@ -39,8 +39,8 @@ export class Conventions implements vscode.Disposable {
     (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
   );
   /**
-   * The findings for the most recent resource, by name. A large file repeats the same names, and is checked
-   * after every edit.
+   * Caches the findings by topic name, for the most recently checked resource. A large file repeats the same
+   * names, and is checked after every edit.
    */
   #findingsCache:
     | {
@@ -122,8 +122,8 @@ export class Conventions implements vscode.Disposable {
   }
 
   /**
-   * Returns the findings for a name. The baseline lists the names that existed when the convention was
-   * adopted, and these are exempt from it.
+   * Returns the findings for a name. Names in the baseline are exempt from the convention. The baseline lists
+   * the names that existed when the convention was adopted.
    */
   check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly NamingFinding[] {
     const resourceKey = resource?.toString();

@@ -1,5 +1,5 @@
 /**
- * Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise.
+ * Shows a status bar item if the scan for topic names failed or skipped files. Otherwise, the item is hidden.
  */
 
 import * as vscode from 'vscode';

@@ -87,8 +87,8 @@ function commandAction(title: string, command: CommandId, args: unknown[]): vsco
 }
 
 /**
- * Selects each placeholder for editing. The brackets stay, so that an unedited placeholder cannot pass as a
- * valid segment.
+ * Turns each placeholder into a snippet tab stop. The brackets are kept, so that an unedited placeholder is
+ * not accepted as a valid name segment.
  */
 function toSnippet(suggestion: string): vscode.SnippetString {
   const snippet = new vscode.SnippetString();

@@ -45,7 +45,8 @@ export async function renameEverywhere(
   for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesIn(folder))) {
     if (encoding !== undefined && affectedUris.has(uri.toString())) await openWithDetectedEncoding(uri);
   }
-  // Refactor Preview does not preselect changes that need confirmation, so Apply alone would change nothing.
+  // Refactor Preview does not preselect changes that need confirmation. If the user only clicked Apply,
+  // nothing would change.
   void vscode.window.showInformationMessage(
     vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'),
   );

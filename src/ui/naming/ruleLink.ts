@@ -1,6 +1,7 @@
 /**
  * Links a diagnostic to its rule in the manual. The link runs a command, because a file link would open the
- * Markdown source, and a file URI in the arguments of a link is not translated in a remote window.
+ * Markdown source. The argument is the rule's code, because a remote window does not translate file URIs in
+ * link arguments.
  */
 import * as vscode from 'vscode';
 import type { FindingCode } from '../../naming/convention.ts';

@@ -1,4 +1,7 @@
-/** Records what the scans of one workspace folder left out, for the log and the status bar. */
+/**
+ * Records the files that were not fully scanned in one workspace folder, and any scan failure. The log and
+ * the status bar show them.
+ */
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';

@@ -20,7 +20,7 @@ export interface TopicOccurrence {
   readonly name: string;
   /** True if the range contains exactly the name, so that it can be replaced. */
   readonly isVerbatim: boolean;
-  /** The reference in another file that shows this to be a topic name. */
+  /** If another file uses this string as a topic name, the reference in that file. */
   readonly through?: LocatedName['through'];
   readonly findings: readonly NamingFinding[];
 }

@@ -60,8 +60,8 @@ interface FolderState {
   readonly skipReasons: Map<string, TextScanResult['skipReason']>;
   readonly report: ScanReport;
   /**
-   * The linter, which holds the names from the last scan. A name that is being typed is compared with them,
-   * but is not added to them.
+   * The linter, which holds the topic names from the last scan. While the user types a name, the linter
+   * compares it with those names but does not store it.
    */
   linter: NameLinter | undefined;
   /** Whether a scan has completed. */

@@ -63,8 +63,8 @@ export class SchemaFiles {
   }
 
   /**
-   * Stores the subject that a file was registered under. A schema without a type name could not be matched to
-   * it otherwise.
+   * Stores the subject under which a file was registered. If the schema has no type name, this is the only
+   * way to find its subject later.
    */
   async saveSubject({ uri }: vscode.TextDocument, subject: string): Promise<void> {
     await this.#workspaceState.update(storageKey, { ...this.#savedSubjects, [uri.toString()]: subject });

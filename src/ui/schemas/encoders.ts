@@ -1,6 +1,6 @@
 /**
- * Loads encoders with the workspace's schema files and choices, and provides the actions that open and
- * register their schemas.
+ * Loads encoders, using the workspace's schema files and the schemas that are assigned to topics. Also
+ * provides the actions that open and register an encoder's schema.
  */
 
 import { homedir } from 'node:os';

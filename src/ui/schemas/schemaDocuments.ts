@@ -87,7 +87,8 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
       path,
       query: JSON.stringify({ url: registry.url, ...toSchemaSelector(schema) }),
     });
-    // Invalidate the cached text. A cluster that restarted empty reuses IDs and versions for other schemas.
+    // Invalidate the cached text. After a cluster restarts without its data, the same IDs and versions can
+    // refer to other schemas.
     this.#changed.fire(uri);
     const document = await vscode.workspace.openTextDocument(uri);
     if (schema.kind === 'AVRO' && document.languageId === 'plaintext')

@@ -53,8 +53,8 @@ export function registerSecurity(
 }
 
 /**
- * The cluster is never restarted automatically, because applications may be connected. Several changes share
- * one prompt.
+ * Prompts the user to restart the cluster. It is never restarted automatically, because applications may be
+ * connected. Several setting changes cause only one prompt.
  */
 function createRestartPrompt(
   clusters: Clusters,

@@ -74,8 +74,8 @@ export class TestRuns {
   }
 
   /**
-   * Prompts for confirmation once for each remote connection. A user who selects Run All Tests may intend to
-   * run only unit tests, while a production cluster is selected.
+   * Prompts for confirmation once for each remote connection. Otherwise, a user who selects Run All Tests for
+   * unit tests could accidentally run `.kafka` files against a production cluster.
    */
   async #confirmCluster(connection: ClusterConnection): Promise<boolean> {
     const { clusters } = this.#dependencies;
@@ -157,8 +157,8 @@ export class TestRuns {
 
 /**
  * Reports the result of one action to the test run.
- * @param tests The test items that are part of the run. An error in any other block stops the run, so it is
- * reported on the file's item.
+ * @param tests The test items that are part of the run. If a block without a test item fails, the run stops,
+ * and the error is reported on the file's test item.
  */
 function reportResult(
   run: vscode.TestRun,

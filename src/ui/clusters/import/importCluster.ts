@@ -1,7 +1,7 @@
 /**
- * The Import Cluster from File command. It prompts for the file, a cluster in that file, and any undefined
- * placeholders. The file is never modified. Secrets go only into the draft, and from there into the secret
- * storage.
+ * The Import Cluster from File command. It prompts for the file, a cluster in that file, and the values of
+ * undefined placeholders. The file is never modified. Secrets are copied only to the wizard's draft, and are
+ * later saved in the secret storage.
  */
 
 import { basename, dirname } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Reads a configuration file, the base file if it is a profile-specific file, and any files that it imports
- * through Spring.
+ * Reads a configuration file and the files that it imports through Spring. For a profile-specific file such
+ * as `application-dev.yml`, it also reads the base file.
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
@@ -55,7 +55,7 @@ export function uriWithPath(uri: vscode.Uri, path: string): vscode.Uri {
   return uri.with({ path: vscode.Uri.file(path).path });
 }
 
-/** @param extensionHint The format of a file whose name does not show it, such as `.yml`. */
+/** @param extensionHint The file's format, such as `.yml`, if the file name has no such extension. */
 async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile> {
   const name = `${basename(uri.fsPath)}${/ya?ml/i.test(extensionHint) ? extensionHint : ''}`;
   // Java reads .properties files as ISO 8859-1.

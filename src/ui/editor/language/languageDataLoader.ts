@@ -1,7 +1,7 @@
 /**
  * Loads the data that completion and hover need in a `.kafka` file, from the block's cluster and the
- * workspace. Results are cached briefly. Data that fails or times out is omitted so that typing is never
- * blocked. The Kafka view reports connection errors.
+ * workspace. Results are cached briefly. If a request fails or times out, its data is omitted, so that typing
+ * is never blocked. The Kafka view reports connection errors.
  */
 
 import { relative, sep } from 'node:path';
@@ -230,7 +230,8 @@ export class LanguageDataLoader implements vscode.Disposable {
 async function findNearbyFiles(document: vscode.Uri): Promise<readonly string[]> {
   const { folder } = getFileAccess(document);
   const workspace = vscode.workspace.getWorkspaceFolder(document);
-  // JSON files have their own search, so that they cannot use up the limit for the other types.
+  // JSON files are searched separately. Otherwise, they could fill the result limit and hide the other file
+  // types.
   const searches = ['*.{avsc,proto,csv,tsv,jsonl,ndjson}', '*.json'].map((names) =>
     vscode.workspace.findFiles(
       new vscode.RelativePattern(workspace ?? folder, workspace ? `**/${names}` : names),

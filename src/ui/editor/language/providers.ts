@@ -69,8 +69,8 @@ async function provideCompletions(
   const context = getCursorContext(parseDocument(document), document.offsetAt(position));
   if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
   const { data, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
-  // The document may have changed during the load, and VS Code expects ranges in the text at the time of the
-  // request.
+  // The document may have changed while the data was loading. VS Code expects ranges that refer to the text
+  // at the time of the request.
   const toPosition = (offset: number) => position.translate(0, offset - context.offset);
   const items = getCompletions(context, data).map((suggestion, index) =>
     toCompletionItem(
