@@ -9,8 +9,8 @@ import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
 
 /**
- * Overrides of Kafka's defaults for development. Failures can be detected sooner, because all brokers run in
- * one process. Other overrides are needed because logs are held in memory.
+ * Overrides of Kafka's defaults for development. Timeouts are shorter, because all brokers run in one
+ * process. Size limits are lower, because logs are held in memory.
  */
 export const developmentConfigs: Readonly<Record<string, string>> = {
   'broker.heartbeat.interval.ms': '100',

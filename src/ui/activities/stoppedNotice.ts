@@ -1,6 +1,6 @@
 /**
- * Notifies the user of activities that were stopped by a window reload. Offers to restart an activity if that
- * needs no further input.
+ * Notifies the user of activities that were stopped by a window reload. Offers buttons to restart the
+ * practice consumers and to open the Publish form.
  */
 
 import * as vscode from 'vscode';

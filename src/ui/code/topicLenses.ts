@@ -15,7 +15,10 @@ import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
-/** A file with more topic names than this is probably just a list of topics, so it gets no lenses. */
+/**
+ * The maximum number of lenses per file. A file with more topic names is just a list of topics, where lenses
+ * are not useful.
+ */
 const maxLenses = 500;
 
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
