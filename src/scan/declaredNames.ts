@@ -1,6 +1,6 @@
 /**
- * Extracts the name that a module declares in its Spring configuration or manifest. Only the linter's bundle
- * may import it, because it needs YAML.
+ * Extracts the name that a module declares in its Spring configuration or manifest. This file depends on the
+ * YAML parser, so only the linter's bundle may import it.
  */
 import { listSettings } from './text/configTree.ts';
 import { parsePropertiesTree } from './text/properties.ts';
@@ -15,7 +15,7 @@ export function readSpringApplicationName(fileName: string, text: string): strin
   return asLiteralName(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
 }
 
-/** Returns the package name in a manifest. `read` is called only for formats that declare one. */
+/** Returns the package name in a manifest. `read` is called only for file formats that can declare a name. */
 export function readManifestName(fileName: string, read: () => string): string | undefined {
   switch (fileName) {
     case 'package.json':

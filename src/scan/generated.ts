@@ -1,6 +1,6 @@
 /**
- * Detects minified, bundled and compiled code. Its topic names should be changed in the original source
- * instead. Only the content is checked, not the file name.
+ * Detects minified, bundled and compiled code. Users should change topic names in the original source and not
+ * in such files. Only the content is checked, not the file name.
  */
 
 /**
@@ -10,14 +10,15 @@
 const bundlerMarker =
   /^[ \t]*(?:function __webpack_require__\(|var __commonJS(?:Min)? = |\/\*{6}\/|var parcelRequire|parcelRequire ?=|\(function\(\)\{function r\(e,n,t\))/m;
 
-/** A much faster test that every match of `bundlerMarker` also passes. */
+/** A fast check that runs before `bundlerMarker`. It matches every text that `bundlerMarker` matches. */
 const bundlerWord = /__webpack_require__|__commonJS|\/\*{6}\/|parcelRequire|function r\(e,n,t\)/;
 
 /** The comment that compilers append to their output. An inline source map makes this line very long. */
 const sourceMapComment = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
 
 /**
- * The maximum length of a handwritten line without its strings, which may contain an image or quoted JSON.
+ * A longer line is considered minified. String literals do not count towards the length, because handwritten
+ * code may embed an image or JSON in a string.
  */
 const maxLineLength = 1_000;
 

@@ -18,24 +18,25 @@ export interface NameOccurrence {
    */
   readonly start: number;
   readonly end: number;
-  /** True for a name in documentation. Its findings are at most hints. */
+  /** True for a name in documentation. Problems with such a name are reported with hint severity at most. */
   readonly mention?: true;
   /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
   readonly role?: TopicRole | undefined;
   readonly tentative?: TentativeReason;
   /**
-   * The reference in another file that makes this name a topic, such as `Topics.ORDERS` in the file that
-   * sends to it, or `Bus.publish` in the file that declares that wrapper.
+   * Set if the name is a topic because of code in another file. `name` is the symbol that connects the two
+   * files, and `path` is the other file. For example, the other file sends to the constant `Topics.ORDERS`,
+   * or declares the wrapper `Bus.publish`.
    */
   readonly through?: { readonly name: string; readonly path: string } | undefined;
 }
 
 /**
- * The reason why a name counts only if the same topic is also found elsewhere:
- * - `binding`: it names a Spring Cloud Stream binding, and is a topic only if the configuration has no such
- *   binding.
- * - `outbox`: it is stored in an outbox row that a connector may route by.
- * - `label`: only the name of its variable or key shows that it is a topic.
+ * The reason why a name counts as a topic only if the same topic is also found elsewhere:
+ * - `binding`: the name refers to a Spring Cloud Stream binding. It is a topic only if the configuration has
+ *   no such binding.
+ * - `outbox`: the name is stored in an outbox row, and a connector may use it as the topic.
+ * - `label`: the only evidence is the name of the variable or key, as in `TOPIC = "orders"`.
  */
 export type TentativeReason = 'binding' | 'label' | 'outbox';
 
@@ -71,7 +72,10 @@ export interface RecogniserResult {
   readonly names: readonly NameOccurrence[];
   /** True if a limit ended the analysis early, so names may be missing. */
   readonly isIncomplete?: true;
-  /** The code examples in the text, such as those in documentation. Their names are mentions. */
+  /**
+   * The code examples in the text, such as those in documentation. Topic names in them are marked with
+   * `NameOccurrence.mention`.
+   */
   readonly examples?: readonly CodeExample[];
   /**
    * The setting keys that are used as topics, as `${key}` or `${key:default}`. See
@@ -97,9 +101,12 @@ export interface Recogniser {
   readonly mayContainNames?: (text: string) => boolean;
   /** The maximum length in UTF-16 code units. A longer text is probably data, and would be slow to parse. */
   readonly maxLength?: number;
-  /** True if the values of `topicProperties` are searched for even in a text that fails `prefilter`. */
+  /** If true, a text that fails `prefilter` is still searched for the settings in `topicProperties`. */
   readonly readsProperties?: true;
-  /** True if the file is searched with `findLabelledLiterals`, like a program. */
+  /**
+   * If true, the file is also searched for literals such as `TOPIC = "orders"`, as source code is. See
+   * `findLabelledLiterals`.
+   */
   readonly hasLabels?: true;
   readonly grammar?: GrammarName;
   /** Set for programs, which are analysed together with the other files of their folder. */

@@ -7,7 +7,8 @@ export interface SyntaxTree {
   /** One row per node, in preorder. `nodeColumn` describes the columns. */
   readonly nodes: Int32Array;
   /**
-   * The node kinds, by the ID in the `kind` column. `fields` has the names for the IDs in the `field` column.
+   * Maps the IDs in the `kind` column to node kinds. Similarly, `fields` maps the IDs in the `field` column
+   * to field names.
    */
   readonly kinds: Readonly<Record<number, NodeKind | undefined>>;
   readonly fields: readonly (string | null)[];

@@ -131,7 +131,8 @@ const readArgumentList = argumentList('arguments', {
 });
 
 /**
- * Reads the arguments. In `send(topic for topic in topics)`, the generator replaces the argument list node.
+ * Reads the arguments of a call. In `send(topic for topic in topics)`, the syntax tree has a generator node
+ * instead of an argument list.
  */
 function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
   const listNode = field(node, 'arguments');
@@ -276,7 +277,10 @@ function readParametrizedValue(
   return undefined;
 }
 
-/** Treats Spark's `format("kafka")` as an import, and declares the options of `argparse`. */
+/**
+ * Treats Spark's `format("kafka")` as an import of a Kafka library. Also declares the options of `argparse`
+ * with their default values.
+ */
 function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const method = textAt(field(node, 'function'), 'attribute');
   if (method === 'format' && /^\(\s*["']kafka["']\s*\)$/.test(textAt(node, 'arguments')))

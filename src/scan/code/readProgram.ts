@@ -15,7 +15,10 @@ import {
 import { findSqlTopicNames } from './sqlStatements.ts';
 import { pushReversed, SyntaxNode } from './syntaxNode.ts';
 
-/** The readers of a language. Both are called for every named node, and ignore most node types. */
+/**
+ * The functions that convert the syntax nodes of one language. Both are called for every named node, and
+ * ignore most node types.
+ */
 export interface LanguageSyntax {
   /** Converts a node to an expression, or returns undefined if it is not one. `read` converts child nodes. */
   readonly expression: (node: SyntaxNode, read: ReadExpression) => Expression | undefined;
@@ -34,7 +37,10 @@ export interface DeclarationCollector {
   readonly package: (name: string) => void;
 }
 
-/** Deeper expressions occur only in generated code. They are skipped to prevent a stack overflow. */
+/**
+ * Expressions that are nested more deeply than this occur only in generated code. They are skipped to prevent
+ * a stack overflow.
+ */
 const maxExpressionDepth = 150;
 
 export function readProgram(

@@ -7,8 +7,8 @@ import type { WorkBudget } from './workBudget.ts';
 export type ResolvedValues = readonly Expression[];
 
 /**
- * Returns true if the value needs no further resolution. The other kinds only describe an object whose
- * content is still unknown.
+ * Returns true if the value needs no further resolution. Calls, instances, sections and external values only
+ * refer to an object whose content is still unknown.
  */
 export function isConcrete({ kind }: Expression): boolean {
   return kind !== 'call' && kind !== 'instance' && kind !== 'section' && kind !== 'external';

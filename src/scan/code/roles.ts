@@ -32,7 +32,10 @@ const adminCall = startsWithAny({
   operations: /(?:create|describe|delete|alter|list|fetch)\w*(?:topic|partition|offset|config)/,
 });
 
-/** Returns undefined if the call neither writes nor reads, or if its name does not show which. */
+/**
+ * Returns whether a call writes to a topic or reads from it. Returns undefined if it does neither, or if its
+ * name does not indicate a direction.
+ */
 export function inferRole(site: Call | Mapping): TopicRole | undefined {
   const name = normaliseName(site);
   if (writeCall.test(name)) return 'writes';
@@ -40,8 +43,8 @@ export function inferRole(site: Call | Mapping): TopicRole | undefined {
 }
 
 /**
- * Returns true for a call that manages a topic. Such a call is not reported as a use with an unknown
- * direction.
+ * Returns true for a call that manages a topic. Such a call neither reads nor writes, so it is not reported
+ * as having an unknown direction.
  */
 export function isAdministrative(site: Call | Mapping): true | undefined {
   return adminCall.test(normaliseName(site)) || undefined;

@@ -8,7 +8,7 @@ import type { LibraryRule } from './rules.ts';
 export const rubyLibraries =
   /ka(?:ra)?fka|WaterDrop|Racecar|DeliveryBoy|Phobos|Deimos|Poseidon|^ApplicationConsumer$/i;
 
-/** Matches every constant except those of other brokers. */
+/** Matches every constant except those of messaging systems other than Kafka. */
 export const rubyNeutralModules = startsWithNone(
   {
     amqp: /Bunny|MarchHare|AMQP|Hutch|Sneakers|Advanced/,
@@ -20,7 +20,10 @@ export const rubyNeutralModules = startsWithNone(
   /\b/,
 );
 
-/** Matches no receiver. The calls in Karafka's routes and consumers have none. */
+/**
+ * A pattern that never matches. It restricts a rule to calls without a receiver, such as the calls in
+ * Karafka's routes and consumers.
+ */
 const noReceiver = /(?!)/;
 const producer = /producer|ka(?:ra)?fka|waterdrop|delivery_?boy|phobos|client/i;
 const consumer = /consumer|ka(?:ra)?fka/i;

@@ -77,7 +77,8 @@ export const rubySyntax = createSyntax({
   },
   declarations: {
     constant: (node, collector) => {
-      // Bundler requires the gems automatically, so a reference to a constant is the only sign of an import.
+      // Bundler loads gems without an explicit `require`, so a reference to a constant is the only sign that
+      // the file uses a library.
       if (!isDeclared(node)) collector.import({ module: node.text, local: node.text });
     },
     'assignment operator_assignment': declareAssignment,
@@ -182,8 +183,8 @@ function declareBlockParameters(
   read: ReadExpression,
 ): void {
   const call = findEnclosingCall(node, read);
-  // With two parameters, the first is the key for a hash. For a list it is the element, followed by an index
-  // or accumulator.
+  // If a block on a hash has two parameters, they are the key and the value. On a list, they are the element
+  // and an index or accumulator.
   const isOnHash = call?.callee.kind === 'member' && call.callee.object.kind === 'mapping';
   for (const [index, child] of namedChildren(field(node, 'parameters')).entries()) {
     const value = index === (isOnHash ? 1 : 0) ? getCallbackArgument(call, 0) : undefined;

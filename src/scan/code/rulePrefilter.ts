@@ -1,13 +1,13 @@
 /**
- * Uses a text search to decide which rules can apply to a file. A search is a hundred times faster than
- * parsing. A search for "Kafka" alone is not enough, because in a repository of Kafka tools every file
- * mentions it, but few name a topic.
+ * Uses a text search to decide which library rules can apply to a file. A search is a hundred times faster
+ * than parsing. Searching only for "Kafka" is not enough: in a repository of Kafka tools, every file contains
+ * that word, but few files contain a topic name.
  */
 import type { LibraryRule } from './rules.ts';
 
 /**
- * Matches the syntax after a called name: arguments, type arguments, a block or a string. `as` follows the
- * name in an aliased import.
+ * Matches the text that follows a function name in a call: arguments, type arguments, a block or a string.
+ * Also matches the `as` of an aliased import.
  */
 const afterCalledName = String.raw`\s*(?:\((?!\s*\))|[{<'":\[!?]|as\b)`;
 

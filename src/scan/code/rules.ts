@@ -1,7 +1,7 @@
 /**
  * Defines the format of library rules and matches them against a program. A rule describes a call,
- * constructor, annotation or struct that takes a topic name, and the position of that name.
- * `valueResolver.ts` then resolves the matched expressions.
+ * constructor, annotation or struct that takes a topic name, and specifies which argument holds the name.
+ * `valueResolver.ts` then resolves the matched arguments to strings.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -26,10 +26,10 @@ import type { TopicExtractor } from './topicExtractors.ts';
 import type { TypeResolver } from './typeResolver.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
-/** The direction and kind of a use. */
+/** Describes how code uses a topic: whether it reads, writes or manages the topic. */
 export interface UsePurpose {
   readonly role: TopicRole | undefined;
-  /** Set if the value is a topic only with evidence from other files. */
+  /** Set if the value counts as a topic only when other files confirm it. */
   readonly tentative?: TentativeReason | undefined;
   /** The call creates, describes or deletes the topic. */
   readonly isAdministrative?: true | undefined;
@@ -38,7 +38,9 @@ export interface UsePurpose {
 /** A call site that uses a topic. */
 export interface TopicCallSite extends UsePurpose {
   readonly offset: number;
-  /** The sink that the call passes the topic to. See `sinkId`. */
+  /**
+   * The ID of the wrapper parameter or property (the sink) that this call passes the topic to. See `sinkId`.
+   */
   readonly supplies?: string;
   /**
    * Unset for a normal use. A `nameOnly` use is never shown on the topic map. A `fallback` use is shown only
@@ -53,9 +55,12 @@ export interface TopicSite {
   /** The separator, if a string can contain several names. */
   readonly separator?: string | undefined;
   readonly through?: NameOccurrence['through'];
-  /** Applies to a site without a use. See `UsePurpose.tentative`. */
+  /** Replaces `use.tentative` if `use` is undefined. See `UsePurpose.tentative`. */
   readonly tentative?: TentativeReason | undefined;
-  /** Undefined if the use is in another file, or if the site is only a comparison. */
+  /**
+   * The call that uses the topic. Undefined if that call is in another file, or if the expression is only
+   * compared with a topic.
+   */
   readonly use?: TopicCallSite | undefined;
 }
 
@@ -68,7 +73,10 @@ export interface LibraryRule {
    * any receiver, or with none.
    */
   readonly on?: RegExp;
-  /** With `on`, also matches a call without a receiver, as in a subclass of a library class. */
+  /**
+   * If `on` is set, lets the rule also match a call without a receiver, such as an inherited method in a
+   * subclass of a library class.
+   */
   readonly allowsNoReceiver?: true;
   /**
    * Selectors for the topic arguments. `0` is the first argument, `1+` is the second and all later ones, and
@@ -79,8 +87,8 @@ export interface LibraryRule {
   /** The rule applies only in files that import a matching module. */
   readonly library?: RegExp;
   /**
-   * The mapping with the topic must also have a matching key. This distinguishes a Kafka record from another
-   * broker's message.
+   * The object that contains the topic must also have a key that matches this pattern. This distinguishes a
+   * Kafka record from a message of another messaging system.
    */
   readonly siblingKey?: RegExp;
   /**
@@ -94,20 +102,20 @@ export interface LibraryRule {
   /** The separator, if a string can contain several names. */
   readonly separator?: string;
   /**
-   * The call chain of the receiver, with the first argument of each call:
+   * The calls before this one must match this pattern. They are formatted with only their first arguments:
    * `TableDescriptor.forConnector(kafka).format(json)`.
    */
   readonly chain?: RegExp;
   /** Extracts the names from the selected arguments. */
   readonly extract?: TopicExtractor;
   /**
-   * True if the call itself identifies Kafka. The rule then also applies to multi-broker libraries, and in
-   * files that import no Kafka library.
+   * True if the call itself shows that Kafka is used. The rule then also applies to libraries that support
+   * several messaging systems, and in files that import no Kafka library.
    */
   readonly impliesKafka?: true;
   /**
-   * Additional text that a file must contain to be worth parsing. It is set for rules whose call name is
-   * common.
+   * A file is parsed for this rule only if its text also matches this pattern. Used for rules whose call name
+   * is common.
    */
   readonly hint?: RegExp;
   /** The role, if it cannot be inferred from the call's name. */
@@ -124,14 +132,14 @@ export interface LanguageRules {
    */
   readonly libraries: RegExp;
   /**
-   * Modules that neither enable the rules nor count as another broker's library. These are the project's own
-   * modules, and libraries that support several brokers.
+   * Modules that neither enable the rules nor indicate another messaging system. These are the project's own
+   * modules, and libraries that support several messaging systems.
    */
   readonly neutralModules?: RegExp;
   /**
-   * Lets one file identify the broker for a whole application. For example, NestJS handlers do not mention
-   * Kafka, but `main.ts` does. `declaration` matches that file, and `prefilter` matches the files that it
-   * applies to. If `otherBrokers` also matches in the application, the broker is ambiguous.
+   * Lets one file show that a whole application uses Kafka. For example, NestJS handlers do not mention
+   * Kafka, but `main.ts` does. `declaration` matches the text of `main.ts`, and `prefilter` matches the text
+   * of the handlers. If `otherBrokers` also matches in the application, the messaging system is ambiguous.
    */
   readonly projectWide?: {
     readonly module: RegExp;
@@ -144,7 +152,9 @@ export interface LanguageRules {
    * need not be resolved.
    */
   readonly hasNoOptionObjects?: boolean;
-  /** The types of clients that other files may reach through a field. See `ClientFieldSink`. */
+  /**
+   * The types of Kafka clients that other files may use through a field of a class. See `ClientFieldSink`.
+   */
   readonly clientTypes?: RegExp;
   /**
    * Finds the names in a literal that may contain placeholders. By default, the whole literal is the name.
@@ -152,7 +162,10 @@ export interface LanguageRules {
   readonly expand?: (text: StringLiteral) => RecogniserResult;
 }
 
-/** Matches a comparison of a record's topic with a string, in any language. It yields a name but no use. */
+/**
+ * Matches a comparison such as `record.topic == "orders"`, in any language. The string counts as a topic
+ * name, but the comparison does not count as a use of the topic.
+ */
 export const topicComparisonRule: LibraryRule = {
   form: 'call',
   name: /^(?:==|equals(?:IgnoreCase)?)$/,
@@ -160,7 +173,10 @@ export const topicComparisonRule: LibraryRule = {
   topicAt: ['0'],
 };
 
-/** Returns the topic sites that the rules of the program's libraries match. */
+/**
+ * Applies the rules of the imported libraries, and returns the expressions that the program uses as topic
+ * names.
+ */
 export function findTopicSites(
   { imports, structs, calls }: Program,
   { rules, libraries, neutralModules = localModule, hasNoOptionObjects = false }: LanguageRules,
@@ -212,8 +228,8 @@ function groupByName(calls: readonly Call[], types: TypeResolver): ReadonlyMap<s
 }
 
 /**
- * Returns true for a literal that cannot be a topic. `topic == "."` validates a name and does not refer to a
- * topic.
+ * Returns true for a literal that is not a legal topic name. For example, `topic == "."` is validation code
+ * and does not refer to a topic.
  */
 function isIllegalName(value: Expression): boolean {
   return value.kind === 'text' && validateTopicName(value.value) !== undefined;

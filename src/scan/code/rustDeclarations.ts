@@ -240,7 +240,10 @@ function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expressio
   return undefined;
 }
 
-/** Distinguishes serde's `default`, which is a function name, from envconfig's, which is the value itself. */
+/**
+ * Matches a function name. In serde, `default = "…"` names a function, but in envconfig it is the value
+ * itself.
+ */
 const functionNamePattern = /^(?:\w+::)*[a-z]\w*_\w*$/;
 
 /** Returns the tokens of the attributes before a field or variant. */

@@ -6,7 +6,7 @@ import type { LibraryRule } from './rules.ts';
 
 export const rustLibraries = /kafka|^samsa(?:::|$)|^schema_registry_converter(?:::|$)/i;
 
-/** Matches every module except those of other brokers. */
+/** Matches every module except those of messaging systems other than Kafka. */
 export const rustNeutralModules = startsWithNone(
   {
     amqp: /lapin|amqprs|amqp\w*/,
@@ -25,7 +25,8 @@ const rdkafka = /kafka/i;
 const samsa = /^samsa/;
 
 /**
- * Includes rdkafka's `ClientConfig`, because the type of the client that it creates is declared elsewhere.
+ * Matches the name or type of a consumer. rdkafka's `ClientConfig` also matches, because the type of the
+ * client that it creates is declared elsewhere.
  */
 const consumer = /consumer|kafka|^ClientConfig$/i;
 const admin = /admin|controller|kafka|^client$/i;

@@ -1,7 +1,7 @@
 /**
  * Reads the expressions inside Rust macros. The grammar parses the content of `vec![…]` or `select! { … }`
- * only as tokens. An expression is read backwards from its last token, which shows whether it is a call, a
- * path or a list. A `token_tree` is a pair of brackets with its content.
+ * only as a list of tokens. Each expression is read backwards, because its last token shows whether it is a
+ * call, a path or a list. A `token_tree` is a pair of brackets with its content.
  */
 import { createCall, createMember, createReference } from './expressionReaders.ts';
 import { findChild, textAt } from './nodes.ts';

@@ -66,7 +66,8 @@ export const scalaDeclarations: NodeTable<DeclarationReader> = {
     const list = read(childAt(node, 1));
     const loop = findAncestor(node, new Set(['for_expression'])) ?? node;
     const getPairPart = (index: number) => createPairAccess(list, index, node.startIndex);
-    // `copy = topic` is a definition, not a generator.
+    // In a `for` expression, `topic <- topics` iterates over a list, but `copy = topic` only defines a
+    // variable.
     const isElement = node.children.some(({ type }) => type === '<-');
     const value = isElement ? createElementAccess(list, node.startIndex) : list;
     declarePattern(childAt(node, 0), { scope: toScopeRange(loop), value, getPairPart }, collector);
@@ -143,12 +144,16 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
     ...readReturnValues(node, 'return_expression', scopeFinder, read),
   ]);
   collector.declare({ name, ...scope, type: field(node, 'return_type')?.text, value, isFunction: true });
-  // The grammar stores type parameters in the same field. They take no argument.
+  // The grammar also stores type parameters in the `parameters` field. Skip them, because they do not
+  // correspond to arguments.
   const lists = fields(node, 'parameters').filter(({ type }) => type !== 'type_parameters');
   declareParameters(lists, toScopeRange(node), name, collector, read);
 }
 
-/** Declares the parameters of a function. Multiple parameter lists are numbered as one. */
+/**
+ * Declares the parameters of a function. If there are several parameter lists, the numbering continues across
+ * them.
+ */
 function declareParameters(
   lists: readonly SyntaxNode[],
   scope: ScopeRange,

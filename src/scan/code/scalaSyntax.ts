@@ -106,8 +106,8 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
 }
 
 /**
- * Methods without parentheses that return the same value. `parameterlessMethod` matches others that affect a
- * topic name.
+ * Methods without parentheses that return their receiver's value unchanged. `parameterlessMethod` below
+ * matches other methods without parentheses that affect a topic name.
  */
 const identityMethod =
   /^(?:as(?:Java|Scala)\w*|to(?:Seq|Vector|IndexedSeq|Iterable|Buffer|Map|Nel|NonEmpty\w*|Chunk)|iterator|get|some|pure)$/;

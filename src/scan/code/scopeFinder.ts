@@ -39,8 +39,8 @@ export class ScopeFinder {
   }
 
   /**
-   * Returns the nearest scope, or the file up to the end of the node. A declaration in a class scope is a
-   * member.
+   * Returns the innermost scope around a node. If there is none, returns the range from the start of the file
+   * to the end of the node. For a class scope, the result has an `owner`.
    */
   enclosingScope(node: SyntaxNode): ScopeRange {
     const scope = findAncestor(node, this.#scopes);

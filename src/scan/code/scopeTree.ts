@@ -56,7 +56,7 @@ export class ScopeTree<T extends Range> {
   }
 }
 
-/** Returns the scope, or its nearest outer scope, that extends at least to `end`. */
+/** Walks outwards from `scope`, and returns the first scope that ends at or after `end`. */
 function findScopeReaching<T>(scope: Scope<T> | undefined, end: number): Scope<T> | undefined {
   let current = scope;
   while (current !== undefined && current.to < end) current = current.outer;

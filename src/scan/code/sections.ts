@@ -16,22 +16,25 @@ import { createSettingValue } from './settingLookups.ts';
 import type { SymbolTable } from './symbolTable.ts';
 
 /**
- * Marks a key whose section is unknown. `*Producer.topic` matches keys that end in `topic`, preferably in a
- * section named like `Producer`.
+ * Marks a setting key whose configuration section is unknown. For example, `*Producer.topic` matches any key
+ * that ends in `topic`. Keys in a section with a name similar to `Producer` are preferred.
  */
 export const unknownPrefix = '*';
 
-/** The key of the topic that the service declares in a `NewTopic` bean. */
+/** A special setting key that stands for the topic of the service's `NewTopic` bean. */
 export const declaredTopic = `${unknownPrefix}NewTopic`;
 
 const settingsType = /(?:Config(?:uration)?|Settings|Options|Properties|Props)(?:Data)?$/;
 const settingsVariable = /^_?(?:cfg|conf|config|settings)$|[a-z_](?:Config|Settings|Options)$/;
-/** These types can hold any key. Their keys are call arguments, not members. */
+/**
+ * General key-value stores. Code reads them with a call such as `get("key")`, so their members are not
+ * setting keys.
+ */
 const keyValueStore = /^(?:Properties|I?Configuration)$/;
 
 /**
- * Returns the section that a field, parameter or variable is bound to, if any. `values` are its values in
- * this file.
+ * Returns the configuration section that a field, parameter or variable is bound to, if any. `values` are the
+ * values that this file assigns to it.
  */
 export function sectionFromDeclaration(
   { name, owner, type, parameter, isFunction }: Declaration,

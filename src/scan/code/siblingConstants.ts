@@ -1,5 +1,6 @@
 /**
- * Finds unused topic names: the other constants in a class, enum or object that contains known topic names.
+ * Finds topic names that no code uses. If some constants of a class, enum or object are known topics, its
+ * other constants may be topics too.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -22,8 +23,8 @@ const nonTopicName = containsAny(
 );
 
 /**
- * Matches `Topics`, `KafkaTopicNames` and `TOPIC_MAP`. A number after the name distinguishes groups of the
- * same name.
+ * Matches `Topics`, `KafkaTopicNames` and `TOPIC_MAP`. It allows the number that `groupConstants` appends to
+ * distinguish groups with the same name.
  */
 const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;
 
@@ -42,11 +43,13 @@ export function findSiblingConstants(
   return [...groupConstants([...declarations.values()].flat())].flatMap(([group, constants]) => {
     const knownTopics = constants.filter(({ text }) => isTopicAt(text.start));
     if (knownTopics.length === 0) return [];
-    // The group, the class around it or each constant must have "topic" in its name.
+    // A constant counts only if "topic" appears in its own name, in the name of its group, or in the name of
+    // the enclosing class.
     const hasTopicInName = ({ name }: Constant): boolean =>
       topicsGroup.test(group) || /topic/i.test(name) || (isTopicsFile && group !== '');
     if (!knownTopics.some(hasTopicInName)) return [];
-    // If all known names have a separator, a value without one is probably not a topic.
+    // If all known topic names contain `.`, `_` or `-`, a value without these characters is probably not a
+    // topic.
     const needsSeparator = knownTopics.every(({ text }) => /[._-]/.test(text.value));
     return constants
       .filter((constant) => hasTopicInName(constant) && !nonTopicName.test(constant.name))
@@ -57,7 +60,8 @@ export function findSiblingConstants(
 }
 
 /**
- * Groups constants by their class or object. Each constructor argument of enum entries is a group of its own.
+ * Groups constants by their class or object. For enum entries, each constructor argument position forms a
+ * separate group.
  */
 function groupConstants(declarations: readonly Declaration[]): ReadonlyMap<string, readonly Constant[]> {
   const groups = new Map<string, Constant[]>();

@@ -1,7 +1,7 @@
 /**
- * A sink is a parameter, property or field through which other files can supply a topic name. The file with
- * the Kafka call exports it. Each file that mentions the sink is analysed with it, even if that file imports
- * no Kafka library.
+ * A sink is a parameter, property or field through which other files can supply a topic name, such as `topic`
+ * in a project's own `publish(topic, event)`. Sinks are found in the file that calls Kafka. The scanner then
+ * analyses every file that mentions a sink, even if that file imports no Kafka library.
  */
 import { formatAccessPath } from './accessPath.ts';
 import { getLanguageFamily } from './outline.ts';
@@ -11,7 +11,10 @@ import { toCalledWord } from './wordSet.ts';
 
 export type Sink = WrapperSink | PropertySink | ClientFieldSink;
 
-/** A function or constructor whose parameter flows into a topic site: `publish(topic, event)`. */
+/**
+ * A function or constructor that passes one of its parameters to Kafka as a topic name:
+ * `publish(topic, event)`.
+ */
 export interface WrapperSink {
   readonly kind: 'wrapper';
   /** The file that declares the function. */
@@ -20,7 +23,10 @@ export interface WrapperSink {
   readonly name: string;
   /** The class of a method. */
   readonly owner: string | undefined;
-  /** The supertypes of that class. A caller may know only the interface. */
+  /**
+   * The supertypes of that class. They are needed because a caller may refer to the object only by its
+   * interface.
+   */
   readonly supertypes: readonly string[];
   /** True for a Kotlin or C# extension method. `owner` is then the extended type. */
   readonly isExtension: boolean;
@@ -63,8 +69,8 @@ export function sinkId(sink: Sink): string {
 }
 
 /**
- * Returns the words that a file needs in order to use the sink: `word`, and all words of at least one of the
- * `alternatives`. See `WordSet`.
+ * Returns the words that must occur in a file that uses the sink. The file must contain `word`, and all words
+ * of at least one list in `alternatives`. See `WordSet`.
  */
 export function getRequiredWords(sink: Sink): {
   readonly word: string;
@@ -78,7 +84,7 @@ export function getRequiredWords(sink: Sink): {
   // C# omits the `Attribute` suffix where an attribute is applied.
   const shortName = family === 'csharp' ? name.replace(/(?<=.)Attribute$/, '') : name;
   const word = family === 'jvm' ? toCalledWord(shortName) : shortName;
-  // Only JVM languages and C# name the receiver's type in the calling file.
+  // Only in JVM languages and C# can the calling file be expected to contain the name of the receiver's type.
   if ((family !== 'jvm' && family !== 'csharp') || isExtension) return { word, alternatives: [[]] };
   const isScalaMethod = path.endsWith('.scala') && owner === undefined && /^[a-z]/.test(name);
   const ownerWords = [
@@ -89,8 +95,8 @@ export function getRequiredWords(sink: Sink): {
 }
 
 /**
- * Returns the top-level class of a Java file, which is named like the file. Nested classes are reached
- * through it.
+ * Returns the name of a Java file's top-level class, which equals the file name. Other files need this name
+ * to refer to nested classes.
  */
 function getEnclosingClassWords(path: string): readonly string[] {
   return path.endsWith('.java') ? [getFileStem(path)] : [];

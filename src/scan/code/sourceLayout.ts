@@ -32,8 +32,8 @@ export interface SourceLayout {
   /** The fields that methods can assign or add topic names to. */
   readonly stringFields: readonly string[];
   /**
-   * The records, classes and functions that take a string and are not in `methods`. Their code is never
-   * removed.
+   * The names of the Java records, classes and functions that have a string parameter and are not listed in
+   * `methods`. Excerpts always keep their code.
    */
   readonly otherCallables: readonly string[];
 }
@@ -43,7 +43,10 @@ type OpenMethod = Omit<MethodBody, 'end' | 'statements'> & {
   readonly depth: number;
 };
 
-/** A longer header is not recognised as a method header, so the body is kept. */
+/**
+ * The maximum length of a method header. A method with a longer header is not recognised, so its body stays
+ * in the excerpt.
+ */
 const maxHeaderLength = 2_000;
 
 const tokenPattern =

@@ -3,8 +3,8 @@ import { type Argument, type Expression, type StringLiteral, unknownValue } from
 import type { WorkBudget } from './workBudget.ts';
 
 /**
- * Concatenates two strings. The result has the range of its last inline literal, so `"orders" + SUFFIX` is
- * located at `"orders"`.
+ * Concatenates two strings. The source range of the result is that of the last inline literal. For example,
+ * the range of `"orders" + SUFFIX` covers only `"orders"`.
  */
 function concatenate(left: StringLiteral, right: StringLiteral, isRightLiteral: boolean): StringLiteral {
   const { start, end, origin } = isRightLiteral && right.value !== '' ? right : left;
@@ -13,7 +13,10 @@ function concatenate(left: StringLiteral, right: StringLiteral, isRightLiteral: 
 
 /** The maximum number of values of one expression. */
 export const maxValues = 500;
-/** No topic name is this long, and in generated code a string can double with every part. */
+/**
+ * Longer strings are dropped, because they cannot be topic names. Without a limit, a string in generated code
+ * could double in length with every concatenation.
+ */
 const maxStringLength = 1_000;
 
 /**

@@ -11,8 +11,8 @@ type DeclarationScope = Scope<Declaration>;
 
 const noDeclarations: Declarations = [];
 /**
- * If a scope has more assignments than this, a reference resolves only to the last assignment before it,
- * provided that this assignment has certainly run.
+ * Normally, a reference resolves to all assignments in its scope. If there are more than this number, it
+ * resolves only to the last preceding assignment, provided that this assignment has certainly run.
  */
 const maxMergedAssignments = 16;
 
@@ -25,7 +25,10 @@ export class SymbolDeclarations {
   readonly #functions: ScopeTree<Declaration>;
   readonly #membersByScope: ScopeTree<Declaration>;
   readonly #membersByOwner = new Map<string, Declaration[]>();
-  /** The merged declarations, by the scope of the declaration and then by the scope of the assignment. */
+  /**
+   * Caches the lists that combine declarations and assignments. The first key is the scope of the
+   * declaration, and the second is the scope of the assignment.
+   */
   readonly #merged = new Map<DeclarationScope, Map<DeclarationScope, Declarations>>();
 
   constructor(declarations: Declarations) {
@@ -47,8 +50,8 @@ export class SymbolDeclarations {
   }
 
   /**
-   * Widens an assignment to the scope of the field or outer variable that it assigns, as in
-   * `init { topic = "orders" }`.
+   * Gives an assignment the scope of the field or outer variable that it assigns. For example,
+   * `init { topic = "orders" }` applies to the whole class.
    */
   #withDeclaredScope(assignment: Declaration): Declaration {
     if (this.#declarationScopes.hasWithin(assignment)) return assignment;

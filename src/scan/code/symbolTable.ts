@@ -28,9 +28,11 @@ export class SymbolTable {
   readonly #declarations: Program['declarations'];
   readonly #symbols = new Map<string, SymbolDeclarations>();
   readonly #callsByName = new Map<string, Call[]>();
-  /** The calls that insert a value into their receiver. */
+  /** The calls that insert a value into a collection, such as `topics.add("orders")`. */
   readonly insertions: Call[] = [];
-  /** The same calls, by the declaration of the receiver. The index is built on first use. */
+  /**
+   * The calls in `insertions`, keyed by the declaration of the collection. The index is built on first use.
+   */
   #insertionsByDeclaration: ReadonlyMap<Declaration, readonly Call[]> | undefined;
   /** Caches the arguments that the file's call sites pass to each parameter. */
   readonly #argumentsByParameter = new Map<Declaration, readonly Expression[]>();
@@ -102,8 +104,8 @@ export class SymbolTable {
   }
 
   /**
-   * For an abstract member of `this`, returns all members with that name, which include those of the
-   * subclasses.
+   * If `this.name` is abstract, finds its overrides. Returns all members with that name in the file,
+   * including those of subclasses.
    */
   findOverrides({ object, name }: MemberAccess): readonly Declaration[] {
     return selfReference.test(simpleName(object) ?? '')
@@ -211,7 +213,10 @@ export class SymbolTable {
     return this.#exports.names?.has(name) ?? true;
   }
 
-  /** Returns the key of the configuration section that an annotation binds to the class. */
+  /**
+   * Returns the configuration key prefix that an annotation such as `@ConfigurationProperties` declares for
+   * the class.
+   */
   getSettingsPrefix(owner: string): string | undefined {
     this.#settingsPrefixes ??= findSettingsPrefixes(this.#text);
     return this.#settingsPrefixes.get(owner);
@@ -321,8 +326,8 @@ export class SymbolTable {
 }
 
 /**
- * Returns the callee's name and the class at the start of the chain. Both `new Bus().on(…)` and
- * `Bus.create()` are treated as a `Bus`.
+ * Returns the possible type names of a call's result: the name of the callee, and the class at the start of
+ * the call chain. Both `new Bus().on(…)` and `Bus.create()` are treated as a `Bus`.
  */
 function getCreatorNames(call: Call): readonly string[] {
   const names: string[] = [];
@@ -341,7 +346,8 @@ export function findArgument(
   args: readonly Argument[],
 ): Expression | undefined {
   const [minCount, maxCount] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
-  // The named arguments of a C# constructor call include the properties of its initializer.
+  // A C# constructor call can exceed the maximum, because the properties in its initializer are stored as
+  // extra named arguments.
   if (args.length < minCount || (args.length > maxCount && args[maxCount]?.name === undefined))
     return undefined;
   const positional = args[parameter?.index ?? -1];

@@ -8,7 +8,7 @@ import type { Expression } from './program.ts';
 const noNodes: readonly SyntaxNode[] = [];
 
 export class SyntaxNode {
-  /** The offset of the node's row in the tree. */
+  /** The offset of the node's row in `SyntaxTree.nodes`. */
   readonly id: number;
   readonly type: string;
   readonly isNamed: boolean;
@@ -76,7 +76,7 @@ export class SyntaxNode {
     return this.#sibling(1);
   }
 
-  /** Returns the first child in a field. */
+  /** Returns the first child that has the given field name in the grammar. */
   field(name: string): SyntaxNode | undefined {
     const { nodes, fields } = this.#tree;
     for (let row = this.id + nodeRowLength; row < this.#cell(nodeColumn.after); row = this.#rowAfter(row)) {
@@ -86,7 +86,7 @@ export class SyntaxNode {
     return undefined;
   }
 
-  /** Returns the named children in a field. */
+  /** Returns all named children that have the given field name in the grammar. */
   fields(name: string): readonly SyntaxNode[] {
     return this.named.filter((child) => this.#tree.fields[child.#cell(nodeColumn.field)] === name);
   }
@@ -121,8 +121,8 @@ export class SyntaxNode {
 }
 
 /**
- * Pushes the nodes one at a time, because a large array literal can have more children than a call can have
- * arguments.
+ * Pushes the nodes in reverse order. Avoids `push(...nodes)`, because a large array literal can have enough
+ * children to exceed JavaScript's argument limit.
  */
 export function pushReversed(stack: SyntaxNode[], nodes: readonly SyntaxNode[]): void {
   for (let index = nodes.length - 1; index >= 0; index -= 1) stack.push(nodes[index] as SyntaxNode);

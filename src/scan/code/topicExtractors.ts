@@ -88,8 +88,8 @@ function flattenParts(expression: Expression): readonly Expression[] {
 }
 
 /**
- * Searches only contiguous literals of this file, because the offset of a match in any other string is
- * unknown.
+ * Returns the matches of a pattern in the string values of an expression. Searches only strings that are a
+ * single literal in this file, because the source position of a match in any other string is unknown.
  */
 function findMatches(
   expression: Expression,

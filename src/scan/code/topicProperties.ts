@@ -1,4 +1,7 @@
-/** Finds the code that assigns a property which is read as a topic name. See `PropertySink`. */
+/**
+ * Some properties are used as topic names, such as the `topic` of an outbox row. This file finds the code
+ * that assigns values to them. See `PropertySink`.
+ */
 import { applyAccessPath, toPropertyKey, toSetterKey } from './accessPath.ts';
 import type { OpenFile } from './crossFileResolver.ts';
 import { findChainRoot } from './externalSymbols.ts';
@@ -41,8 +44,8 @@ export function findPropertySites(file: OpenFile, property: PropertySink): reado
         [{ name: member, isCall: isFunction }],
         from,
       );
-      // The class itself shows only which names are possible. The use belongs to the code that reads the
-      // property.
+      // A value in the class declaration only shows a possible topic name. The code that reads the property
+      // counts as the use of the topic.
       return createSite(value, end, type === owner ? 'nameOnly' : 'fallback');
     }),
   );
@@ -98,7 +101,8 @@ function findPositionalArgument(
   { path, owner }: PropertySink,
   { externalSymbols }: OpenFile,
 ): readonly Expression[] {
-  // An explicit constructor is a wrapper sink, so its calls are matched in `wrappers.ts`.
+  // Handle only generated constructors here. An explicit constructor counts as a wrapper function, and
+  // `wrappers.ts` matches its calls.
   const index = externalSymbols.inspect(path, ({ scopes }) => {
     const field = scopes.getProperty(owner, key).find(({ isFunction }) => isFunction !== true);
     return field && scopes.getParameters(owner).length === 0

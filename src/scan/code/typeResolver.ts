@@ -97,8 +97,9 @@ export class TypeResolver {
   }
 
   /**
-   * Returns true if the project implements the callee, and no parameter is named like a topic:
-   * `send(key, letter)`. Library rules do not apply to such a call, because its body is analysed instead.
+   * Returns true if the project itself implements the called function, and no parameter name indicates a
+   * topic, as in `send(key, letter)`. Library rules do not apply to such a call. The body of the function is
+   * analysed instead.
    */
   isProjectFunction(callee: Expression): boolean {
     const declarations = this.#scopes.getFunctions(callee).filter(({ value }) => value !== undefined);
@@ -107,13 +108,16 @@ export class TypeResolver {
     if (declarations.length > 0 || callee.kind !== 'member')
       return declarations.length > 0 && !declarations.some(hasTopicParameter);
     const types = this.getTypes(callee.object);
-    // Without a type, the receiver may be the class of a static method.
+    // If the receiver has no known type, it may be a class name in a static method call.
     return (types.length > 0 ? types : [simpleName(callee.object) ?? '']).some((type) =>
       this.#externalTypes?.takesPayloadFirst(type, callee.name),
     );
   }
 
-  /** Returns the modules that the expression, or the code that created it, was imported from. */
+  /**
+   * Returns the imported modules that an expression comes from. For a variable, these are the modules of its
+   * type or of its initial value.
+   */
   getModules(expression: Expression, depth = 0): readonly string[] {
     if (depth > maxDepth) return [];
     switch (expression.kind) {

@@ -234,7 +234,7 @@ function declareParameters(
       ),
       parameter: functionName === undefined ? undefined : { functionName, index },
     };
-    // JavaScript's parameters are bare patterns.
+    // In JavaScript, a parameter node has no `pattern` field, because the node is the pattern itself.
     const pattern = field(parameterNode, 'pattern') ?? parameterNode;
     if (pattern.type !== 'object_pattern') {
       declarePattern(pattern, declaration, collector, read);
@@ -311,7 +311,10 @@ const clientProxy = /\bClientProxy\b|@Client\(|^ClientProxyFactory\.create\(/;
 /** A longer text is a whole module, not the declaration of a client. */
 const maxClientDeclarationLength = 1000;
 
-/** NestJS has one client type for all brokers. A decorator or the factory's arguments identify Kafka. */
+/**
+ * Returns `ClientKafka` if the text declares a NestJS client for Kafka. NestJS has one client type for all
+ * messaging systems, so only a decorator or the factory's arguments indicate Kafka.
+ */
 function inferNestClientType(text: string): 'ClientKafka' | undefined {
   const isKafka =
     text.length < maxClientDeclarationLength && clientProxy.test(text) && kafkaTransport.test(text);

@@ -12,7 +12,10 @@ import type { LibraryRule } from './rules.ts';
  */
 export const typescriptLibraries = /kafka|^sinek(?:\/|$)/i;
 
-/** The project's own modules, the NestJS modules that all brokers share, and assertion libraries. */
+/**
+ * Matches the project's own modules, assertion libraries, and the NestJS modules that are not specific to one
+ * messaging system.
+ */
 export const typescriptNeutralModules =
   /^[.~#/]|^@\/|^(?:src|app|lib)\/|^@(?:app|apps|src|lib|libs|shared|common|core)\/|^@nestjs\/|^(?:vitest|@jest\/globals|chai|sinon|(?:node:)?assert)(?:\/|$)/;
 
@@ -33,8 +36,8 @@ const recordType = containsAny({
 });
 
 /**
- * The records and partitions of any client, whether they are passed to a client, a wrapper or a test
- * assertion.
+ * Objects that look like Kafka records or partitions, for any client library. They may be passed to a client,
+ * a wrapper or a test assertion.
  */
 const records: readonly LibraryRule[] = [
   { form: 'call', name: forwardingCall, topicAt: ['topic', 'topicMessages.topic'], siblingKey: /^messages$/ },

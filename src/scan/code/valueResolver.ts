@@ -40,8 +40,8 @@ import { findArgument, type SymbolTable } from './symbolTable.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 /**
- * The maximum number of inlined calls per outermost call. The work grows exponentially if each function calls
- * the next one twice.
+ * The maximum number of nested calls that are inlined to resolve one call. Without a limit, the work grows
+ * exponentially if each function calls the next one twice.
  */
 const maxInlinedCalls = 1_000;
 
@@ -55,7 +55,7 @@ export class ValueResolver {
   /** Keyed by array identity, because thousands of references may resolve to the same declarations. */
   readonly #byDeclarations = new Map<readonly Declaration[], ResolvedValues>();
   readonly #byDeclaration = new Map<Declaration, ResolvedValues>();
-  /** The functions that are being inlined. A recursive call has no value. */
+  /** The functions that are currently being inlined. A recursive call to one of them resolves to no value. */
   readonly #inlining = new Set<Declaration>();
   #inlinedCalls = 0;
   #storedValues: Map<string, Expression[]> | undefined;
@@ -67,7 +67,10 @@ export class ValueResolver {
     this.#members = new MemberResolver(this, externalSymbols);
   }
 
-  /** Follows names to literals, lists, mappings, objects and calls whose result is unknown. */
+  /**
+   * Returns the possible values of an expression. It follows references until it reaches a literal, list,
+   * mapping, object, or a call whose result is unknown.
+   */
   readonly resolve = (expression: Expression): ResolvedValues => {
     const { kind } = expression;
     if (kind === 'text' || kind === 'sequence' || kind === 'mapping') return [expression];
@@ -111,8 +114,8 @@ export class ValueResolver {
   join(parts: readonly Expression[]): ResolvedValues {
     const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
-    // If all parts but one may be empty, such as an optional prefix, the result may equal that one part. Keep
-    // the value that a caller or another file supplies for it.
+    // In `prefix + topic`, the prefix may be empty, so the result may equal `topic`. If only one part cannot
+    // be empty, also return the values that callers or other files supply for that part.
     const [requiredPart, ...otherRequired] = parts.filter(
       (_, index) => !texts[index]?.some(({ value }) => value === ''),
     );
@@ -148,7 +151,10 @@ export class ValueResolver {
     return { kind: 'mapping', entries, offset: 0 };
   }
 
-  /** Caches a result. The cache holds an empty result during the computation, which terminates cycles. */
+  /**
+   * Caches a result. During the computation, the cache holds an empty result, so that a cyclic reference does
+   * not cause endless recursion.
+   */
   #memoise<Key>(cache: Map<Key, ResolvedValues>, key: Key, compute: () => ResolvedValues): ResolvedValues {
     const cached = cache.get(key);
     if (cached !== undefined) return cached;

@@ -1,6 +1,7 @@
 /**
- * The identifiers of a program, as sorted hashes. The set shows whether a file may use a name without reading
- * the file again, and takes about 1 kB. A hash collision only causes one unnecessary analysis.
+ * The identifiers of a source file, stored as sorted hashes (about 1 kB). The scanner uses the set to check
+ * whether a file may use a name, without reading the file again. A hash collision only causes one unnecessary
+ * analysis.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
@@ -16,7 +17,8 @@ const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
 );
 
 /**
- * Returns the form under which the set also stores a word that is followed by arguments or type arguments.
+ * Returns the key for a word that is used in a call: `send` → `send(`. The set stores this extra key for each
+ * word that is followed by arguments or type arguments.
  */
 export function toCalledWord(word: string): string {
   return word + callSuffix;

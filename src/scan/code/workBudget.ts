@@ -25,12 +25,17 @@ export class WorkBudget {
     return this.#steps >= this.#maxSteps;
   }
 
-  /** The number of times that a limit dropped work. If it is not 0, names may be missing from the result. */
+  /**
+   * The number of times that work was skipped because of a limit. If it is not 0, names may be missing from
+   * the result.
+   */
   get cutoffs(): number {
     return this.#cutoffs;
   }
 
-  /** Returns false, and counts a cutoff, if no steps are left. */
+  /**
+   * Uses up the given number of steps. If no steps are left, records that work was skipped and returns false.
+   */
   spend(steps = 1): boolean {
     if (this.isExhausted) {
       this.recordCutoff();
@@ -41,8 +46,8 @@ export class WorkBudget {
   }
 
   /**
-   * Runs one level of a recursion. Returns undefined without running it if the steps or the depth are used
-   * up.
+   * Runs `work` as one level of a recursion. If the step limit or the depth limit is reached, skips `work`
+   * and returns undefined.
    */
   descend<T>(work: () => T): T | undefined {
     if (this.#depth >= maxDepth) {

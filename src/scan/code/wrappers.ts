@@ -1,5 +1,6 @@
 /**
- * Finds the wrappers that a file declares, and its calls to the wrappers of other files. See `WrapperSink`.
+ * A wrapper is a project function that passes a parameter to Kafka as a topic name. This module finds the
+ * wrappers that a file declares, and the file's calls to wrappers in other files. See `WrapperSink`.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -68,8 +69,8 @@ export function findWrapperSites(
   return file.program.calls.flatMap((call) =>
     (byName.get(simpleName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly TopicSite[] => {
       const argument = findArgument(wrapper.parameter, call.arguments);
-      // Prefer the rule, because it describes the overloads of a method better than the analysis of their
-      // code.
+      // If a library rule already matched the call, prefer the rule. It handles overloaded methods better
+      // than an analysis of the wrapper's code.
       if (matchedByRules.has(call.offset) && !/topic/i.test(wrapper.parameter.name)) return [];
       if (argument === undefined || !callsWrapper(call, wrapper, file, types)) return [];
       const { name, owner, path, access, purpose } = wrapper;
@@ -111,7 +112,8 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
   if (wrapper.isExtension)
     return receiverTypes.length === 0 || receiverTypes.includes(owner) || callee.object.kind === 'call';
   if ((receiverTypes.length > 0 ? receiverTypes : [receiverName]).some(isOwnerType)) return true;
-  // On the JVM, a declared type is conclusive, and resolving the receiver would open more files.
+  // In JVM languages, the declared type is enough to rule out the wrapper. Resolving the receiver would only
+  // open more files.
   if (file.importContext.family === 'jvm' && callee.object.kind !== 'call' && receiverTypes.length > 0)
     return false;
   const classes = resolveClasses(file, callee.object);
@@ -136,8 +138,8 @@ function hasMethod(
     const methods = scopes.getMembers(owner, wrapper.name);
     if (importContext.family !== 'go')
       return methods.length === 0 && scopes.getSupertypes(owner).includes(wrapper.owner ?? '');
-    // Go declares the methods of a struct in any file of its package, and a type implements an interface
-    // without naming it.
+    // In Go, the methods of a struct can be in any file of its package, and a type implements an interface
+    // implicitly.
     if (methods.length === 0) return owner === wrapper.owner;
     const parameters = scopes
       .getParameters(wrapper.name)

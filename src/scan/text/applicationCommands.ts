@@ -1,6 +1,6 @@
 /**
- * Finds the topics that a script passes to programs other than Kafka's tools. The caller must already know
- * that the script is about Kafka, because these commands do not show it.
+ * Finds the topics that a script passes to programs other than Kafka's command-line tools. Such commands do
+ * not mention Kafka, so the caller must first check that the script is related to Kafka.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker } from './brokerKeywords.ts';
@@ -11,7 +11,8 @@ import { parseCommands, type ShellCommand, ShellVariables, splitWord } from './s
 import { isTopicKey } from './topicKeys.ts';
 
 /**
- * Programs that search or print their arguments, and those whose "topic" belongs to a repository or a chat.
+ * Programs whose arguments are not Kafka topics. They either search or print their arguments, or use "topic"
+ * for something else, such as a repository topic or a chat topic.
  */
 const unrelatedProgram =
   /^(?:[ef]?grep|rg|awk|man|test|\[\[?|case|getopts?|gh|glab|git|gerrit|ntfy|ros2?|throw|die|fail|Write-\w+)$|:$/;
