@@ -59,8 +59,8 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
 }
 
 /**
- * Saves selections immediately, because VS Code destroys the page without warning when its tab is hidden.
- * Typed text is saved after a debounce, or when the page unloads.
+ * Saves the state when it changes. Selections are saved immediately, because VS Code destroys the page
+ * without warning when its tab is hidden. Typed text is saved after a debounce, or when the page unloads.
  */
 function persistState(views: readonly ViewModel[]): void {
   let timer: ReturnType<typeof setTimeout> | undefined;

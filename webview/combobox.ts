@@ -159,7 +159,8 @@ export class Combobox {
   }
 
   /**
-   * Closes the list. Restores the value if the user cleared the field to see all options and selected none.
+   * Closes the list. If the user cleared the field to see all options but selected none, restores the
+   * previous value.
    */
   #onFocusOut(event: FocusEvent, options: ComboboxOptions): void {
     const container = event.currentTarget as HTMLElement;
@@ -183,7 +184,7 @@ export class Combobox {
         break;
       case 'Enter':
         if (open === undefined || event.ctrlKey || event.metaKey) {
-          return; // Ctrl+Enter publishes.
+          return; // Ignore the key here, because Ctrl+Enter is the shortcut for Publish.
         }
         this.#choose(shown[open.activeIndex] ?? (open.typedText || open.initialValue), options);
         break;
@@ -217,8 +218,8 @@ export class Combobox {
 }
 
 /**
- * Returns true if a free-text field should hide its list, because it is empty or contains only the typed
- * text.
+ * Returns true if a free-text field should hide its list of options. That is the case if the list is empty or
+ * contains only the typed text.
  */
 function isListRedundant(open: OpenState | undefined, { options, onInput }: ComboboxOptions): boolean {
   if (open?.typedText === undefined || onInput === undefined) {

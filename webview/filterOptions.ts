@@ -1,6 +1,6 @@
 /** Filters the options of a combobox by the typed text. */
 
-/** Users narrow a longer list by typing. */
+/** If more options match, the user must type more text to narrow the list. */
 export const maxShownOptions = 100;
 
 export interface FilteredOptions {

@@ -100,8 +100,8 @@ export function byteLength(text: string): number {
 }
 
 /**
- * Returns a language tag that `Intl` accepts. VS Code's language can be the name of a language pack, and a
- * browser's can have an encoding suffix.
+ * Returns a language tag that `Intl` accepts. The input is not always valid: VS Code can report the name of a
+ * language pack, and a browser can append an encoding.
  */
 export function normalizeLanguage(language: string): string {
   try {

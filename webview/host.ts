@@ -24,8 +24,8 @@ export function post(message: DashboardRequest): void {
 }
 
 /**
- * Returns the saved state. VS Code stores it while the page is hidden. After the dashboard was closed, the
- * extension provides it in the page's HTML.
+ * Returns the saved state. If the page was only hidden, the state comes from VS Code. If the dashboard was
+ * closed and reopened, the extension embeds the state in the page's HTML.
  */
 export function readState(): unknown {
   return vscodeApi().getState() ?? JSON.parse(document.getElementById('panel')?.dataset.kept ?? 'null');
@@ -87,8 +87,8 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
 };
 
 /**
- * Returns the message if it has a known type and its required field. Nested data is trusted, because the host
- * is from the same build.
+ * Returns the message if it has a known type and its required field. Nested data is not validated, because
+ * the host and the webview are always built together.
  */
 export function parseHostMessage(value: unknown): DashboardUpdate | undefined {
   if (typeof value !== 'object' || value === null) {

@@ -1,6 +1,7 @@
 /**
- * A Lit directive that renders an island: a part of the page that is updated on its own when a signal that it
- * reads changes. It is for content that changes on every frame, such as a scrolling list.
+ * A Lit directive that renders an island: a part of the page that is rendered independently of the rest. An
+ * island is rendered again when one of its signals changes. Use it for content that changes on every
+ * animation frame, such as a scrolling list.
  */
 import { effect } from '@preact/signals-core';
 import { noChange } from 'lit-html';
@@ -11,7 +12,10 @@ class Island extends AsyncDirective {
   #template: (() => unknown) | undefined;
   #disposeEffect: (() => void) | undefined;
 
-  /** Starts an effect for a new template function. The effect of an unchanged function is already running. */
+  /**
+   * Starts a signal effect that renders the template function. Does nothing if the function is unchanged,
+   * because its effect is already running.
+   */
   override render(template: () => unknown): unknown {
     if (template === this.#template) {
       return noChange;

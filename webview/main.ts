@@ -1,7 +1,7 @@
 /**
  * The entry point of the dashboard webview. It connects the state to rendering and sets up keyboard
- * navigation. It is built as `webview.js`, with `webview.css` and `codicon.ttf` next to it. The font uses the
- * `file` loader, without a hash in its name.
+ * navigation. It is built as `webview.js`, with `webview.css` and `codicon.ttf` next to it. The bundler
+ * copies the font with its `file` loader, and adds no hash to the file name.
  */
 import './language.ts';
 import './main.css';

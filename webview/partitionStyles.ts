@@ -15,7 +15,7 @@ export interface PartitionStyle {
 }
 
 /**
- * The second style prefers the theme's colour for class icons, which is orange, because `charts.orange` is
+ * The second style is orange. It prefers the theme's colour for class icons, because `charts.orange` is
  * translucent in VS Code's default themes.
  */
 const styles: readonly PartitionStyle[] = [

@@ -26,8 +26,8 @@ export function request<const Type extends string, Fields extends z.core.$ZodSha
 }
 
 /**
- * A string of at most `maxLength` UTF-16 code units. `z.maxLength` counts code points, which allows twice the
- * size.
+ * A string of at most `maxLength` UTF-16 code units. `z.maxLength` is not used, because it counts code points
+ * and would allow strings of twice the size.
  */
 export function text(maxLength: number) {
   return z.string().check(z.refine((value) => value.length <= maxLength));

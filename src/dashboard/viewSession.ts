@@ -51,12 +51,12 @@ export interface DashboardFrame {
 export interface ViewSession {
   /**
    * Handles a message from the webview. Returns undefined if the message is invalid or belongs to another
-   * view. A rejection is shown as a failed action.
+   * view. If the returned promise rejects, the dashboard shows the error as a failed action.
    */
   receive(message: unknown): Promise<void> | undefined;
   /**
-   * Called with the active view, or with null while the dashboard is hidden. Inactive views pause the work
-   * that only serves the display.
+   * Called with the active view, or with null while the dashboard is hidden. An inactive view should pause
+   * work that is needed only to update its display.
    */
   setActiveView?(view: DashboardViewId | null): void;
   /** Posts the view's complete state to a newly loaded page. */
@@ -72,6 +72,9 @@ export interface ViewSession {
    * send Kafka requests.
    */
   pollLocal?(): Promise<void>;
-  /** Called when the extension shuts down. Closing the dashboard only counts as hiding it. */
+  /**
+   * Called when the extension shuts down. It is not called when the user closes the dashboard, which is
+   * treated like hiding it.
+   */
   close?(): Promise<void>;
 }

@@ -18,7 +18,8 @@ export type LearnRequest = Infer<typeof learnRequest>;
 export const learnRequest = z.discriminatedUnion('type', [
   request('ready', {}),
   request('open', { lesson: z.string() }),
-  // The button of the current step, of its hint, of the question below it, or of the notice above it.
+  // The user pressed a button: that of the current step (`step`), of the step's hint (`undo`), of the
+  // question below the step (`why`), or of the notice above it (`notice`).
   request('press', { button: z.enum(['step', 'undo', 'why', 'notice']) }),
   request('remove', {}),
 ]);
@@ -28,7 +29,7 @@ export interface LearnButton {
   readonly request: LearnRequest;
 }
 
-/** A message for the user, with an optional button that resolves it. */
+/** A message about a problem, with an optional button that fixes the problem. */
 export interface LearnNotice {
   readonly text: string;
   readonly button: LearnButton | null;
@@ -67,7 +68,7 @@ export interface OpenLesson {
 
 interface OpenStep {
   readonly task: string;
-  /** Null while the user only has to wait. */
+  /** Null while the step needs no action and the user only has to wait. */
   readonly button: LearnButton | null;
   /** Explains a wrong action and offers to undo it, or states what is still missing. */
   readonly hint: LearnNotice | null;

@@ -56,7 +56,7 @@ export type StepStatus =
       readonly kind: 'waiting';
       /** Explains what is still missing, in case the user wonders why nothing happens. */
       readonly missing?: string;
-      /** The progress of a timeout that the cluster is waiting for, in seconds. */
+      /** A progress bar for a timeout that the cluster is waiting for. Times are in seconds. */
       readonly meter?: {
         readonly text: string;
         readonly elapsedSeconds: number;
@@ -80,7 +80,10 @@ export interface LessonAction {
 
 export interface LessonStep {
   task(history: StepHistory): string;
-  /** Returns the action of the step's button, or undefined while the user only has to wait. */
+  /**
+   * Returns the action of the step's button, or undefined while the step needs no action and the user only
+   * has to wait.
+   */
   action(history: StepHistory): LessonAction | undefined;
   check(history: StepHistory): StepStatus;
 }

@@ -51,7 +51,7 @@ export class LessonController {
   #failure: string | undefined;
   #isVisible = false;
   #lastVisibleMs = 0;
-  /** True if traffic is paused because the lesson has been hidden for a while. */
+  /** True if the lesson's background publishing is paused, because the lesson has been hidden for a while. */
   #isTrafficPaused = false;
   #topicWatch: Disposable | undefined;
   #stopPolling: (() => void) | undefined;
@@ -265,7 +265,7 @@ export class LessonController {
   }
 }
 
-/** Returns true for the client IDs of the explorer and its practice consumers. */
+/** Returns true for Eddy's own client IDs, including those of practice consumers. */
 function isOwnClient(id: string): boolean {
   return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
 }

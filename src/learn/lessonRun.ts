@@ -5,9 +5,12 @@
 import type { ClusterEvent } from '../server/control.ts';
 import type { Lesson, LessonAction, LessonSnapshot, StepHistory, StepStatus } from './lesson.ts';
 
-/** How long after a button press the view shows what is still missing. */
+/** The delay between a button press and the hint that explains why the step is not complete yet. */
 const hintDelayMs = 20_000;
-/** The number of retained snapshots. At one per second, this covers ten minutes in a step. */
+/**
+ * The maximum number of retained snapshots. One is taken per second, so they cover the last ten minutes of a
+ * step.
+ */
 const maxSnapshots = 600;
 
 /** A completed step, with its task and the observed result. */

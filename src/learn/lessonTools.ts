@@ -1,6 +1,6 @@
 /**
- * Implements the actions of lesson buttons. Cluster operations use the explorer's client, and editor
- * operations use commands.
+ * Implements the actions of lesson buttons. Cluster operations use the explorer's Kafka client, and editor
+ * operations use VS Code commands.
  */
 
 import type { ClusterService } from '../client/clusterService.ts';
@@ -89,7 +89,7 @@ export class LessonTools implements LessonOperations {
     this.#deps.activities.add(activityId, activity, () => void this.stopTraffic());
   }
 
-  /** Stops the traffic and waits for the send that is in flight. */
+  /** Stops the background publishing and waits for the send that is in flight. */
   async stopTraffic(): Promise<void> {
     this.#stopTrafficTimer?.();
     this.#stopTrafficTimer = undefined;

@@ -46,8 +46,8 @@ export function findObstacle(
 }
 
 /**
- * A lesson may have left a broker down. Offer to start it, instead of restarting it silently or leaving it
- * unnoticed.
+ * Reports a broker that is down, with a button that starts it. A lesson may have left it down. The user
+ * should notice that, so the broker is not restarted automatically.
  */
 function findDownBroker(snapshot: LessonSnapshot, l10n: Localizer): LessonObstacle | undefined {
   const [down] = downBrokers(snapshot);

@@ -27,8 +27,8 @@ export function newMessageCounts(run: StepHistory): readonly { partition: number
 }
 
 /**
- * The end offset is unknown while a partition has no leader, so fall back to other snapshots. A partition
- * created during the lesson starts at 0.
+ * Returns a partition's end offset at the start of the step. If the partition had no leader at that time, the
+ * offset is unknown, and another snapshot is used. A partition created during the lesson starts at 0.
  */
 function endOffsetAtStepStart({ start, before, snapshots }: StepHistory, partition: number): number {
   const isNew = partition >= topicPartitions(start).length;
@@ -95,7 +95,7 @@ export function isRunning({ nodes }: LessonSnapshot, nodeId: number): boolean {
 
 /**
  * Returns the first practice consumer that was killed during the step, with its state and the time at which
- * that was detected.
+ * the kill was detected.
  */
 export function findKilledConsumer({
   before,

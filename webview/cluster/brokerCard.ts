@@ -115,7 +115,10 @@ function renderTopicRow(topic: TopicChips, strings: DashboardStrings): TemplateR
   }</span></div>`;
 }
 
-/** Summarizes a topic that has too many partitions to show as chips. */
+/**
+ * Formats the replica counts of a topic that has too many partitions to show one chip (a small badge) for
+ * each.
+ */
 function formatReplicaCounts(
   { counts: { leads, follows, out } }: TopicChips,
   strings: DashboardStrings,
@@ -131,8 +134,8 @@ function formatReplicaCounts(
 }
 
 /**
- * Renders a replica. The role never depends on colour alone: a leader is filled and labelled, an out-of-sync
- * replica is dashed, and an offline one is dotted.
+ * Renders a replica as a chip (a small badge). The role is recognizable without colour: a leader is filled
+ * and labelled, an out-of-sync replica is dashed, and an offline one is dotted.
  */
 export function renderChip(partition: number, role: ReplicaRole, strings: DashboardStrings): TemplateResult {
   const labels = {
@@ -177,7 +180,10 @@ function renderMenu(card: BrokerCard, strings: DashboardStrings): TemplateResult
   </span>`;
 }
 
-/** Shows the menu within the viewport. It is a popover, because the cards would otherwise clip it. */
+/**
+ * Shows the menu within the viewport. The menu is a popover, because a normal element would be cut off at the
+ * edge of the card area.
+ */
 function showMenu(right: number, top: number): void {
   const element = document.querySelector<HTMLElement>('.drills');
   if (element === null) return;

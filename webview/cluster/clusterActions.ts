@@ -49,8 +49,8 @@ export function openEventTarget(target: EventLinkTarget): void {
 }
 
 /**
- * Switches the lower section. The host traces requests and compares faults only while their section is
- * visible.
+ * Switches the section below the broker cards. The host traces requests, or updates the ZooKeeper comparison,
+ * only while the corresponding section is visible.
  */
 export function showSection(section: typeof state.section.value): void {
   state.section.value = section;

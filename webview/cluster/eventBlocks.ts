@@ -1,6 +1,6 @@
 /**
- * Groups events for the timeline. Causes are sorted newest first, and each is followed by its consequences in
- * chronological order.
+ * Groups the timeline's events into blocks. A block is a cause, such as a killed broker, followed by its
+ * consequences in chronological order. Blocks are sorted newest first.
  */
 import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 

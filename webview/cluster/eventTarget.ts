@@ -6,7 +6,8 @@ export type EventLinkTarget =
   | { readonly view: 'messages'; readonly topic: string };
 
 /**
- * Returns undefined for deleted topics and groups, and for broker events, whose cards are already visible.
+ * Returns undefined if the event needs no link: its topic or group was deleted, or it concerns a broker,
+ * whose card is already visible.
  */
 export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefined {
   switch (event.type) {

@@ -8,7 +8,10 @@ export interface ComparisonRow {
   readonly name: string;
   readonly kraft: string;
   readonly zookeeper: string;
-  /** The selected cluster size, for the row in which the user can change it. */
+  /**
+   * The partition count of the hypothetical large cluster. Set only on the row in which the user can change
+   * this count.
+   */
   readonly partitionCount?: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Renders one fault under KRaft and under ZooKeeper, as two lanes on a time axis and a table that explains
- * them.
+ * Renders how Kafka handles one fault with KRaft and with ZooKeeper. Each of the two is a lane (a horizontal
+ * bar) on a time axis, and a table explains them.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';

@@ -1,6 +1,6 @@
 /**
- * Renders the time axis and its lanes, which show when a cluster waits, when it works, and when all
- * partitions have leaders again.
+ * Renders the time axis of the ZooKeeper comparison and its lanes (horizontal bars). A lane shows when the
+ * cluster is waiting, when the controller is working, and when all partitions have leaders again.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

@@ -1,6 +1,6 @@
 /**
- * Renders the strip above every view while the example exists. It shows the status, the controls, and
- * suggested next steps.
+ * Renders the example's status strip, a bar that appears above every view while the example exists. It shows
+ * the example's status, its controls, and suggested next steps.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

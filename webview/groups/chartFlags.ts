@@ -1,7 +1,7 @@
 /**
- * Renders group and broker events as flags on the chart: a vertical line, and a label if there is room.
- * Events that are too close to hover over separately share one flag with a count. The tooltip and a hidden
- * list for screen readers contain all events.
+ * Renders group and broker events as flags on the chart. A flag is a vertical line, with a label if there is
+ * room. If events are too close together to hover over separately, they share one flag that shows their
+ * count. The tooltip and a hidden list for screen readers contain all events.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -78,7 +78,7 @@ export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame
 
 /**
  * Positions the flags. `labels` are sorted oldest first, and newer ones get priority. A label goes to the
- * right of its line, else to the left, else to the next row.
+ * right of its line. If there is no room, it goes to the left, and then to the next row.
  */
 export function layOutFlags(labels: readonly Label[], width: number): readonly ChartFlag[] {
   const occupiedSlots: { readonly row: number; readonly from: number; readonly to: number }[] = [];

@@ -46,8 +46,8 @@ export function renderTimeLabels(frame: ChartFrame): readonly TemplateResult[] {
 }
 
 /**
- * Renders five markers along each line, so that it can be identified without colour. They are at fixed times,
- * so they scroll with the line.
+ * Renders five marker symbols along each line, so that the line can be identified without colour. The markers
+ * are at fixed times, so they scroll with the line.
  */
 export function renderMarkers(columns: LagColumns, frame: ChartFrame): readonly TemplateResult[] {
   const intervalSeconds = frame.span / 1_000 / divisions;

@@ -15,7 +15,10 @@ import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;
 
-/** The number of partition markers before a name. The text in the row lists all partitions. */
+/**
+ * The maximum number of partition symbols that are shown before a consumer's name. The text in the row lists
+ * all partitions.
+ */
 const maxPartitionMarkers = 1;
 
 export interface ConsumersInput extends PracticeInput {

@@ -158,8 +158,8 @@ function formatRebalancingLead(events: readonly GroupEvent[], strings: Dashboard
 }
 
 /**
- * Describes messages that were deleted before the group read them, which lag does not show. Returns an empty
- * string if there are none.
+ * Describes messages that were deleted before the group read them. The lag does not include these messages.
+ * Returns an empty string if there are none.
  */
 export function describeRemovedMessages(
   partitions: readonly PartitionRow[],
@@ -199,8 +199,8 @@ function describeFallingBehind(
 }
 
 /**
- * Rounds to whole seconds below ten, and to multiples of five above, so that an estimate looks neither exact
- * nor jittery.
+ * Rounds to whole seconds below ten seconds, and otherwise to multiples of five. A more precise estimate
+ * would look exact and would change constantly.
  */
 function roundEstimate(seconds: number): number {
   return seconds < 10 ? Math.max(1, Math.round(seconds)) : Math.round(seconds / 5) * 5;

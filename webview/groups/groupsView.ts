@@ -62,7 +62,7 @@ export interface GroupsInput {
   readonly span: ChartSpan;
   /** True if the coordinator is not responding, so that all data is the last known state. */
   readonly isStale: boolean;
-  /** The topic for the first practice consumer when there is no group. */
+  /** The topic that the first practice consumer reads if no group exists yet. */
   readonly firstTopic: string;
 }
 
@@ -169,7 +169,10 @@ function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
     ${chart.template(chartInput)}`;
 }
 
-/** Returns the start time of the data if the axis extends further back, and otherwise an empty string. */
+/**
+ * Returns the note "data since …" if the time axis starts before the first sample. Otherwise, returns an
+ * empty string.
+ */
 function formatWatchedSince(group: LiveGroup, { span, strings }: GroupsInput): string {
   const first = group.points[0]?.at ?? group.snapshot.at;
   return first > group.snapshot.at - getSpanMs(group, span)
@@ -213,8 +216,8 @@ function renderLinks(snapshot: GroupSnapshot, height: number, strings: Dashboard
 }
 
 /**
- * Lists each partition's consumer by name. With many partitions, the names replace the connecting lines,
- * which would be unreadable.
+ * Lists the name of each partition's consumer. Used for topics with many partitions, where lines from
+ * partitions to consumers would be unreadable.
  */
 function renderOwnerNames(snapshot: GroupSnapshot, strings: DashboardStrings): TemplateResult {
   return html`<div class="names">

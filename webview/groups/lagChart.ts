@@ -1,7 +1,7 @@
 /**
- * The chart of recent lag, in messages or seconds, above a plot of the rates on the same time axis. The
- * canvas draws only lines, and all text is HTML on top of it. The pointer and the arrow keys move a cursor,
- * whose values appear in the header.
+ * The chart of recent lag, in messages or seconds. A second plot below it shows the rates on the same time
+ * axis. The canvas draws only lines, and all text is HTML on top of it. The pointer and the arrow keys move a
+ * cursor. The header shows the values at the cursor.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -238,7 +238,10 @@ function getPoints({ group, unit }: ChartInput): readonly LagPoint[] {
   return unit === 'seconds' ? toTimeLagPoints(group.points) : group.points;
 }
 
-/** Time lags cannot be summed, so their maximum takes the place of the total. */
+/**
+ * Returns the label of the line for all partitions. Time lags cannot be summed, so the chart shows their
+ * maximum instead of their total.
+ */
 function getTotalLabel({ unit, strings }: ChartInput): string {
   return unit === 'seconds' ? strings.oldest : strings.total;
 }

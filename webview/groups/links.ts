@@ -1,6 +1,6 @@
 /**
- * Computes the lines between partitions and their consumers. Rows have fixed heights, so nothing is measured.
- * The lines are decorative, because the rows contain the same information.
+ * Computes the lines between partitions and their consumers. Rows have fixed heights, so no DOM element has
+ * to be measured. The lines are decorative, because the rows contain the same information.
  */
 import type { ConsumerRow } from '../../src/dashboard/dashboardProtocol.ts';
 

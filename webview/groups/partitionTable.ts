@@ -17,7 +17,7 @@ import { getPartitionClass, renderPartitionMarker } from '../partitionStyles.ts'
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
-/** A note below the table counts the partitions beyond this limit. */
+/** The maximum number of rows. A note below the table shows how many partitions are omitted. */
 const maxRows = 200;
 
 export interface PartitionTableInput {

@@ -11,7 +11,10 @@ export interface Scale {
   readonly top: number;
   /** The distance between ticks: 1, 2 or 5 times a power of ten. */
   readonly step: number;
-  /** The time since which a smaller scale would have been enough, or undefined if this one is needed. */
+  /**
+   * The time at which the data became small enough for a smaller scale. undefined while the data needs the
+   * current scale.
+   */
   readonly tooLargeSince: number | undefined;
 }
 
@@ -32,8 +35,9 @@ export function listTicks(scale: Scale): readonly number[] {
 }
 
 /**
- * Returns positions close to the preferred ones, in the same order. They are between 0 and `height`, and at
- * least `distance` apart. If they do not fit, the distance is reduced evenly.
+ * Moves labels apart so that they do not overlap. Returns positions close to the preferred ones, in the same
+ * order. The positions are between 0 and `height`, and at least `distance` apart. If the labels do not fit,
+ * the distance is reduced evenly.
  */
 export function spreadLabels(
   preferred: readonly number[],

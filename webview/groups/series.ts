@@ -1,7 +1,10 @@
 /** Converts sampled points into chart columns, and decides which lines are drawn and where they break. */
 import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** With more partitions, the chart draws only those with the highest lag, so that it stays readable. */
+/**
+ * If a topic has more partitions than this, the chart draws lines only for those with the highest lag, so
+ * that it stays readable.
+ */
 const maxLines = 12;
 const topLagLines = 5;
 /** Lines break where two samples are further apart than this. */
@@ -12,7 +15,10 @@ export interface LagColumns {
   readonly x: readonly number[];
   readonly total: readonly (number | null)[];
   readonly lines: readonly { readonly partition: number; readonly values: readonly (number | null)[] }[];
-  /** The lowest and highest lag of the partitions without their own line. undefined if all have one. */
+  /**
+   * The lowest and highest lag among the partitions that are not drawn as a line. undefined if every
+   * partition has a line.
+   */
   readonly others:
     | { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] }
     | undefined;

@@ -191,8 +191,9 @@ function startDrag(event: PointerEvent, histogram: Histogram): void {
 }
 
 /**
- * Returns the position of the edge that is not being dragged, as a fraction of the width. It is one pixel
- * inside the brush, so that rounding does not move it.
+ * While the user drags one edge of the brush, returns the position of the other edge as a fraction of the
+ * width. The position is one pixel inside the brush, so that rounding does not move that edge to another
+ * bucket.
  */
 function getAnchorEdge(draggedEdge: Element, left: number, width: number): number {
   const brush = draggedEdge.parentElement?.getBoundingClientRect();

@@ -134,13 +134,14 @@ export function rememberFilter(): void {
   post({ type: 'rememberFilter', topic: state.query.value.topic, filter: state.filter.value });
 }
 
-/** Makes the host prompt for a saved filter, or save the current one. */
+/** Makes the host show a prompt in which the user can pick a saved filter or save the current filter. */
 export function chooseFilter(): void {
   post({ type: 'chooseFilter', topic: state.query.value.topic, filter: state.filter.value });
 }
 
 /**
- * Shows a record's details and pauses the list. A row that has not arrived yet is selected when it arrives.
+ * Shows a record's details and pauses the list. If the host has not sent the row yet, it is selected when it
+ * arrives.
  */
 export function selectRow(index: number): void {
   const row = state.rowAt(index);
@@ -206,7 +207,7 @@ export function togglePause(): void {
   }
 }
 
-/** Records the visible rows. The list pauses while it is scrolled away from the top. */
+/** Stores which rows are visible. The list pauses while it is scrolled away from the top. */
 export function handleScroll(first: number, count: number): void {
   state.firstVisible.value = first;
   state.visibleCount.value = count;
@@ -325,14 +326,14 @@ function handleMessage(message: DashboardUpdate): void {
 }
 
 /**
- * The last known position of the selected record. It is stored here because updates that the host sent before
- * the selection do not include it.
+ * The last known position of the selected record. It is stored separately, because an update that the host
+ * sent before the user selected the record can still arrive, and contains no selection.
  */
 let lastSelected: MessagesState['selected'] = null;
 
 /**
- * Scrolls so that the selected row stays at the same height when newly loaded rows or a new filter change its
- * index.
+ * Keeps the selected row at the same position on the screen. Scrolls the list when newly loaded rows or a new
+ * filter change the row's index.
  */
 function keepSelectionInPlace(): void {
   const selected = state.records.value?.selected ?? null;

@@ -16,7 +16,10 @@ import type {
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
-/** The reason why the list is paused, other than a selection. */
+/**
+ * The reason why the list is paused: the user pressed Pause, or scrolled away from the top. A selected record
+ * also pauses the list, but is not tracked here.
+ */
 export type PauseReason = 'pause' | 'scroll' | null;
 
 export type FixedColumn = 'time' | 'partition' | 'offset' | 'key' | 'size';
@@ -49,12 +52,15 @@ export const pendingSelection = signal<number | null>(null);
 export const formats = signal<Readonly<Record<string, ValueFormat>>>({});
 /** The column widths in pixels that the user has set. */
 export const widths = signal<Partial<Readonly<Record<ColumnName, number>>>>({});
-/** The range of the histogram's brush while the user moves it. */
+/** The time range that is selected in the histogram, while the user is still changing the selection. */
 export const pendingRange = signal<TimeRange | null>(null);
 /** Set if the entered start offset or time is invalid. */
 export const startInputError = signal<'offset' | 'time' | null>(null);
 
-/** True while the start time is shown in its input field instead of as a chip in the filter box. */
+/**
+ * True while the user edits the start time in its input field. Otherwise, the time is shown as a chip (a
+ * small badge) in the filter box.
+ */
 export const isEditingTime = signal(false);
 
 /** The index of the first visible row. */

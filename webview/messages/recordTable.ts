@@ -137,7 +137,9 @@ function renderCells(
     ><span role="gridcell" class="num">${bytes}</span>`;
 }
 
-/** Renders a row's time. The stylesheet hides the parts in `<i>` when space is short. */
+/**
+ * Renders a row's time. The stylesheet hides the parts inside `<i>` elements when there is not enough space.
+ */
 export function renderRowTime(
   at: number,
   showsDate: boolean,

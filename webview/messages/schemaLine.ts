@@ -17,13 +17,17 @@ import { icon } from '../icons.ts';
 
 export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
 
-/** Renders the line above a key or value in the details. Plain text has none. */
+/**
+ * Renders the line with schema information above a key or value in the details. Renders nothing for plain
+ * text.
+ */
 export function renderSchemaLine(
   side: RecordSide,
   { bytes, text, decoding }: RecordBytes,
   strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
-  // Protobuf data whose first field is a string starts with a line feed, so it can look like text.
+  // Protobuf data can look like text, so also check the first byte. If the first Protobuf field is a string,
+  // that byte is 0x0A, a line feed.
   if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
   const warning = decoding?.unknownFields
     ? fillPlaceholders(strings.unknownFields, decoding.unknownFields)

@@ -158,7 +158,7 @@ export function describeActionResult(
   }
 }
 
-/** Fills in a template's placeholders in bold. */
+/** Fills in a template's placeholders, and renders the inserted values in bold. */
 function renderWithBoldValues(template: string, ...values: readonly string[]): TemplateResult {
   const pieces = template.split(/(\{\d+\})/);
   return html`<span>${pieces.map((piece) => {

@@ -158,7 +158,10 @@ function formatIfSet(value: number, format: (value: number) => string): string {
   return value < 0 ? '' : format(value);
 }
 
-/** Renders the selected time range as a removable chip in the filter box, because it also limits the list. */
+/**
+ * Renders the selected time range as a removable chip (a small badge). The chip is in the filter box, because
+ * the range limits the list, as a filter does.
+ */
 function renderTimeChip({
   strings,
   query: { from },
@@ -237,7 +240,7 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
 function onFilterKey(event: KeyboardEvent): void {
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
-    rememberFilter(); // If there is no list, the field keeps the focus and fires no change event, so the filter is remembered here.
+    rememberFilter(); // A change event normally adds the filter to the recent ones. If there is no list, the field keeps the focus and fires no such event.
     document.getElementById('records')?.focus();
   }
 }

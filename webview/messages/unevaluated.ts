@@ -1,4 +1,7 @@
-/** Describes the records that the filter could not evaluate, with a button that switches to them and back. */
+/**
+ * Describes the records that the filter could not evaluate. A button switches the list between these records
+ * and the matching ones.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {

@@ -12,7 +12,9 @@ export interface ValueLine {
 
 /** Longer lines are wrapped. */
 const maxLineLength = 1_000;
-/** An array or object without nested ones stays on one line up to this length. */
+/**
+ * An array or object stays on one line if it has at most this length and contains no other array or object.
+ */
 const maxInlineLength = 72;
 const indent = '  ';
 

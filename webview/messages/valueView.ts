@@ -26,7 +26,7 @@ export function getDisplayBytes(field: RecordBytes): RecordBytes {
   return field.decoding?.json ?? field;
 }
 
-/** Returns true if the value is JSON. A truncated value counts if it starts like JSON. */
+/** Returns true if the value is JSON. A truncated value counts as JSON if it starts with `{` or `[`. */
 export function isJson(detail: RecordDetail): boolean {
   return prepareValue(detail).json;
 }
@@ -82,7 +82,7 @@ function prepareValue(detail: RecordDetail): PreparedValue {
   return prepared;
 }
 
-/** Longer values are not parsed. They count as JSON if they start like it. */
+/** Longer values are not parsed. They count as JSON if they start with `{` or `[`. */
 const maxParsedLength = 256 * 1024;
 
 function looksLikeJson(text: string, value: RecordBytes | null): boolean {

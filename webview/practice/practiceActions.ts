@@ -18,8 +18,8 @@ export function setPracticeConsumers(watch: WatchTarget, count: number): void {
 }
 
 /**
- * Sets the group protocol of practice consumers. Those that already run in the target `watch` rejoin with the
- * new protocol.
+ * Sets the group protocol of practice consumers. If consumers already run in the group and on the topic of
+ * `watch`, they rejoin with the new protocol.
  */
 export function choosePracticeProtocol(watch: WatchTarget, protocol: PracticeProtocol): void {
   state.protocol.value = protocol;
@@ -35,7 +35,10 @@ export function killPractice(name: string): void {
   post({ type: 'killPractice', name });
 }
 
-/** Returns the number of practice consumers in a group on a topic, or the pending requested number. */
+/**
+ * Returns the number of practice consumers in a group on a topic. While a request to change the number is
+ * pending, returns the requested number.
+ */
 export function getPracticeCount(target: WatchTarget): number {
   const pending = state.pendingRequest.value;
   if (pending !== null && pending.watch.group === target.group && pending.watch.topic === target.topic) {
@@ -45,7 +48,10 @@ export function getPracticeCount(target: WatchTarget): number {
   return group === target.group && topic === target.topic ? consumers.length : 0;
 }
 
-/** Returns the group for practice consumers of the Publish form: the watched one, if it reads the topic. */
+/**
+ * Returns the group and topic for practice consumers that are started from the Publish view. Uses the watched
+ * group if that group reads the topic.
+ */
 export function getPracticeTarget(topic: string): WatchTarget {
   const practice = state.practice.value;
   const snapshot = watched.live.value?.snapshot;

@@ -58,9 +58,12 @@ export function getRunningConsumers(practice: PracticeStatus, target: WatchTarge
 export interface PracticeBarInput extends PracticeInput {
   readonly target: WatchTarget;
   readonly partitions: number;
-  /** The watched group, if it is the consumers' group. */
+  /** The snapshot of the watched group, if that is also the group of the practice consumers. */
   readonly snapshot: GroupSnapshot | undefined;
-  /** The protocol of the running consumers, or of the next ones. */
+  /**
+   * The group protocol of the running consumers. If none is running, the protocol that new consumers will
+   * use.
+   */
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   /** The practice consumers, if they are running on another group or topic. */
@@ -99,7 +102,10 @@ function renderControls(input: PracticeBarInput, otherMembers: number): Template
     ${renderProtocolDropdown(input)}`;
 }
 
-/** Renders the error that keeps the consumers from joining, or else a hint about their number. */
+/**
+ * Renders the error that prevents the consumers from joining. Without an error, renders a hint about how the
+ * consumers share the partitions.
+ */
 function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResult {
   const { strings, target, count, elsewhere, partitions, snapshot } = input;
   const [failure] = groupPracticeFailures(input.running, strings);
@@ -150,7 +156,7 @@ function getCommonRate(running: readonly PracticeRow[]): number | undefined {
   return others.length === 0 ? rate : undefined;
 }
 
-/** Renders the rate of the named consumer, or of all consumers if `name` is null. */
+/** Renders the dropdown that sets the rate of the named consumer, or of all consumers if `name` is null. */
 export function renderRateDropdown(
   { strings, numbers }: PracticeInput,
   name: string | null,

@@ -12,5 +12,7 @@ export const practice = signal<PracticeStatus>({ group: '', topic: '', protocol:
 export const protocol = signal<PracticeProtocol>('classic');
 /** Whether the cluster supports the new consumer group protocol. */
 export const support = signal<ProtocolSupport | undefined>(undefined);
-/** The requested number of practice consumers, until the host reports it. */
+/**
+ * The number of practice consumers that the user requested. It is set until the host confirms that number.
+ */
 export const pendingRequest = signal<{ readonly watch: WatchTarget; readonly count: number } | null>(null);

@@ -42,7 +42,8 @@ export function describePublishResult(
 }
 
 /**
- * Describes Eddy's own errors without their names, which users could not look up in Kafka's documentation.
+ * Describes an error that comes from Eddy's own client. Omits the error name, because it is not a Kafka
+ * error.
  */
 function describeClientError(
   { name }: NonNullable<PublishResult['error']>,

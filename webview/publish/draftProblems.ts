@@ -3,7 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DraftProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
-/** The problems have the alert role, because they appear in response to a click. */
+/**
+ * Renders the problems of the given fields. They have the ARIA role `alert`, because they appear in response
+ * to a click.
+ */
 export function renderFieldProblems(
   problems: readonly DraftProblem[],
   ...fields: readonly DraftProblem['field'][]

@@ -12,7 +12,10 @@ interface FormatPickerOptions {
   readonly onChoose: (format: string, text: string) => void;
 }
 
-/** An unknown format from a `.kafka` file is added to the options. */
+/**
+ * Renders the dropdown. If the current format comes from a `.kafka` file and is not among the options, it is
+ * added to them.
+ */
 export function renderFormatPicker({
   label,
   format,

@@ -20,7 +20,7 @@ export function renderHeaders({ strings, draft, problems }: FormInput): Template
   </div>`;
 }
 
-/** Renders the explanation of `{{'…'}}` for a field that contains it. */
+/** Renders a hint that explains the escape syntax `{{'…'}}`, for a field that contains this syntax. */
 export function renderLiteralHint(
   isShown: boolean,
   strings: DashboardStrings,

@@ -1,6 +1,6 @@
 /**
- * Renders the linter's result for the form's topic name: the problem, the suggested name by segment, and the
- * actions. Only a name that Kafka itself rejects blocks publishing.
+ * Renders the linter's result for the form's topic name: the problem, a suggested name split into its
+ * segments, and the actions. Publishing is blocked only if Kafka itself would reject the name.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

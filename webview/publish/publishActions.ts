@@ -14,7 +14,7 @@ import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 
 const inspectDebounceMs = 120;
-/** The value that the form had before it became large. */
+/** The content of the value field before a large value replaced it. */
 let smallValue = '';
 
 export const publishModel: ViewModel = {
@@ -76,7 +76,10 @@ export function cancelPublish(): void {
   if (id !== undefined) post({ type: 'cancelPublish', id });
 }
 
-/** Runs the form's primary button, which publishes once or starts or stops a schedule. */
+/**
+ * Handles the form's primary button. Depending on the form's state, it publishes once, starts a schedule, or
+ * stops the running schedule.
+ */
 export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (state.draft.value.every === '') publish();

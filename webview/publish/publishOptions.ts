@@ -56,8 +56,8 @@ export function renderOptions(input: FormInput): TemplateResult {
 const intervals = ['200ms', '500ms', '1s', '3s', '10s', '1m', '5m', '1h'];
 
 /**
- * Renders the interval, as `every:` in a `.kafka` file. An unknown interval from a file is added to the
- * options.
+ * Renders the dropdown for the publish interval, which corresponds to `every:` in a `.kafka` file. If an
+ * interval from a file is not among the options, it is added to them.
  */
 function renderSchedulePicker({ every }: Draft, strings: DashboardStrings): TemplateResult {
   const all = every === '' || intervals.includes(every) ? intervals : [...intervals, every];
@@ -88,7 +88,10 @@ function renderStopAfterField(draft: Draft, strings: DashboardStrings): Template
   })}</div>`;
 }
 
-/** The default is `all`, which can also be written as `-1`. It is stored as an empty string. */
+/**
+ * Renders the acks dropdown. The default is `all`, which can also be written as `-1`. The draft stores the
+ * default as an empty string.
+ */
 function renderAcksPicker({ acks }: Draft, strings: DashboardStrings): TemplateResult {
   const known = [
     { value: '', label: strings.acksAll },

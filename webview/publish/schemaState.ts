@@ -30,7 +30,10 @@ export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {
   return isCurrent ? response?.status : undefined;
 }
 
-/** Returns the text that an example replaced, as long as the example is unedited. */
+/**
+ * Returns the text that the field had before a generated example replaced it. Returns undefined once the user
+ * has edited the example.
+ */
 export function getTextBeforeExample(side: SchemaSide): string | undefined {
   const last = replacedTexts.value[side];
   return last?.example === state.draft.value[side] ? last.typed : undefined;
@@ -62,8 +65,8 @@ export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | 
 }
 
 /**
- * Requests validation when the user pauses typing. For plain text, it only checks whether an existing topic
- * has a schema.
+ * Requests schema validation when the user pauses typing. If the field's format is plain text, the request
+ * only checks whether the topic has a schema.
  */
 export function checkWhileTyping(side: SchemaSide): void {
   let timer: ReturnType<typeof setTimeout> | undefined;

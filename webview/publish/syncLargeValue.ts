@@ -1,6 +1,7 @@
 /**
- * Sends a large value to the host, which stores it while the page is hidden or closed. Saving it in the
- * page's state, or posting it all at once, would block the page, so it is sent in parts.
+ * Sends a large value to the host, which stores it while the page is hidden or closed. The value is sent in
+ * parts, because posting it all at once would block the page. Saving it in the page's state would also block
+ * the page.
  */
 import { effect } from '@preact/signals-core';
 import { post } from '../host.ts';

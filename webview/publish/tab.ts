@@ -51,8 +51,8 @@ function renderStatus(strings: DashboardStrings): TemplateResult {
 }
 
 /**
- * Returns the reason why the Publish button is disabled. Returns undefined if it is enabled or a response is
- * pending.
+ * Returns the reason why the Publish button is disabled. Returns undefined if the button is enabled, or if
+ * the host has not responded yet.
  */
 function getDisabledReason(strings: DashboardStrings): string | undefined {
   if (frame.isReadOnly.value) return strings.readOnlyReason;

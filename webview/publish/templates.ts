@@ -14,7 +14,10 @@ export function hasLiteral(text: string): boolean {
   return text.includes("{{'") && text.search(literals) !== -1;
 }
 
-/** Returns the first form field that contains a literal. The explanation is shown below that field. */
+/**
+ * Returns the first form field that contains an escaped literal. The hint about the escape syntax is shown
+ * below that field.
+ */
 export function findFieldWithLiteral({
   key,
   value,

@@ -79,7 +79,8 @@ export function insertAtCaret(id: string, text: string): void {
 }
 
 /**
- * Selects a range. The caret is moved first, because focusing scrolls to the caret and selecting does not.
+ * Selects a range of text and scrolls to it. The caret is moved to the range before the textarea is focused,
+ * because the browser scrolls to the caret on focus, but does not scroll to a new selection.
  */
 export function selectRange(id: string, start: number, end: number): void {
   const area = document.getElementById(id);
@@ -107,8 +108,8 @@ function syncScroll(area: Element): void {
 }
 
 /**
- * Aligns the overlay when it reappears, for example after a tombstone or a text that was too long to
- * highlight.
+ * Scrolls the syntax colour overlay to the textarea's position when the overlay reappears. It is absent, for
+ * example, while the value is a tombstone or too long to highlight.
  */
 function syncScrollAfterRender(colours: Element | undefined): void {
   queueMicrotask(() => {

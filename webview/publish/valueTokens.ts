@@ -1,6 +1,7 @@
 /**
- * Splits a value into tokens for highlighting: JSON, and templates in any text. The tokens concatenate to
- * exactly the original text, including whitespace, because they are drawn over it.
+ * Splits a value into tokens for highlighting. JSON syntax is highlighted in JSON values, and templates are
+ * highlighted in all values. The tokens are drawn over the text, so together they must equal the original
+ * text exactly, including whitespace.
  */
 import type { Token } from '../token.ts';
 import { literalPattern, templatePattern } from './templates.ts';

@@ -1,7 +1,7 @@
 /**
- * Estimates timestamps in an offset range where Kafka's lookup by time fails, because an earlier record has a
- * timestamp far in the future. It reads a few messages, caches their timestamps, and interpolates between
- * them.
+ * Estimates timestamps in an offset range by reading a few messages and interpolating between their
+ * timestamps, which are cached. This is needed after a record with a timestamp far in the future, because
+ * Kafka's lookup by time cannot find the records that follow it.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReaderService } from './partitionBounds.ts';
@@ -19,7 +19,7 @@ interface Sample {
 /** The approximate number of messages to read from a range. */
 const targetSampleCount = 32;
 const maxConcurrentReads = 6;
-/** The messages between two samples are spread over at most this many timestamps. */
+/** The maximum number of timestamps that are interpolated between two sampled messages. */
 const maxInterpolationPoints = 16;
 const maxCacheSize = 5_000;
 

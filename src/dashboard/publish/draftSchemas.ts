@@ -1,6 +1,6 @@
 /**
- * Resolves the schemas of the Publish form's key and value, validates their text, and runs the schema
- * buttons.
+ * Resolves the schemas of the Publish form's key and value, validates the text of both fields, and handles
+ * clicks on the form's schema buttons.
  */
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
@@ -44,7 +44,8 @@ export class DraftSchemas {
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #encoderCache = new RecentEncoders();
   /**
-   * The last key field and the last value field that were checked. Results for earlier ones are discarded.
+   * The most recently checked content of the key field and of the value field. Check results for older
+   * content are discarded.
    */
   readonly #latestFields = new Map<RecordSide, SchemaField>();
 
@@ -91,8 +92,8 @@ export class DraftSchemas {
   }
 
   /**
-   * Loads the field's encoder. For a format without a schema, loads the topic's schema so that the form can
-   * suggest it.
+   * Loads the field's encoder. If the field's format uses no schema, loads the topic's schema instead, so
+   * that the form can suggest it.
    */
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
     const requested = parseSchemaFormat(format, schema) ?? {

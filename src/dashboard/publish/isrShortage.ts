@@ -1,6 +1,6 @@
 /**
- * Explains a rejected acks=all send with the ISR size and `min.insync.replicas`. It queries the cluster only
- * after such a rejection.
+ * If an acks=all send is rejected for too few in-sync replicas, looks up the ISR size and
+ * `min.insync.replicas` for the error message. The cluster is queried only after such a rejection.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PublishResult } from './publishProtocol.ts';
@@ -12,8 +12,8 @@ const notEnoughReplicasErrors: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Adds the ISR shortage to the result's error. Returns the result unchanged for other errors, or if the
- * lookup fails.
+ * Adds the ISR size and the required minimum to the result's error. Returns the result unchanged for other
+ * errors, or if the lookup fails.
  */
 export async function withIsrShortage(
   service: Pick<ClusterService, 'metadata' | 'admin'>,
@@ -37,7 +37,8 @@ export async function withIsrShortage(
       .toSorted((a, b) => a.inSync - b.inSync);
     return isrShortage === undefined ? send : { ...send, error: { ...send.error, isrShortage } };
   } catch {
-    // An unhealthy cluster may fail these requests too. The error name alone must then be enough.
+    // These requests can also fail on an unhealthy cluster. The result then reports the error without the ISR
+    // size.
     return send;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Stores a Publish form value in a file if it is too large for the webview or workspace state, so that it
- * survives a restart.
+ * Stores the Publish form's value in a file, so that it survives a restart. Used for values that are too
+ * large for the webview state or the workspace state.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';

@@ -22,7 +22,7 @@ export type PublishUpdate =
       readonly schema: string;
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
-  /** Restores a large value from the previous page's form. */
+  /** Restores the form's large value after the webview has loaded again. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** The validation problems that prevented publishing. */
   | { readonly type: 'draftProblems'; readonly id: string; readonly problems: readonly DraftProblem[] }
@@ -32,7 +32,10 @@ export type PublishUpdate =
   /** The publish history, newest first. `finished` is the ID of the publish that has just ended. */
   | { readonly type: 'sends'; readonly sends: readonly PublishResult[]; readonly finished: string | null };
 
-/** The status of a field's schema. For a format without a schema, it describes the topic's schema. */
+/**
+ * The status of a field's schema. If the field's format uses no schema, the status describes the topic's
+ * schema instead.
+ */
 export interface SchemaStatus {
   /** For example, format `avro`, label `orders-value, version 3`, and detail `shop.Order · ID 7`. */
   readonly resolved: { readonly format: string; readonly label: string; readonly detail: string } | null;
@@ -44,13 +47,15 @@ export interface SchemaStatus {
 
 /** A problem that prevents the form from being published. */
 export interface DraftProblem {
-  /** null if the problem appears only when the record is rendered. */
+  /**
+   * The form field with the problem. null if the problem appears only when the record is built from the form.
+   */
   readonly field: ProducerField | null;
   /** The localized message. */
   readonly message: string;
 }
 
-/** The status of repeated publishing. */
+/** The status of a schedule, which publishes the form repeatedly at an interval. */
 export interface ScheduleStatus {
   /** The ID of the history entry that accumulates the results. */
   readonly id: string;
@@ -89,8 +94,8 @@ export interface TopicNameProblem {
   /** A better name, if there is one. */
   readonly suggestion: string | null;
   /**
-   * The range of the suggestion that the user must replace, such as `<service>`. null if the suggestion is
-   * complete.
+   * The position of a placeholder in the suggestion, such as `<service>`, which the user must replace. null
+   * if the suggestion has no placeholder.
    */
   readonly placeholder: { readonly start: number; readonly end: number } | null;
   readonly segments: readonly {

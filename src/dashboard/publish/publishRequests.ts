@@ -16,7 +16,7 @@ export const draftLimits = {
 const key = text(draftLimits.keyLength);
 const value = text(draftLimits.valueLength);
 const valuePosition = integer(0, draftLimits.valueLength);
-/** A format or a schema, which may contain a path. */
+/** The name of a format or a schema. The limit is high, because the name may contain a file path. */
 const format = text(4096);
 const option = text(100);
 const sendId = text(64);
@@ -64,7 +64,7 @@ const field = z.object({
   topic: resourceName,
   format,
   schema: format,
-  /** null if there is no text, or too much to validate while the user types. */
+  /** null if the field has no text, or if the text is too long to validate while the user types. */
   text: z.nullable(value),
 });
 
@@ -84,15 +84,15 @@ export const publishRequest = z.discriminatedUnion('type', [
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
   request('publish', send),
-  // A part of a value that is too long for the page's state. `length` is the total length. An empty value
-  // deletes the stored one.
+  // Sends one part of a value that is too long for the webview's saved state. `length` is the length of the
+  // whole value. An empty value deletes the stored value.
   request('storeLargeValue', { part: value, from: valuePosition, length: valuePosition }),
   // Stops waiting for the send with this ID. The host reports its result in a `sends` update.
   request('cancelPublish', { id: sendId }),
   // Publishes now, and then at the draft's interval. Only one schedule runs at a time.
   request('schedule', send),
   request('stopSchedule', {}),
-  // Fills the form with the first PRODUCER block in the clipboard.
+  // Fills the form from the clipboard, using the first PRODUCER block of `.kafka` text.
   request('pasteKafka', {}),
   // Opens the form as a .kafka document.
   request('saveKafka', { draft }),

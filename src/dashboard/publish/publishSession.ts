@@ -41,7 +41,7 @@ export interface PublishDependencies {
   loadTemplates(): Promise<TemplateFunctions>;
   /** Returns the localized message for a template or format problem. */
   problemText(problem: KafkaFileProblem): string;
-  /** The localized message for a clipboard without a PRODUCER block. */
+  /** The localized message that is shown if the pasted text contains no PRODUCER block. */
   readonly noProducerText: string;
   readClipboard(): Promise<string>;
   /** Opens the text as an untitled .kafka document. */
@@ -78,8 +78,8 @@ export class PublishSession implements ViewSession {
   #history: readonly PublishResult[] = [];
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   /**
-   * The large form value, which arrives in parts. It is complete when `text` reaches `length`, and undefined
-   * until it is first loaded or received.
+   * The large form value, which the webview sends in parts. It is complete when `text.length` equals
+   * `length`. undefined until a value has been loaded or received.
    */
   #largeValue: { readonly text: string; readonly length: number } | undefined;
   #isClosed = false;
@@ -191,8 +191,9 @@ export class PublishSession implements ViewSession {
   }
 
   /**
-   * Validates the draft and plans its records. Returns undefined if it cannot be sent. This method posts the
-   * problems in the form's fields. A deleted topic is reported separately, in `draftInfo`.
+   * Validates the draft and plans its records. Returns undefined if the draft cannot be sent. Problems in the
+   * form's fields are posted to the webview here. A deleted topic is reported separately, in a `draftInfo`
+   * update.
    */
   async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
     const { connection } = this.#frame;
@@ -300,7 +301,8 @@ export class PublishSession implements ViewSession {
       },
       ended: () => {
         if (this.#schedule?.runner !== runner) return;
-        // Post before the schedule is cleared, so that the form shows its total and why it ended.
+        // Post the history before the schedule is cleared, so that the form shows how many records were sent
+        // and why the schedule ended.
         this.#postHistory(id);
         this.#endSchedule();
       },

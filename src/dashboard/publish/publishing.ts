@@ -1,6 +1,6 @@
 /**
- * Renders the form into records, publishes them, and summarizes the responses as one history entry. Records
- * are sent in sequential batches, so that 10,000 copies are never in memory or in one request.
+ * Builds records from the form, publishes them, and summarizes the responses as one history entry. Records
+ * are sent in sequential batches, so that 10,000 copies are never all in memory or all in one request.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
@@ -63,7 +63,8 @@ export async function publish(
   } catch (thrown) {
     if (!(thrown instanceof RenderError)) throw thrown;
     if (sent.length === 0) return { problem: thrown.problem };
-    // Random data can violate its schema after many copies were published.
+    // Templates generate random data, so a later copy can violate the schema even though many copies were
+    // already published.
     error = { name: 'INVALID_RECORD', message: options.problemText(thrown.problem), retriable: false };
   }
   if (publisher.failure !== undefined) {

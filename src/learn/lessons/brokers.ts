@@ -31,8 +31,8 @@ export function downBrokers({ nodes }: LessonSnapshot): readonly number[] {
 }
 
 /**
- * Returns the status of a step whose broker has not been killed yet. The step is off track if a broker went
- * down in another way.
+ * Returns the status of a step that asks the user to kill a broker, before that broker has been killed. The
+ * status is `offTrack` if a broker went down in another way.
  */
 export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: Localizer): StepStatus {
   const [down] = downBrokers(now);
@@ -47,7 +47,9 @@ export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: L
   return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }
 
-/** The last step of a lesson that has killed brokers. */
+/**
+ * Returns the step that starts the killed brokers again. It is the last step of a lesson that kills brokers.
+ */
 export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'action'> {
   return {
     task: ({ before }) => {

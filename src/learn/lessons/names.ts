@@ -86,7 +86,10 @@ function poorlyNamedTopic({ start, before }: StepHistory): string | undefined {
   return topicNames(before).includes(name) ? name : undefined;
 }
 
-/** Picks a name that is not in use, because the lesson later deletes the topic. */
+/**
+ * Picks a poor topic name that is not in use. The lesson later deletes the topic, so it must not use an
+ * existing one.
+ */
 function unusedPoorName(snapshot: LessonSnapshot): string {
   const taken = topicNames(snapshot);
   for (let number = 2, name = poorTopic; ; number++) {

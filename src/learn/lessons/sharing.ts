@@ -88,7 +88,7 @@ function killOne(l10n: Localizer): LessonStep {
   };
 }
 
-/** Returns the first member by name that has a partition. */
+/** Returns the first member, in order of name, to which a partition is assigned. */
 function firstAssignedMember(snapshot: LessonSnapshot): LessonMember {
   const members = findLessonGroup(snapshot)?.members.map(toLessonMember) ?? [];
   const busy = members.filter(({ partitions }) => partitions.length > 0);
