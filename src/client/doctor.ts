@@ -1,7 +1,7 @@
 /**
- * Diagnoses why a cluster is unreachable. On its own sockets, it checks DNS, TCP, TLS, the protocol, the
- * login and finally the advertised broker addresses. Findings are returned as data, and the views turn them
- * into text.
+ * Diagnoses why a cluster is unreachable. It opens its own sockets and checks DNS, TCP, TLS, the protocol,
+ * the login and finally the advertised broker addresses. Findings are returned as data, and the views convert
+ * them to text.
  */
 import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
@@ -53,8 +53,8 @@ export type ProtocolFinding =
   /** The server requires a login, and none is configured. */
   | { readonly kind: 'loginRequired'; readonly server: string; readonly offered: readonly string[] }
   /**
-   * `passwordRejected` is for PLAIN and SCRAM. `loginFailed` covers other mechanisms, whose error already
-   * suggests a fix.
+   * `passwordRejected` is for PLAIN and SCRAM. `loginFailed` is for all other mechanisms. Their `reason`
+   * already suggests a fix.
    */
   | { readonly kind: 'passwordRejected' | 'loginFailed'; readonly server: string; readonly reason: string };
 
@@ -77,8 +77,8 @@ interface DiagnoseOptions {
 }
 
 /**
- * Returns the findings for each failing bootstrap server, followed by those for the whole cluster if at least
- * one server works. Finishes within seconds and never throws.
+ * Returns a finding for each bootstrap server that fails. If at least one server works, the findings for the
+ * whole cluster follow. Finishes within seconds and never throws.
  */
 export async function diagnose(
   profile: ClusterProfile,
@@ -156,7 +156,10 @@ function lacksClientCertificate(error: unknown, { security }: ClusterProfile): b
   return security?.tls?.cert === undefined && code.includes('ALERT_BAD_CERTIFICATE');
 }
 
-/** A plaintext Kafka listener reads the TLS handshake as an oversized request and closes the connection. */
+/**
+ * Returns true if the server responds to a plaintext Kafka request. This extra check is needed because a
+ * plaintext listener just closes a TLS connection: it misreads the handshake as an oversized request.
+ */
 async function acceptsPlaintext(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const profile = { id: '', name: '', bootstrapServers: [] };
   try {
@@ -181,7 +184,10 @@ function classifyDnsError(error: NodeJS.ErrnoException, server: string): Connect
   }
 }
 
-/** Most TLS servers close the connection without an alert when they receive plaintext. */
+/**
+ * Returns true if a TLS handshake succeeds. This extra check is needed because most TLS servers close a
+ * plaintext connection without sending a TLS alert.
+ */
 async function acceptsTls(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const security = { tls: { insecure: true } };
   const profile = { id: '', name: '', bootstrapServers: [], security };

@@ -52,7 +52,8 @@ export type Operation =
   | 'DescribeConfigs';
 
 /**
- * The permission that a request requires on a topic, group or transactional ID, or otherwise on the cluster.
+ * The permission that a request requires. The resource is the topic, group or transactional ID. If none of
+ * them is set, the resource is the cluster.
  */
 export interface Permission {
   readonly operation: Operation;
@@ -64,7 +65,8 @@ export interface Permission {
 /**
  * Creates an error from a broker's error code.
  * @param detail the broker's error message, if any
- * @param permission named in authorization errors, because brokers do not report which permission is missing
+ * @param permission the permission that the request requires. It is added to the message of an authorization
+ * error, because brokers do not report which permission is missing.
  */
 export function brokerError(code: number, detail?: string | null, permission?: Permission): KafkaError {
   const { name, retriable, message } = errorByCode(code);

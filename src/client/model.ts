@@ -224,7 +224,10 @@ export interface GroupPartition {
   readonly end: number | undefined;
   /** Undefined if the group has no committed offset for this partition. */
   readonly committed: number | undefined;
-  /** The start offset of a share group, which commits no offsets. All records before it are complete. */
+  /**
+   * The start offset of a share group, which is used instead of a committed offset. The group has finished
+   * all records before this offset.
+   */
   readonly startOffset?: number | undefined;
   /**
    * The number of uncommitted offsets that can still be read, if known (see `lag.ts`). For a share group, the
@@ -246,7 +249,7 @@ export interface GroupDetail extends GroupSummary {
   /** The chosen assignor, e.g. `range`. */
   readonly protocol: string;
   readonly coordinator: number;
-  /** `consumer` is the protocol of KIP-848, `share` of KIP-932, `streams` of KIP-1071. */
+  /** The group type: `consumer` is defined in KIP-848, `share` in KIP-932, and `streams` in KIP-1071. */
   readonly type?: 'classic' | 'consumer' | 'share' | 'streams' | undefined;
   /** The group epoch. Kafka does not expose the generation of a classic group. */
   readonly epoch?: number | undefined;

@@ -39,7 +39,8 @@ export class OpenCluster {
   async metadata(): Promise<ClusterInfo> {
     const quorumLeader = await this.#controllerWatch.leader(this.pool.brokers);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
-    // The controller has the newest metadata. A partitioned broker would keep returning stale data.
+    // Requests go to the controller first, because it has the newest metadata. A broker in a network
+    // partition would keep returning stale metadata.
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.pool.preferred = address;
     this.#producePool.preferred = address;
@@ -71,9 +72,9 @@ export class OpenCluster {
   }
 
   /**
-   * Sends a request to the controller. If the controller moved, it refreshes the metadata and retries.
-   * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its
-   * response was lost
+   * Sends a request to the controller. If the controller has moved, it refreshes the metadata and retries.
+   * @param send sends the request. `mayHaveSucceeded` is true if the response to an earlier attempt was lost,
+   * so the change may already be applied.
    * @param isReadOnly if true, the first attempt may use the last known controller
    */
   async withController<Result>(
@@ -91,7 +92,8 @@ export class OpenCluster {
       return await send(controller ?? { host: '', port: 0 }, mayHaveSucceeded);
     };
     const isRetriable = (error: unknown): boolean => {
-      // A failed metadata request has already tried every broker.
+      // If `isSent` is false, the metadata request failed. It is not retried, because it has already tried
+      // every broker.
       if (!isSent || !(error instanceof KafkaError)) return false;
       mayHaveSucceeded ||= error.name === 'NETWORK';
       return error.name === 'NOT_CONTROLLER' || error.name === 'NETWORK';
@@ -100,8 +102,9 @@ export class OpenCluster {
   }
 
   /**
-   * Polls the metadata until `isDone` returns true or the timeout expires, because a change reaches the
-   * brokers one by one. Errors are ignored, since the change has already succeeded.
+   * Polls the metadata until `isDone` returns true or the timeout expires. Use it after a change, because a
+   * change does not reach all brokers at the same time. Errors are ignored, because the change itself has
+   * already succeeded.
    */
   async waitForMetadata(isDone: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(isDone, () => false);
@@ -114,8 +117,8 @@ export class OpenCluster {
 }
 
 /**
- * Without permission to describe the quorum, the controller is reported as unknown. The Metadata response is
- * no substitute, because on KRaft clusters it names a random broker.
+ * If the user lacks permission to describe the quorum, the controller is reported as unknown. The controller
+ * ID in the Metadata response cannot be used instead, because KRaft clusters return a random broker there.
  */
 function toControllerFields(
   leader: number | 'denied',

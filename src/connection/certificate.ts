@@ -1,6 +1,6 @@
 /**
- * Creates self-signed X.509 certificates for tests (RFC 5280). A certificate cannot sign others, so a client
- * that trusts it does not trust any other certificate as a result.
+ * Creates self-signed X.509 certificates for tests (RFC 5280). These certificates cannot sign other
+ * certificates, so it is safe for a client to trust them.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
@@ -70,7 +70,8 @@ const serverAuth = '2b06010505070301';
 const clientAuth = '2b06010505070302';
 
 /**
- * Key usage is omitted. For a self-signed certificate, OpenSSL would require it to allow certificate signing.
+ * The key usage extension is omitted. If a self-signed certificate has this extension, OpenSSL requires it to
+ * allow the signing of certificates.
  */
 function extensions(hosts: readonly string[]): readonly Buffer[] {
   const names = hosts.map((host) =>

@@ -79,7 +79,10 @@ function javaSettings(access: ClientAccess): readonly Setting[] {
   ];
 }
 
-/** Kafka's client declares Jackson as an optional dependency, so build tools omit it. */
+/**
+ * Returns a note about Jackson, which OAUTHBEARER needs. Kafka's Java client declares Jackson as an optional
+ * dependency, so build tools do not add it automatically.
+ */
 function javaNotes({ login }: ClientAccess): readonly string[] {
   return login?.mechanism === 'OAUTHBEARER'
     ? ['# OAUTHBEARER needs com.fasterxml.jackson.core:jackson-databind on the class path.']

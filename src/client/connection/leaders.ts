@@ -1,6 +1,7 @@
 /**
- * Queries the leaders of a set of partitions in parallel and merges the results. A partition whose leader
- * moves is retried, and a permanent failure does not affect the other partitions.
+ * Queries the leaders of a set of partitions in parallel and merges the results. If the leader of a partition
+ * moves, the query for that partition is retried. A permanent failure of one partition does not affect the
+ * others.
  */
 import { pollUntil } from '../../base/retry.ts';
 import type { PartitionFailure, PartitionResults } from '../adminService.ts';
@@ -14,7 +15,10 @@ const retryLimits = { maxAttempts: 4, delayMs: 250 };
 const unknownTopicOrPartition = 3;
 const leaderNotAvailable = 5;
 
-/** @param query requests the partitions that one broker leads. If it throws, all of those partitions fail. */
+/**
+ * @param query sends the request to one broker, for the partitions that this broker leads. If it throws, all
+ * of those partitions fail.
+ */
 export async function queryLeaders<Item extends TopicPartition, Result extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],

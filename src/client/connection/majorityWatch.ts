@@ -1,10 +1,12 @@
 /**
- * Detects through the Kafka protocol whether an Eddy cluster has lost the majority of its controller quorum.
- * The brokers then still respond to Metadata, but not to DescribeQuorum.
+ * Detects whether an Eddy cluster has lost the majority of its controller quorum, using only the Kafka
+ * protocol. Without a majority, the brokers still respond to Metadata, but not to DescribeQuorum.
  *
- * A DescribeQuorum request counts as delayed only if a Metadata request that was sent later has completed. So
- * a busy cluster or a slow network is not mistaken for a lost quorum. Other clusters are assumed to have a
- * quorum majority, because their election times are unknown.
+ * A DescribeQuorum request counts as delayed only if a later Metadata request has already completed. This
+ * distinguishes a lost majority from a busy cluster or a slow network.
+ *
+ * Clusters other than Eddy are always assumed to have a majority, because it is unknown how long their
+ * elections take.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -13,8 +15,8 @@ import type { ConnectionPool } from './connectionPool.ts';
 import { isEddyCluster } from './metadata.ts';
 
 /**
- * The quorum majority counts as lost once DescribeQuorum is delayed this long. It leaves time for electing a
- * new controller.
+ * The quorum majority counts as lost when DescribeQuorum is delayed this long. A normal controller election
+ * takes less time.
  */
 const maxQuorumDelayMs = 200;
 const pollIntervalMs = 100;
@@ -35,7 +37,8 @@ export class MajorityWatch {
   #quorumDelayMs = 0;
 
   /**
-   * @param quorumPool separate connections, because a stalled DescribeQuorum blocks the requests behind it
+   * @param quorumPool separate connections for DescribeQuorum, because a stalled request blocks all later
+   * requests on its connection
    */
   constructor(pool: ConnectionPool, quorumPool: ConnectionPool) {
     this.#pool = pool;

@@ -49,8 +49,9 @@ export async function describeCluster(
 }
 
 /**
- * Adds the topic name and the intended operation to an error from `describeCluster`.
- * @param operation the intended operation, which implies Describe
+ * Adds the topic name and the caller's operation to an error from `describeCluster`.
+ * @param operation the ACL operation that the caller needs, such as `Read`. An authorization error names this
+ * operation, because permission for it includes Describe.
  */
 export function topicError(error: KafkaError, topic: string, operation: Operation): KafkaError {
   return brokerError(error.code, `${topic}: ${error.message}`, { operation, topic });
@@ -67,8 +68,8 @@ export function toClusterInfo(response: MetadataResponse, topics: readonly Topic
 }
 
 /**
- * Returns true for an Eddy cluster, such as one in another window or on the command line. The server's
- * `clusterId.ts` generates the ID prefix.
+ * Returns true if the cluster is run by Eddy, for example in another VS Code window or from the command line.
+ * The server's `clusterId.ts` adds the prefix `Eddy` to the cluster ID.
  */
 export function isEddyCluster({ clusterId }: Pick<ClusterInfo, 'clusterId'>): boolean {
   return clusterId.startsWith('Eddy');

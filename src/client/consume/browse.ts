@@ -1,6 +1,6 @@
 /**
- * Reads committed records without a consumer group. Nothing is joined or committed, so the cluster keeps no
- * state about the reader.
+ * Reads committed records without a consumer group. The reader joins no group and commits no offsets, so the
+ * cluster stores no state for it.
  */
 import type { ConsumeHandlers, ConsumeOptions, Consumption } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
@@ -45,8 +45,8 @@ async function resolveStartOffsets(
   const ranges = await listOffsets(pool, cluster, partitions, isolation);
   return partitions.map(({ topic, partition }) => {
     const range = ranges.find((item) => item.topic === topic && item.partition === partition);
-    // A leaderless partition has no known offsets. An out-of-range offset is corrected once the partition has
-    // a leader.
+    // The offsets of a partition without a leader are unknown, so the lowest or highest possible offset is
+    // used. When the partition has a leader again, the fetch loop moves this offset into the valid range.
     const [low, high] = range === undefined ? [0, Number.MAX_SAFE_INTEGER] : [range.low, range.high];
     return { topic, partition, offset: options.from === 'earliest' ? low : high };
   });

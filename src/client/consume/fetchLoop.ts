@@ -65,7 +65,10 @@ const missingTopicGraceMs = 5_000;
 
 type FetchResponse = Decoded<typeof fetchApi.response>;
 
-/** The next offset to read in a partition. A reassigned partition always gets a new object. */
+/**
+ * The next offset to read in a partition. If a partition is removed and added again, it gets a new object, so
+ * that responses for the old position can be ignored.
+ */
 interface FetchPosition {
   readonly topic: string;
   readonly partition: number;
@@ -95,13 +98,13 @@ export class FetchLoop {
   #cluster: ClusterInfo | undefined;
   #refreshing: Promise<void> | undefined;
   #responseCount = 0;
-  /** Wake-up callbacks of the broker loops whose partitions are all paused. */
+  /** Callbacks that resume the waiting broker loops. A loop waits while all of its partitions are paused. */
   #wakeUps: (() => void)[] = [];
   #closed = false;
 
   /**
-   * Takes ownership of the pool and closes it at the end. It cannot be shared, because a fetch blocks its
-   * connection.
+   * Takes ownership of the pool and closes it at the end. The pool must not be shared, because a waiting
+   * fetch blocks other requests on its connection.
    */
   constructor(pool: ConnectionPool, handlers: FetchHandlers, options: FetchOptions = {}) {
     this.#pool = pool;
@@ -207,8 +210,9 @@ export class FetchLoop {
           cluster !== undefined &&
           findPartitionLeader(cluster, position.topic, position.partition)?.id === broker.id,
       );
-      // A response can fill up before the last partitions (KIP-74). As in Kafka's consumer, the most recently
-      // served partitions are requested last.
+      // A response can reach its size limit before it includes the last partitions of the request (KIP-74).
+      // For fairness, the partitions that returned records most recently are requested last, as in Kafka's
+      // consumer.
       const ordered = positions.sort((a, b) => a.lastServed - b.lastServed);
       if (cluster === undefined || ordered.length === 0) {
         return;
@@ -347,7 +351,8 @@ export class FetchLoop {
     const [range] = await listOffsets(this.#pool, cluster, [position]);
     if (range === undefined) return false;
     const offset = Math.min(Math.max(position.offset, range.low), range.high);
-    // The offset is in range again, probably because a new leader has caught up. It is retried unchanged.
+    // The offset is valid again, probably because a new leader has caught up. The fetch is retried with the
+    // same offset.
     if (offset === position.offset) return false;
     this.#report(error);
     position.offset = offset;

@@ -25,8 +25,8 @@ interface GroupReaderOptions extends IsolationOption {
   /** The start position for partitions without a committed offset. */
   readonly from: ConsumeFrom;
   /**
-   * In milliseconds. The default of 10 seconds is short enough to watch a killed member expire. The consumer
-   * protocol uses the group's config instead.
+   * The session timeout. The default is only 10 seconds, so that users can watch the session of a killed
+   * member expire. With `group.protocol=consumer`, the group's config determines the timeout instead.
    */
   readonly sessionTimeoutMs?: number | undefined;
 }
@@ -165,8 +165,8 @@ export class GroupReader {
         committed.set(partitionKey(range.topic, range.partition), offset);
       }
     }
-    // A leaderless partition has no known offsets. An out-of-range offset is corrected once the partition has
-    // a leader.
+    // The offsets of a partition without a leader are unknown, so the lowest or highest possible offset is
+    // used. When the partition has a leader again, the fetch loop moves this offset into the valid range.
     const fallbackOffset = this.#options.from === 'earliest' ? 0 : Number.MAX_SAFE_INTEGER;
     return partitions.map((item) => {
       const offset = committed.get(partitionKey(item.topic, item.partition)) ?? fallbackOffset;

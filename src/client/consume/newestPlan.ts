@@ -1,7 +1,8 @@
 /**
  * Plans which offset ranges to read to find the newest N records of a set of partitions. The ranges cannot be
- * computed in advance, because offsets have gaps and partitions can be idle for years. So the plan works
- * backward in rounds, and continues only in partitions that may still contain some of the newest records.
+ * computed in advance, because offsets have gaps and a partition may contain only very old records. The plan
+ * therefore reads backward from the end in several rounds. Each round includes only the partitions that may
+ * still contain some of the newest records.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 
@@ -10,7 +11,9 @@ export interface ReadablePartition {
   /** The log start offset, or the lowest offset to consider. */
   readonly low: number;
   readonly end: number;
-  /** The offsets from here to `end` are read in the first round, up to N of them. */
+  /**
+   * The last stable offset. The first round reads the offsets between it and `end`, but at most N of them.
+   */
   readonly lastStableOffset: number;
 }
 
@@ -38,15 +41,19 @@ interface PartitionProgress {
   firstTimestamp: number;
 }
 
-/** Limits how much longer a range can be than the previous one, because older offsets may have fewer gaps. */
+/**
+ * A range is at most this many times longer than the previous range. Older offsets may have fewer gaps, so a
+ * much longer range could contain far too many records.
+ */
 const maxGrowthFactor = 8;
 /**
- * Each round reads slightly more records than are missing, so that the last few do not need another round.
+ * Each round reads this many times the number of records that are still needed. The surplus avoids an extra
+ * round for the last few records.
  */
 const overreadFactor = 1.2;
 /**
- * If timestamps are out of order, any unread record could be among the newest. These limits end the search
- * anyway.
+ * If timestamps are out of order, any unread record could be among the newest. These limits stop the search
+ * from reading the whole topic.
  */
 const maxRounds = 30;
 const maxExtraRecords = 10_000;
@@ -71,8 +78,8 @@ export class NewestPlan {
         end - low,
         Math.max(recordsPerPartition, Math.min(end - lastStableOffset, count)),
       );
-      // If the first range starts after the last stable offset, nothing before it is read, because brokers do
-      // not report which transactions were aborted there.
+      // If the first range starts after the last stable offset, earlier offsets of the partition are not
+      // read. Brokers do not report which transactions were aborted after the last stable offset.
       const lowestOffset = end - rangeLength > lastStableOffset ? end - rangeLength : low;
       return {
         partition,
@@ -86,8 +93,8 @@ export class NewestPlan {
   }
 
   /**
-   * Returns the next ranges to read, each just before the part of its partition that was already read.
-   * Returns an empty list when done.
+   * Returns the next ranges to read. Each range ends where the previous range of its partition started.
+   * Returns an empty list when the search is finished.
    */
   next(): readonly PlannedRange[] {
     const candidates = this.#roundCount++ === 0 ? this.#partitions : this.#nextCandidates();
@@ -112,7 +119,8 @@ export class NewestPlan {
       progress.rangeLength = until - offset;
       progress.recordCount = partitionRecords.length;
       progress.firstTimestamp = first?.timestamp ?? progress.firstTimestamp;
-      // A record counts as at least as new as the first record of its range, even if its timestamp is lower.
+      // If a record has a lower timestamp than the first record of its range, the timestamp of that first
+      // record is used instead.
       for (const { timestamp } of partitionRecords)
         this.#timestamps.push(Math.max(timestamp, progress.firstTimestamp));
     }
@@ -143,8 +151,8 @@ export class NewestPlan {
     const isExhausted = this.#roundCount > maxRounds || this.#shrinkCount > maxShrinks;
     if (isExhausted || confirmedCount >= this.#count || foundCount >= this.#count + maxExtraRecords)
       return [];
-    // Partitions that were already read back past this time skip the round, because the others may supply
-    // enough records.
+    // A partition skips this round if its unread records are older than this cutoff. The other partitions may
+    // provide enough newer records.
     const cutoffTimestamp =
       this.#timestamps[2 * confirmedCount + unfinished.length] ?? Number.NEGATIVE_INFINITY;
     const recentPartitions = unfinished.filter(

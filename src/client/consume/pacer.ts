@@ -9,7 +9,10 @@ export interface PacerClock {
   after(delayMs: number, callback: () => void): () => void;
 }
 
-/** After a stall, the pacer allows a burst to catch up, but only for this much of the lost time. */
+/**
+ * After a stall, the pacer allows a burst of work to catch up. The burst makes up for at most this many
+ * milliseconds.
+ */
 const maxCatchUpMs = 100;
 
 export class Pacer {

@@ -1,6 +1,6 @@
 /**
- * A practice consumer is a real group member that only spends time on each record. It lets users watch lag,
- * rebalances and idle members without writing an application.
+ * A practice consumer is a real group member that reads records at a configurable rate and discards them. It
+ * lets users watch lag, rebalances and idle members without writing an application.
  */
 
 import { Emitter, type Event } from '../../base/emitter.ts';
@@ -11,7 +11,10 @@ import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.t
 import { GroupReader } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 
-/** Returns the client ID of a practice consumer. Every window recognizes practice consumers by this ID. */
+/**
+ * Returns the client ID of a practice consumer. Every VS Code window recognizes a practice consumer by the
+ * format of this ID.
+ */
 export function practiceClientId(number: number): string {
   return `practice-${number}`;
 }
@@ -32,7 +35,10 @@ export interface PracticeConsumerOptions {
   readonly protocol?: GroupProtocol | undefined;
   /** The instance ID of a static member. */
   readonly instanceId?: string | undefined;
-  /** In milliseconds. Defaults to 10 seconds. The consumer protocol uses the group's config instead. */
+  /**
+   * The session timeout. Defaults to 10 seconds. With `group.protocol=consumer`, the group's config
+   * determines the timeout instead.
+   */
   readonly sessionTimeoutMs?: number | undefined;
 }
 

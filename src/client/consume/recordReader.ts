@@ -24,11 +24,11 @@ import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
 /**
- * Yields the records from `position.offset` up to, but not including, `position.until`. After each batch, the
- * position moves to the batch's end, past any gaps from compaction or control batches.
+ * Yields the records from `position.offset` up to, but not including, `position.until`. After each batch,
+ * `position.offset` moves to the end of the batch. This skips the gaps from compaction and control batches.
  * @param batches complete batches, possibly followed by a partial one
- * @param transactions aborted records are skipped unless `open` is set. In that case, each record carries its
- * transaction.
+ * @param transactions without `transactions.open`, aborted records are skipped. With it, they are included,
+ * and each record has information about its transaction.
  * @throws {RecordError} if a batch is unreadable. The position is then after that batch.
  */
 export function* readFetchedRecords(
@@ -64,7 +64,10 @@ export function* readFetchedRecords(
   }
 }
 
-/** Message formats before Kafka 0.11 have no last offset field. Their offset field holds the last offset. */
+/**
+ * Returns the offset after the batch. Message formats before Kafka 0.11 store the last offset in the field
+ * that now holds the base offset.
+ */
 function batchEndOffset(batch: Buffer): number {
   return (readMagic(batch, 0) < 2 ? readBaseOffset(batch, 0) : readLastOffset(batch, 0)) + 1;
 }

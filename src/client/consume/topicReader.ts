@@ -1,6 +1,6 @@
 /**
- * Reads partition ranges in batches at the caller's pace, and finishes by itself. It joins no group and
- * commits nothing.
+ * Reads partition ranges in batches, as fast as the caller accepts them. It closes itself when all ranges
+ * have been read. It joins no group and commits no offsets.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
@@ -43,7 +43,7 @@ export class TopicReader implements Reading {
     const ranges = options.ranges.filter((range) => !emptyRanges.includes(range));
     for (const { topic, partition } of ranges) this.#unfinished.add(partitionKey(topic, partition));
     this.#loop.add(ranges);
-    // Deferred, so that the caller has the reader before `onEnd` is called.
+    // Runs later, so that the constructor returns before `onEnd` is called.
     setImmediate(() => {
       for (const { topic, partition } of emptyRanges) this.#handlers.onEnd?.({ topic, partition });
       this.#endIfDone();
@@ -94,7 +94,10 @@ export class TopicReader implements Reading {
     this.#endIfDone();
   }
 
-  /** The close is deferred, because the fetch loop cannot be awaited from its own callback. */
+  /**
+   * Closes the reader when all partitions have ended. The close runs later, because it awaits the fetch loop,
+   * and this method is called from that loop.
+   */
   #endIfDone(): void {
     if (this.#unfinished.size === 0) void Promise.resolve().then(() => this.close());
   }

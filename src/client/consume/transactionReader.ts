@@ -61,7 +61,10 @@ function createAbortedFilter(transactions: readonly AbortedTransaction[]): (batc
   };
 }
 
-/** A producer has one transaction at a time, so its records share one object until the end marker. */
+/**
+ * Tracks the open transaction of each producer in `open`. A producer has only one transaction at a time. All
+ * of its records up to the next transaction marker therefore share one `Transaction` object.
+ */
 function trackOpenTransactions(
   { topic, partition }: TopicPartition,
   open: OpenTransactions,

@@ -21,8 +21,8 @@ import { Heartbeats, type MemberContext, type MemberProtocol } from './memberPro
 import { rangeAssign } from './rangeAssignor.ts';
 
 /**
- * This member offers only the `range` assignor. Every client with a choice of assignors supports it, so such
- * clients can join the same group.
+ * This member offers only the `range` assignor. All clients with configurable assignors support `range`, so
+ * they can join the same group.
  */
 const assignor = 'range';
 const protocolType = 'consumer';
@@ -61,8 +61,8 @@ export class ClassicMember implements MemberProtocol {
   }
 
   /**
-   * Brokers before Kafka 2.4 take a single member ID. A static member sends no LeaveGroup, so that it keeps
-   * its partitions.
+   * Sends LeaveGroup. Before Kafka 2.4, the request has a single member ID instead of a list. A static member
+   * sends no LeaveGroup, so that it keeps its partitions.
    */
   async leave(): Promise<void> {
     const { coordinator, options } = this.#context;

@@ -18,7 +18,10 @@ type TopicAssignments = NonNullable<HeartbeatResponse['assignment']>['topicParti
 /** Member epochs with a special meaning. */
 const joinEpoch = 0;
 const leaveEpoch = -1;
-/** A static member that will return. It keeps its partitions until its session expires. */
+/**
+ * The epoch with which a static member leaves temporarily. The member keeps its partitions until its session
+ * expires.
+ */
 const staticLeaveEpoch = -2;
 
 export class ConsumerMember implements MemberProtocol {

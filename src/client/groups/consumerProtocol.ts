@@ -12,8 +12,8 @@ import { type Decoded, decodeMessage, encodeMessage } from '../../protocol/schem
 type Assignment = Decoded<typeof consumerProtocolAssignment>['assignedPartitions'];
 
 /**
- * Returns an empty list if the bytes are invalid. They are opaque to brokers, and some clients use other
- * formats.
+ * Returns an empty list if the bytes are invalid. Brokers do not validate assignments, and some clients use a
+ * different format.
  */
 export function decodeAssignment(bytes: Buffer): Assignment {
   return (

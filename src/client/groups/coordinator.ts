@@ -44,8 +44,8 @@ export class Coordinator {
   }
 
   /**
-   * @param pool a separate pool for a request that the coordinator holds, because such a request blocks its
-   * connection
+   * @param pool the pool to use. Pass a separate pool for a request that waits at the coordinator, such as
+   * JoinGroup, because it blocks its connection.
    */
   async request<A extends Api>(
     api: A,

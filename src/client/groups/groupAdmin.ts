@@ -111,9 +111,9 @@ export async function removeMembers(
 }
 
 /**
- * Retries while the coordinator is moving, loading or being created.
- * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its
- * response was lost
+ * Calls `send`, and retries while the coordinator is moving, loading or being created.
+ * @param send sends the request. `mayHaveSucceeded` is true if the response to an earlier attempt was lost,
+ * so the change may already be applied.
  */
 export async function withCoordinator<Result>(
   pool: ConnectionPool,

@@ -24,8 +24,8 @@ const classicMemberType = 0;
 type GroupDescription = Omit<GroupDetail, 'partitions'>;
 
 /**
- * Returns true if a group in a response has no error. Depending on the version, a deleted group has the state
- * `Dead` or an error.
+ * Returns true if a group in a response has no error. For a deleted group, some API versions return the state
+ * `Dead`, and others return an error.
  */
 export type GroupErrorCheck = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 

@@ -54,8 +54,8 @@ export async function listGroups(
 }
 
 /**
- * A group that cannot be described is returned with its listed fields and a `failure`. Deleted groups are
- * omitted.
+ * If a group cannot be described, its result has only the fields from ListGroups and a `failure`. Deleted
+ * groups are omitted.
  */
 export async function describeListedGroups(
   pool: ConnectionPool,
@@ -110,7 +110,8 @@ export async function describeAtCoordinator(
   const described = groupKinds.map(async (kind) => {
     const groupIds = groupIdsOfKind(kind);
     if (groupIds.length === 0) return [];
-    // A broker may list a group type that it cannot describe. That must not affect the other types.
+    // A broker may list groups of a type that it cannot describe. The error is caught, so that groups of
+    // other types are still described.
     return await groupDescribers[kind]({ pool, broker, coordinator, groupIds, isDescribed }).catch(
       (error: unknown) => {
         for (const groupId of groupIds) onError(toKafkaError(error), groupId);
@@ -121,7 +122,7 @@ export async function describeAtCoordinator(
   const [descriptions, committed, shared] = await Promise.all([
     Promise.all(described),
     fetchCommitted(pool, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
-    // Early broker versions with share groups cannot describe their offsets.
+    // Early broker versions support share groups, but cannot describe the offsets of these groups.
     describeShareOffsets(pool, broker, groupIdsOfKind('share'), isDescribed).catch(
       () => new Map<string, never>(),
     ),

@@ -38,7 +38,8 @@ function toGroupOfTopic(
 }
 
 /**
- * During a rebalance, the coordinator reports neither assignments nor subscriptions, so every member counts.
+ * Returns true if the member consumes the topic. During a rebalance, the coordinator reports neither
+ * assignments nor subscriptions. Every member is then assumed to consume the topic.
  */
 function consumesTopic({ assignment, subscribedTopics }: GroupMember, topic: string): boolean {
   if (assignment.some((assigned) => assigned.topic === topic)) return true;

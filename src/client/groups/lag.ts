@@ -1,6 +1,6 @@
 /**
- * Computes consumer lag from offsets. All views use these functions. Records that retention or DeleteRecords
- * removed before the group read them are counted separately, not as lag.
+ * Computes consumer lag from offsets. All views use these functions. Retention or DeleteRecords can remove
+ * records before the group has read them. These records are counted as `removed`, not as lag.
  */
 import type { GroupPartition } from '../model.ts';
 
@@ -21,9 +21,9 @@ export function nextOffset({ start = 0, committed }: ConsumerProgress): number |
 }
 
 /**
- * Returns true if the committed offset is beyond the log end, because the log was truncated or the topic was
- * recreated. Kafka's consumers then apply `auto.offset.reset`. They continue at the log end instead if the
- * commit has a leader epoch that exists in the log.
+ * Returns true if the committed offset is beyond the log end. This happens if the log was truncated or the
+ * topic was recreated. Kafka's consumers then usually apply `auto.offset.reset`. However, if the leader epoch
+ * of the commit exists in the log, they continue at the log end.
  */
 export function isBeyondEnd({ end, committed }: ConsumerProgress): boolean {
   return end !== undefined && committed !== undefined && committed > end;

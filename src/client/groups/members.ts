@@ -11,8 +11,8 @@ export function isRemovable({ type }: Pick<GroupDetail, 'type'>, member: GroupMe
 }
 
 /**
- * Shortens the client ID of a Kafka Streams thread (application-UUID-StreamThread-1-consumer). Within a
- * group, the start of the UUID identifies the instance.
+ * Shortens the client ID of a Kafka Streams thread, such as `application-UUID-StreamThread-1-consumer`. The
+ * first characters of the UUID are enough to distinguish the instances in a group.
  */
 export function shortClientId(clientId: string): string {
   const [, instance = '', thread] = /^(.+)-Stream(Thread-\d+)-consumer$/.exec(clientId) ?? [];

@@ -23,8 +23,8 @@ interface MembershipHandlers {
   /** The list can be empty if the member is idle. */
   onAssigned(gained: readonly TopicPartition[]): Promise<void>;
   /**
-   * Called while offsets of the partitions can still be committed. Their next owner waits until this
-   * resolves.
+   * Called before the member releases the partitions, so their offsets can still be committed. The partitions
+   * go to their next owner only after this resolves.
    */
   onRevoked(lost: readonly TopicPartition[]): Promise<void>;
   /**
@@ -74,8 +74,8 @@ export class Membership {
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
-    // Waiting longer than the session timeout is useless: by then, the coordinator has removed the member or
-    // has moved.
+    // The request timeout equals the session timeout. A later response would be useless, because by then the
+    // coordinator has removed the member or has moved to another broker.
     this.#pool = openPool(options.sessionTimeoutMs);
     this.#joinPool = openPool(joinTimeoutMs);
     this.#options = options;

@@ -1,6 +1,7 @@
 /**
  * Kafka's `range` assignor, which every client supports. For each topic, members are sorted by ID and get
- * consecutive partitions. The first members get one more if the division is uneven.
+ * consecutive partitions. If the partitions cannot be divided evenly, the first members get one extra
+ * partition each.
  */
 import type { TopicPartition } from '../model.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Reads and changes the progress of share groups (KIP-932). They commit no offsets. Each partition has a
- * start offset: all records before it are complete, and some after it may be. Only the broker can count the
- * remaining records.
+ * Reads and changes the progress of share groups (KIP-932). A share group commits no offsets. Instead, each
+ * partition has a start offset, and the group has finished all records before it. Some later records may be
+ * finished too, so only the broker can count the remaining records.
  */
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
@@ -16,7 +16,7 @@ import { withCoordinator } from './groupAdmin.ts';
 import type { GroupErrorCheck } from './groupKinds.ts';
 
 export interface ShareProgress extends PartitionOffset {
-  /** The number of records that are not complete. Undefined before Kafka 4.2. */
+  /** The number of records that the group has not finished. Undefined before Kafka 4.2. */
   readonly lag: number | undefined;
 }
 

@@ -52,7 +52,10 @@ export interface SendMessagesOptions {
 export interface SendMessagesResult {
   /** The number of acknowledged messages. */
   readonly sent: number;
-  /** The error, and how many messages of the failed batch were acknowledged or may have been written. */
+  /**
+   * The error and the counts for the failed batch. `acknowledged` messages were written, and `unsure`
+   * messages may or may not have been written.
+   */
   readonly failure?: { readonly message: string; readonly acknowledged: number; readonly unsure: number };
 }
 

@@ -49,8 +49,9 @@ export class Publisher<Item extends RecordToSend = RecordToSend> {
   }
 
   /**
-   * Sends the records in order, and reads them lazily. Calls must not overlap.
-   * @throws only errors of the iterator or a callback; the batch that was being filled is not sent
+   * Sends the records in order, and reads them lazily from the iterator. Calls must not overlap.
+   * @throws only if the iterator or a callback throws. Records that were collected for the next batch are
+   * then not sent.
    */
   async send(records: Iterable<Item>): Promise<void> {
     if (this.failure !== undefined) return;

@@ -1,6 +1,8 @@
 /**
- * Sends records in rounds of limited size, with one batch per partition, and retries only the failed
- * partitions. With acks=all, it is an idempotent producer (KIP-98) if the cluster permits it: retries reuse
+ * Sends records in rounds. A round has a limited size and contains one batch per partition. Only the batches
+ * that failed are retried.
+ *
+ * With acks=all, the sender is an idempotent producer (KIP-98) if the cluster permits it. Retries then reuse
  * their sequence numbers and never create duplicates.
  */
 import type { RecordToSend } from '../../messages/message.ts';
@@ -30,7 +32,10 @@ import { SendError } from './sendError.ts';
 
 /** A record fails if it cannot be delivered within this time. */
 const deliveryTimeoutMs = 15_000;
-/** How long to wait for a missing topic, which the metadata request may auto-create. */
+/**
+ * How long to wait for a topic that does not exist. The metadata request may cause the broker to auto-create
+ * it.
+ */
 const topicCreationTimeoutMs = 4_000;
 /** Stays below Kafka's default `message.max.bytes` of 1 MB, even if a whole round goes to one partition. */
 const maxRoundBytes = 512 * 1024;
@@ -60,7 +65,7 @@ interface ProducerId {
   readonly epoch: number;
 }
 
-/** The producer ID used for one partition, and the next sequence number there. */
+/** The producer ID and the next sequence number for one partition. */
 interface PartitionWriter extends ProducerId {
   sequence: number;
 }
@@ -69,8 +74,8 @@ export class RecordSender {
   readonly #pool: ConnectionPool;
   readonly #stickyPartitions = new Map<string, StickyPartition>();
   /**
-   * A partition keeps its producer ID until that partition rejects it. With a new ID, the broker could not
-   * detect duplicates.
+   * The producer ID and sequence number by partition. The ID for a partition is kept until the partition's
+   * leader rejects it, because the broker could not detect duplicates that are sent with a new ID.
    */
   readonly #writers = new Map<string, PartitionWriter>();
   /** The producer ID for partitions that have no writer yet. */
@@ -136,7 +141,8 @@ export class RecordSender {
     for (;;) {
       cancellation.throwIfCancelled();
       const described = await describeCluster(this.#pool, topics, true).catch((error: unknown) => {
-        // A connection that the broker closed while it was idle fails one request, so one retry is allowed.
+        // If the broker has closed an idle connection, the next request on it fails. The request is therefore
+        // retried once.
         if (hasRetried || !toKafkaError(error).retriable) throw error;
         hasRetried = true;
       });
@@ -246,7 +252,10 @@ export class RecordSender {
     );
   }
 
-  /** These batches may have been written, so their sequence numbers must not be reused. */
+  /**
+   * Gives up on the batches and returns `reason`. They may have been written, so their sequence numbers must
+   * not be reused.
+   */
   #abandon(batches: readonly PartitionBatch[], reason: KafkaError): KafkaError {
     for (const batch of batches) this.#forgetWriter(batch);
     return reason;
@@ -378,7 +387,10 @@ export class RecordSender {
 /** The ID of a non-idempotent producer. Idempotence requires acks=all and the permission for it. */
 const noProducerId: ProducerId = { id: -1, epoch: -1 };
 
-/** The broker has lost the producer's state. A retry with a new producer ID can succeed. */
+/**
+ * These errors mean that the broker has lost the producer's state. A retry with a new producer ID can
+ * succeed.
+ */
 const producerStateErrors = new Set([
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'UNKNOWN_PRODUCER_ID',

@@ -14,8 +14,8 @@ export interface PartitionBatch {
 }
 
 /**
- * Returns the caller's index of the rejected record. It is known if the broker reports it or the batch has
- * only one record.
+ * Returns the index of the rejected record in the caller's list. Returns undefined if the broker did not
+ * identify the record and the batch has several records.
  */
 export function rejectedRecordIndex(
   { indexes }: PartitionBatch,

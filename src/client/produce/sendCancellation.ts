@@ -6,8 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
 
 /**
- * How long a send may wait while the quorum has no majority. It does not fail immediately, because a broker
- * can still acknowledge records of a partition that has no other replicas.
+ * How long a send may wait while the quorum has no majority. The send does not fail immediately, because a
+ * partition with only one replica can still acknowledge records.
  */
 const quorumLossTimeoutMs = 1_500;
 const checkIntervalMs = 250;

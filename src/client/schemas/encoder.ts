@@ -1,7 +1,7 @@
 /**
- * Loads the schema for a key or value from a file or a registry, and adds the frame (the prefix with the
- * schema ID) to the encoded bytes. It never registers a schema. For an unregistered schema, the failure
- * describes what to register.
+ * Loads the schema for a key or value from a file or a registry, and adds the frame to the encoded bytes. The
+ * frame is the prefix that contains the schema ID. This module never registers a schema. If a schema is not
+ * registered, the returned failure describes what to register.
  */
 
 import { basename } from 'node:path';
@@ -91,7 +91,8 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       : lookUpSource(registry, subject, source));
     if (registered === undefined)
       return { failure: await notFoundFailure(choice, subject, context), local: localEncoder };
-    // Protobuf message indexes refer to the registered schema, whose order may differ from the file's.
+    // The encoder uses the registered schema, not the file. Protobuf message indexes refer to the order of
+    // messages in the registered schema, and the file may have a different order.
     const id = frame === 'none' ? undefined : registered.id;
     const encoder = await createEncoder(await registry.loadSource(registered), requested, context, id);
     return { encoder: { ...encoder, file, registered } };
@@ -102,7 +103,10 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   }
 }
 
-/** Returns the schema that the request names, and falls back to the team's choice for the topic. */
+/**
+ * Returns the schema that the request specifies. Otherwise, returns the topic's entry in
+ * `.eddy/schemas.json`.
+ */
 function chooseSchema(
   { origin, topic, side }: EncoderRequest,
   { choices, folder, root }: EncoderContext,
@@ -111,10 +115,11 @@ function chooseSchema(
   const requestedChoice = originToChoice(origin, folder);
   if (origin.type === 'subject') {
     if (requestedChoice !== undefined) return requestedChoice;
-    // An invalid entry in the team's file may have been meant for this topic.
+    // The topic has no entry. If `.eddy/schemas.json` has an invalid entry, that entry may be the one for
+    // this topic, so its error is reported.
     if (teamChoice === undefined) return { problem: choices.problems[0] };
     if (teamChoice.file !== undefined || teamChoice.subject !== undefined) return teamChoice;
-    // Without a file or subject, the choice's frame applies only to reading.
+    // The entry has no file or subject, so its `frame` setting applies only to reading and is ignored here.
     return teamChoice.message === undefined ? {} : { message: teamChoice.message };
   }
   return {
@@ -127,8 +132,8 @@ function chooseSchema(
 }
 
 /**
- * If the team's choice specifies no frame, the bytes are framed when the topic has a subject, because its
- * consumers then expect a frame.
+ * Returns true if the bytes are sent without the schema ID prefix. If the choice sets neither `frame` nor
+ * `subject`, the registry decides: if it has the topic's subject, consumers expect the prefix.
  */
 async function isUnframed(
   choice: SchemaChoice,

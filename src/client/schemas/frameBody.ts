@@ -43,8 +43,8 @@ export function extractFrameBody(
   if (indexedBody === undefined) return { schema, bytes };
   const { indexes } = indexedBody;
   const find = (): Schema => schema.forIndexes(indexes, body);
-  // Clients index nested messages in two different ways, so the type is resolved for each payload and not
-  // cached.
+  // Clients use two different schemes to index nested Protobuf messages. A nested type is therefore resolved
+  // for each payload and is not cached.
   return {
     schema: indexes.length > 1 ? find() : cachedMessageSchema(schema, indexes.join(), find),
     bytes: body,

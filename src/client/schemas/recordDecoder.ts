@@ -1,6 +1,7 @@
 /**
- * Decodes the keys and values of one topic with the user's chosen schema, or else with the schema that each
- * message refers to. It never rejects: undecodable data keeps its bytes and gets a reason.
+ * Decodes the keys and values of one topic. It uses the schema that the user chose, or else the schema that
+ * each message refers to. Decoding never throws. If data cannot be decoded, the record keeps its bytes and
+ * the result contains the reason.
  */
 
 import { setImmediate as turn } from 'node:timers/promises';
@@ -32,8 +33,8 @@ export interface InspectedPayload {
   /** The message names of the Protobuf schema. */
   readonly messages: readonly string[];
   /**
-   * The schema with which the JSON encodes to the same message again. If undefined, only the raw bytes
-   * reproduce it.
+   * The schema to use for publishing the decoded JSON as an identical message. If undefined, only the raw
+   * bytes can reproduce the message.
    */
   readonly origin: SchemaOrigin | undefined;
 }
@@ -61,15 +62,16 @@ export class RecordDecoder {
   }
 
   /**
-   * The last problem with the registry or a chosen schema. It is set even if messages are decoded in another
-   * way.
+   * The last problem with the registry or with a chosen schema. It is set even if a fallback decoded the
+   * messages successfully.
    */
   get schemaProblem(): string | undefined {
     return this.#schemas.lastProblem;
   }
 
   /**
-   * Call this after a lost connection, because a cluster that restarts empty reuses IDs for other schemas.
+   * Clears the cached schemas. Call this after a lost connection, because a cluster that restarts without its
+   * data assigns the same IDs to different schemas.
    */
   forgetSchemas(): void {
     this.#schemas.clear();
@@ -149,8 +151,8 @@ export class RecordDecoder {
   }
 
   /**
-   * If the chosen schema does not match, falls back to the schema in the frame, which may be an older
-   * version.
+   * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
+   * be an older version.
    */
   async #decodeSide(record: ReceivedRecord, side: RecordSide): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
@@ -171,14 +173,16 @@ export class RecordDecoder {
       choiceResult === undefined ? choice?.message : undefined,
     );
     if (frameResult.decoded.json !== undefined) return frameResult;
-    // Many keys are 8-byte longs, which start with a zero byte like a frame.
+    // Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema
+    // ID prefix.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
     return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
   }
 
   /**
-   * Returns the result of the writer's schema if it is a version of the same Avro type. Avro data has no
-   * field names, so another version may put values in the wrong fields.
+   * Decodes again with the writer's schema (the one whose ID is in the message). That result is preferred if
+   * both schemas describe the same Avro type. Avro data has no field names, so a different schema version
+   * could put values in the wrong fields.
    */
   async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
     const { frame, decoded } = choiceResult;
@@ -205,14 +209,15 @@ export class RecordDecoder {
     }
     const framed = tryDecode(lookup, bytes, frame, message);
     if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
-    // Unframed Avro looks like a frame if its first field is null or 0.
+    // Avro data starts with a zero byte if its first field is null or 0. It can then be mistaken for a schema
+    // ID prefix, so it is also decoded without a prefix.
     const unframed = tryDecode(lookup, bytes, undefined, message);
     return unframed.decoded.json === undefined ? framed : unframed;
   }
 
   /**
-   * Returns the schema source with which publishing reproduces the bytes: a schema file for unframed bytes,
-   * or a subject for bytes in Confluent's frame.
+   * Returns the schema that can be used to publish the same bytes again. This is a schema file if the bytes
+   * have no schema ID prefix, and a subject if they have Confluent's prefix.
    */
   async #findOrigin(
     record: ReceivedRecord,

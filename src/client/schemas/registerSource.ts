@@ -1,6 +1,7 @@
 /**
- * Looks up or registers a local schema with its references. Each reference uses the same subject as in the
- * latest version, or else a subject with the reference's name, as Confluent's serializers do.
+ * Looks up or registers a local schema with its references. If the latest registered version has a reference
+ * with the same name, the subject of that reference is reused. Otherwise, the reference's name is used as its
+ * subject, as in Confluent's serializers.
  */
 import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
 import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';
@@ -30,7 +31,10 @@ export async function registerSource(
 export interface LinkedSource {
   /** Complete only if `missing` is empty. */
   readonly schema: NewSchema;
-  /** The subjects of references for which `registerSource` would create a version. */
+  /**
+   * The subjects of the references that are not registered yet. `registerSource` would create a version in
+   * each of them.
+   */
   readonly missing: readonly string[];
 }
 

@@ -1,6 +1,7 @@
 /**
- * Determines whether a local schema is registered in a subject, compatible with it, or incompatible and
- * where. It changes nothing and does not depend on VS Code.
+ * Determines whether a local schema is registered in a subject, and if not, whether it is compatible with the
+ * subject. For an incompatible schema, it locates the problems in the text. It changes nothing and does not
+ * depend on VS Code.
  */
 
 import { type Incompatibility, SchemaError, type SchemaSource, type TextRange } from '../../schema/schema.ts';
@@ -16,7 +17,7 @@ export type RegistrationStatus = { readonly subject: string } & (
       readonly version: number;
       readonly reasons: readonly IncompatibilityReason[];
     }
-  /** A registry can only compare schemas whose references are registered. */
+  /** Some references of the schema are not registered, so the registry cannot check its compatibility. */
   | { readonly state: 'unlinked'; readonly version: number; readonly missing: readonly string[] }
 );
 

@@ -235,7 +235,9 @@ function configPath(subject: string | undefined): string {
   return subject === undefined ? '/config' : `/config/${encodeURIComponent(subject)}`;
 }
 
-/** Default fields are omitted, because Avro-only registries reject them. */
+/**
+ * Fields with their default value are omitted, because registries that support only Avro reject these fields.
+ */
 function toRequestBody({ kind, text, references }: NewSchema): object {
   return {
     schema: text,

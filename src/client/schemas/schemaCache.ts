@@ -1,6 +1,7 @@
 /**
- * Caches the schemas of one read, from a registry or from files. Each schema is requested once. After a
- * registry failure, requests pause for a while, so later messages do not wait for the same failure.
+ * Caches schemas from a registry or from files while a topic is being read. Each schema is requested once.
+ * After a registry failure, no requests are sent for a while, so that later messages do not each wait for the
+ * same failure.
  */
 
 import { basename } from 'node:path';
@@ -38,8 +39,9 @@ const maxEntries = 200;
 const ttlMs = 30_000;
 const timeoutSeconds = 5;
 /**
- * The maximum number of lookups of unknown IDs per subject within `ttlMs`. Data that only looks like a frame,
- * such as an 8-byte integer, has a different ID in each message.
+ * The maximum number of lookups of unknown schema IDs per subject within `ttlMs`. Some data, such as an
+ * 8-byte integer, is mistaken for a schema ID prefix. Without a limit, each such message would cause a lookup
+ * of a different ID.
  */
 const maxMisses = 20;
 

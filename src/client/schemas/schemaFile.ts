@@ -1,6 +1,6 @@
 /**
- * Reads a local schema file and the files that it references. Nothing is downloaded. Missing references are
- * omitted, so that the schema's own diagnostics show where they are used.
+ * Reads a local schema file and the files that it references. Nothing is downloaded. A referenced file that
+ * is not found is skipped. Validation of the schema then reports the error at the position of the reference.
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -107,7 +107,10 @@ function readAvroName(text: string): string | undefined {
   return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
 }
 
-/** Maps type names to the `.avsc` files in a folder and its subfolders. The shallower file wins. */
+/**
+ * Maps type names to the `.avsc` files in a folder and its subfolders. If several files define a type, the
+ * file closest to `top` is used.
+ */
 async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const folders = [top];

@@ -17,8 +17,8 @@ export function schemaFileName({ kind, subject, id }: RegisteredSchema, suffix =
 }
 
 /**
- * Returns `orders` for `orders-value`, `orders-key` and `orders-shop.Order`. A record name must be
- * capitalized, so `orders-eu` does not match.
+ * Returns the topic `orders` for the subjects `orders-value`, `orders-key` and `orders-shop.Order`. A suffix
+ * counts as a record name only if the name is capitalized, so `orders-eu` returns undefined.
  */
 export function topicForSubject(subject: string): string | undefined {
   return /^([\w.-]+)-(?:key|value|(?:\w+\.)*[A-Z]\w*)$/.exec(subject)?.[1];

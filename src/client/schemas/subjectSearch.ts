@@ -8,8 +8,8 @@ import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';
 
 /**
- * Returns the subjects for which the team's choices use this file, or undefined if no choice uses it. A
- * choice for a topic pattern has no default subject.
+ * Returns the subjects of the `.eddy/schemas.json` entries that use this file, or undefined if no entry uses
+ * it. An entry with a topic pattern, such as `orders-*`, is skipped unless it specifies a subject.
  */
 export function chosenSubjects({ choices }: TopicChoices, path: string): readonly string[] | undefined {
   const matching = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
@@ -33,8 +33,8 @@ export class SubjectSearch {
   }
 
   /**
-   * Returns the subjects whose latest version has the same type. In a large registry, only subjects named
-   * like the type or file are checked.
+   * Returns the subjects whose latest version has the same type name as `source`. In a large registry, a
+   * subject is checked only if its name contains the type name or the file name.
    */
   async find(source: SchemaSource, path: string): Promise<readonly string[]> {
     const name = await readTypeName(source);

@@ -1,6 +1,7 @@
 /**
- * Reads and updates `.eddy/schemas.json`, a team's choice of key and value schemas per topic. The file may
- * come from an untrusted repository, so it is only data and can refer only to files inside its folder.
+ * Reads and updates `.eddy/schemas.json`, in which a team chooses the key and value schemas of each topic.
+ * The file may come from an untrusted repository. It therefore contains no code, and can refer only to files
+ * inside the folder that contains `.eddy`.
  */
 
 import { readFile, stat } from 'node:fs/promises';
@@ -16,13 +17,19 @@ export const choicesPath = '.eddy/schemas.json';
 /** Without `file` and `subject`, each message's own schema ID is used. */
 export interface SchemaChoiceEntry {
   readonly file?: string;
-  /** With `file`, the subject that the file is registered in. Otherwise, the schema to use. */
+  /**
+   * If `file` is set, this is the subject in which that file is registered. Otherwise, the schema is loaded
+   * from this subject.
+   */
   readonly subject?: string;
   /** The subject's version. Defaults to the latest. */
   readonly version?: number;
   /** The full name of a Protobuf message. */
   readonly message?: string;
-  /** The prefix before the payload. It is detected by default. `none` without a schema turns decoding off. */
+  /**
+   * The format of the schema ID prefix before the payload. By default, it is detected. If it is `none` and no
+   * schema is set, messages are not decoded.
+   */
   readonly frame?: 'none' | 'confluent' | 'glue';
 }
 
@@ -62,7 +69,7 @@ export function findTopicChoice(
   );
 }
 
-/** Returns true if the choice comes from the team's file and not from the user. */
+/** Returns true if the choice comes from `.eddy/schemas.json`, and false if the user made it. */
 export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
 }
