@@ -99,8 +99,8 @@ function readChunk(text: string, index: number): string {
  */
 export function createBundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
-    // V8 needs half a gigabyte to optimise the one huge function of this grammar, and the optimised code
-    // saves no time.
+    // Turn off WebAssembly optimisation for the Kotlin grammar. V8 needs half a gigabyte of memory to
+    // optimise its one huge function, and the optimised code is not faster.
     if (ownsProcess && file.includes('kotlin'))
       setFlagsFromString('--no-wasm-dynamic-tiering --no-wasm-tier-up');
     return join(__dirname, 'grammars', file);
@@ -108,8 +108,8 @@ export function createBundledGrammars(ownsProcess: boolean): Grammars {
 }
 
 /**
- * Copies the tree in one traversal. Tree-sitter creates a new node object on every access, which costs more
- * than parsing.
+ * Copies the tree into a flat array in one traversal. Tree-sitter's own API creates a new node object on
+ * every access, which takes more time than the parsing itself.
  */
 function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
   const nodes = new Int32Array(count * nodeRowLength);

@@ -11,7 +11,7 @@ import { readGitMetadata } from './gitMetadata.ts';
 /** The rules of one ignore file. */
 interface IgnoreFile {
   readonly rules: Ignore;
-  /** The length of the path of the folder that the patterns are relative to. */
+  /** The patterns are relative to a base folder. This is the length of that folder's path. */
   readonly basePathLength: number;
   /** True for `.gitignore` and `info/exclude`, which do not apply to tracked files. */
   readonly isGitIgnore: boolean;
@@ -26,7 +26,7 @@ export interface FolderIgnoreRules {
   /** True if Git ignores the folder. Only its tracked files are scanned. */
   readonly isIgnored: boolean;
   readonly tracked: ReadonlySet<string>;
-  /** The length of the path of the work tree, which tracked paths are relative to. */
+  /** The length of the path of the Git work tree. The paths in `tracked` are relative to the work tree. */
   readonly workTreePathLength: number;
 }
 
@@ -39,8 +39,8 @@ const noRules: FolderIgnoreRules = {
 };
 
 /**
- * Returns the rules that a folder inherits from its parent folders in the repository. Returns no rules if the
- * folder itself is ignored, because the user explicitly chose to scan it.
+ * Returns the rules that a folder inherits from its parent folders in the repository. If those rules ignore
+ * the folder itself, they are all dropped, because the user explicitly chose to scan this folder.
  */
 export async function loadInheritedRules(folder: string): Promise<FolderIgnoreRules> {
   let current = await findWorkTree(folder);
@@ -111,8 +111,8 @@ export function rulesForSubfolder(rules: FolderIgnoreRules, name: string): Folde
   if (matchesRules(rules, `${name}/`, false)) {
     return { ...rules, path, files: rules.files.filter(({ isGitIgnore }) => !isGitIgnore), isIgnored: true };
   }
-  // An outer ignore file may ignore this folder while a deeper one includes it again. Negate the outer
-  // pattern, so that it does not hide the folder's contents.
+  // An ignore file in an outer folder may exclude this folder, while a deeper ignore file includes it again.
+  // Add a negated pattern to the outer rules, so that they do not exclude the folder's contents.
   const files = rules.files.map((file) => {
     const folder = path.slice(file.basePathLength);
     if (!file.rules.test(folder).ignored) return file;

@@ -24,7 +24,10 @@ export interface LocatedName {
   readonly mention: boolean;
   readonly through?: NameOccurrence['through'];
   readonly tentative?: TentativeReason;
-  /** The key of the setting for which this name is the default. */
+  /**
+   * Set if this name is the default value of a setting, as in `${app.topic:orders}`. It holds the key of that
+   * setting.
+   */
   readonly defaultOf?: string;
   /** The name that the configuration sets instead of this default, and the file that sets it. */
   readonly configured?: { readonly name: string; readonly path: string };

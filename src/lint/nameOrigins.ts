@@ -21,7 +21,8 @@ export function readNameOrigins(
   { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
 ): NameOrigins {
   const modules = projects.map((project) => [project, readDeclaredNames(join(folder, project))] as const);
-  // A folder that contains several modules is a project, even without a manifest or a repository.
+  // If the folder contains several modules, use its name as a project name, even if it has no build manifest
+  // and is not a Git repository.
   const rootNames = [
     ...findRootNames(resolve(folder)),
     ...(projects.length > 1 ? [basename(resolve(folder))] : []),
@@ -35,8 +36,8 @@ export function readNameOrigins(
 }
 
 /**
- * Returns the names of the module that contains the folder, then those of the modules above it in the
- * repository.
+ * Returns the names of the module that contains the folder, followed by the names of its parent modules in
+ * the repository.
  */
 function findRootNames(folder: string): readonly string[] {
   const ancestors = [folder];

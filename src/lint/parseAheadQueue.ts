@@ -8,7 +8,10 @@ import type { ProgramFile } from './sourceFile.ts';
 
 /** With fewer files, starting a thread costs more than it saves. */
 const minFiles = 100;
-/** The maximum total length of the queued texts. A tree takes five bytes per character. */
+/**
+ * The maximum total length of the queued texts. A syntax tree takes five bytes of memory per character of
+ * text.
+ */
 const maxQueuedLength = 1_000_000;
 
 export interface PendingTree {
@@ -53,7 +56,8 @@ export class ParseAheadQueue {
       if (queuedFile === file) break;
     }
     this.#fill();
-    // If the context has grown since the file was queued, the excerpt may be too small.
+    // Only the relevant parts of the file (the excerpt) were parsed. If the context has grown since the file
+    // was queued, more parts may be relevant now.
     const { text, excerpt } = queued;
     const isCurrent =
       excerpt === undefined ||
@@ -70,7 +74,8 @@ export class ParseAheadQueue {
       const { text, excerpt, parse } = createPendingTree(file, context, this.#backgroundParser);
       if (getSkipReason(file.recogniser, text) !== undefined) continue;
       const tree = parse();
-      // A failure is reported when the file is taken, and does not matter otherwise.
+      // Ignore the rejection here. The caller of `take` reports it, and it does not matter if the file is
+      // never taken.
       tree.catch(() => undefined);
       this.#queue.set(file, { text, excerpt, parse: () => tree, contextKey: context.key });
       this.#queuedLength += text.length;

@@ -42,7 +42,8 @@ export class ParserThread implements Parser {
   }
 
   #start(): Worker {
-    // A small heap is enough, because trees are stored outside it and all objects are short-lived.
+    // A small heap is enough, because the syntax trees are stored outside the heap and all other objects are
+    // short-lived.
     return new Worker(this.#file, {
       resourceLimits: { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 64 },
     })

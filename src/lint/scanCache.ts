@@ -12,8 +12,8 @@ const maxCacheFiles = 20;
 const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
 
 /**
- * The cache file of one folder. Its first line is a checksum of the build and the data. If the checksum does
- * not match, the file is ignored.
+ * The cache file of one folder. Its first line is a checksum of the linter's build ID and the cached data. If
+ * the checksum does not match, the file is ignored.
  */
 export class ScanCache {
   readonly #directory: string;
@@ -51,7 +51,7 @@ export class ScanCache {
       renameSync(temporaryFile, this.#file);
       this.#deleteOldFiles();
     } catch {
-      // A later save deletes a temporary file that is left over.
+      // If the temporary file remains, a later save deletes it.
     }
   }
 

@@ -26,8 +26,8 @@ const timeResolutionMs = 2_000;
 /** The cached information about a file. It must be plain data, because the scan cache stores it on disk. */
 export interface FileRecord {
   /**
-   * The size and timestamps of the file. The file is not read again while they are unchanged. Empty if they
-   * are unreliable.
+   * The size and timestamps of the file. The file is not read again while they are unchanged. Empty if the
+   * timestamps cannot be trusted, for example because the file was modified very recently.
    */
   stamp: string;
   hash: string;
@@ -39,7 +39,9 @@ export interface FileRecord {
   readonly labelledNames: readonly LocatedName[];
   /** Set if the encoding was guessed. */
   readonly encoding: TextEncoding | undefined;
-  /** The index is built only when another file needs it. */
+  /**
+   * The declarations and words of the file. They are only computed when the cross-file analysis needs them.
+   */
   index?: FileIndex;
   analyses: readonly CachedAnalysis[];
 }
@@ -71,9 +73,10 @@ export class SourceFile {
   }
 
   /**
-   * Reuses `previous` if the content is unchanged. Returns the reason if the file cannot be used.
-   * @param indexedFamilies the languages whose index will probably be needed. Building it now saves a second
-   * read.
+   * Opens a file, and reuses the `previous` record if the content is unchanged. If the file cannot be used,
+   * returns the reason.
+   * @param indexedFamilies the language families for which `FileRecord.index` will probably be needed.
+   * Building the index now avoids reading the file a second time.
    */
   static open(
     absolutePath: string,

@@ -74,14 +74,14 @@ export class TopicSettings {
     const matches = this.#findByKey(key);
     const inService = this.#filterByService(path, matches);
     if (inService.length > 0) return inService;
-    // A configuration server has one file for each service, which is named after that service.
+    // A configuration server has one file per service. The file name starts with the service name.
     const service = this.#getService(path).replace(/.*\//, '');
     const fromConfigServer = matches.filter(
       (setting) => service !== '' && getFileName(setting).startsWith(service),
     );
     if (fromConfigServer.length > 0 || this.#configuredServices.has(this.#getService(path)))
       return fromConfigServer;
-    // A module without configuration of its own belongs to the application next to it.
+    // A module that has no configuration of its own uses the configuration of the nearest application.
     const nearest = nearestFiles(path, matches);
     const isOneApplication = haveSameKey(
       nearest,
@@ -91,8 +91,8 @@ export class TopicSettings {
   }
 
   /**
-   * Returns the matching settings of all services, if the key is used by a shared module that each service
-   * configures separately.
+   * Returns the matching settings of all services. This applies only if the key is used in a shared module,
+   * and each service has its own configuration for that module.
    */
   lookUpInOtherServices(key: string, path: string): readonly TopicSetting[] {
     if (this.#configuredServices.has(this.#getService(path)) || this.lookUp(key, path).length > 0) return [];
@@ -108,7 +108,10 @@ export class TopicSettings {
     return this.#getService(path) === this.#getService(otherPath);
   }
 
-  /** Marks each default that the service's own configuration replaces by another name. */
+  /**
+   * Sets `configured` on each default topic name that the service's own configuration overrides with a
+   * different name.
+   */
   compareDefaults(path: string, names: readonly LocatedName[]): readonly LocatedName[] {
     return names.map((name) => {
       if (name.defaultOf === undefined) return name;
@@ -120,8 +123,8 @@ export class TopicSettings {
   }
 
   /**
-   * Returns the settings with this key. An environment variable matches at any nesting level, so only the
-   * last part of its key is compared.
+   * Returns the settings with this key. An environment variable can be defined at any depth of a
+   * configuration file, so only the last part of its key is compared.
    */
   #findByKey(key: string): readonly TopicSetting[] {
     const normalisedKey = normaliseKey(key);
@@ -135,7 +138,10 @@ export class TopicSettings {
     );
   }
 
-  /** Looks up a key of which only the end is known. See `unknownPrefix` for its format. */
+  /**
+   * Looks up a key whose beginning is unknown, by matching its last parts. See `unknownPrefix` for the format
+   * of such a key.
+   */
   #lookUpSuffix(key: string, path: string): readonly TopicSetting[] {
     const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
     const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];

@@ -1,6 +1,6 @@
 /**
- * The linter's thread. It finds names for the editor and for the command line. See `host/lintThread.ts` for
- * the other end.
+ * The linter's worker thread. It finds topic names for the editor and for the command line.
+ * `host/lintThread.ts` starts the thread and sends the requests.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -40,7 +40,8 @@ async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>):
   const controller = new AbortController();
   abortControllers.set(id, controller);
   try {
-    // A scan of single files must not replace the results for their folder.
+    // Use a temporary `FolderScan` for single files, so that the stored results for the whole folder are not
+    // replaced.
     const scan = paths === undefined ? getFolderScan(folder) : new FolderScan(folder, grammars);
     return {
       kind: 'scanned',
@@ -55,7 +56,7 @@ async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>):
 function getFolderScan(folder: string): FolderScan {
   const scan =
     scans.get(folder) ?? new FolderScan(folder, grammars, { cache: createCache(folder), backgroundParser });
-  // The command line scans each folder once.
+  // The command line scans each folder only once, so it does not need to store the scan.
   if (!ownsProcess) scans.set(folder, scan);
   return scan;
 }

@@ -1,7 +1,7 @@
 /**
- * Assigns the remaining parts of a name to the template's free segments, whose words the team chooses. For
- * example, `orderCreated` becomes domain `order` and description `created`. The assignment is a guess from
- * positions and verbs, so it is only used for suggestions.
+ * Assigns parts of a name to the free segments of the template. A free segment, such as the domain, can
+ * contain any words. For example, `orderCreated` becomes domain `order` and description `created`. The
+ * assignment is a guess based on positions and verbs, so it is only used for suggestions.
  */
 import type { NameContext } from './convention.ts';
 import { type ExtractedParts, type NamePart, wordsToPart } from './extract.ts';
@@ -56,8 +56,8 @@ function endsInAction(part: NamePart | undefined, isAtEnd = false): boolean {
 }
 
 /**
- * Reorders the parts so that the description starts with the action and follows its object.
- * `city.create.reply` becomes `city`, `create_reply`, and `get.city` becomes `city`, `get`.
+ * Reorders the parts so that the object of the verb comes first, followed by the description, which starts
+ * with the verb. `city.create.reply` becomes `city`, `create_reply`. `get.city` becomes `city`, `get`.
  */
 function moveDescriptionLast(
   parts: readonly NamePart[],
@@ -89,7 +89,7 @@ function assign(
       ? moveDescriptionLast(inputParts, slots.length, assignmentContext.context)
       : inputParts;
   if (parts.length > slots.length) {
-    // A reversed internet domain identifies the company, not the service.
+    // Drop a leading reversed domain name, such as `com.acme`. It identifies the company, not the service.
     if (includesDescription && /^(?:com|org|io|net)$/.test(parts[0]?.text ?? ''))
       return assign(parts.slice(2), slots, assignmentContext);
     return zip(
@@ -109,7 +109,8 @@ function assign(
   const hasService = isService(parts[0], assignmentContext.context);
   const hasDomain = parts.length > (hasService ? 2 : 1);
   const last = parts.at(-1);
-  // If the service is known, the name does not have to supply it, so its last part is the description.
+  // If the service is known, the name does not need to contain it. The last part can then be used as the
+  // description.
   const isNoun =
     effectiveService(assignmentContext.context) !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
   const hasDescription = includesDescription && (endsInAction(last, hasDomain) || (hasDomain && isNoun));
@@ -126,7 +127,8 @@ export function effectiveService({ service, origin }: NameContext): string | und
 
 /**
  * Returns true if the part is the configured service. A service that was guessed from a module name does not
- * count, because a module is often named after its domain: `order` publishes `order-created`.
+ * count, because a module is often named after its domain. For example, the module `order` publishes
+ * `order-created`, where `order` is the domain.
  */
 function isService(part: NamePart | undefined, { service }: NameContext): boolean {
   return part !== undefined && service !== undefined && joinWords(part.text, '-') === joinWords(service, '-');
@@ -144,8 +146,8 @@ function zip(parts: readonly NamePart[], slots: readonly SegmentRule[]): Segment
 }
 
 /**
- * Merges surplus parts. The last parts become the description if there is one. Otherwise the first parts,
- * such as `com.acme`, become the service.
+ * Merges parts if there are more parts than segments. If the segments include the description, the last parts
+ * are merged into it. Otherwise the first parts, such as `com.acme`, are merged into the service.
  */
 function mergeSurplusParts(
   parts: readonly NamePart[],

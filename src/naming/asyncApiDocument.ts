@@ -5,7 +5,10 @@
  */
 import type { ServiceTopic } from './topicMap.ts';
 
-/** No topic can have this name, because it contains parentheses. */
+/**
+ * The channel for topics whose names are unknown. No real topic can have this name, because it contains
+ * parentheses.
+ */
 const unknownChannel = '(unknown)';
 
 export function formatAsyncApi(title: string, topics: readonly ServiceTopic[]): string {
@@ -34,7 +37,8 @@ function channelLines({ name, unknownDirection }: ServiceTopic): readonly string
   }
   const lines = [`  ${yamlString(name)}:`, `    address: ${yamlString(name)}`];
   if (unknownDirection.length === 0) return lines;
-  // An operation must either send or receive, so the channel lists these services.
+  // An AsyncAPI operation must either send or receive. Services with an unknown direction are therefore
+  // listed on the channel instead.
   return [
     ...lines,
     `    description: ${yamlString(`Used by ${unknownDirection.join(', ')}. The direction is unknown.`)}`,
@@ -57,7 +61,10 @@ function section(name: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [`${name}: {}`] : [`${name}:`, ...lines];
 }
 
-/** Quotes a string as JSON, which is valid YAML, if YAML could parse it as another type. */
+/**
+ * Quotes a string if YAML could otherwise parse it as another type, such as a boolean. It uses JSON quoting,
+ * which is valid YAML.
+ */
 function yamlString(text: string): string {
   const isPlain = /^[a-z][\w.-]*$/i.test(text) && !/^(?:true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);

@@ -1,6 +1,6 @@
 /**
- * Audits all topic names of a cluster. Each name is checked as usual and compared with the others. The work
- * is incremental, so a caller with ten thousand names can stay responsive.
+ * Audits all topic names of a cluster. Each name is checked against the naming rules and compared with the
+ * other names. The audit runs in small steps, so the caller can stay responsive even with ten thousand names.
  */
 import type { NameVerdict } from './check.ts';
 import { type LintConfig, type NameEvaluation, NameLinter } from './nameLinter.ts';
@@ -83,8 +83,8 @@ function namesWithFinding(auditedNames: readonly AuditedName[], code: string): r
 }
 
 /**
- * Groups names by key and drops groups of one. Such a group occurs when the convention ignores the other
- * version of a name.
+ * Groups names by key, and drops groups with only one name. That happens when a topic has two versions and
+ * the convention ignores one of them.
  */
 function groupNames(
   names: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * Checks one topic name for validity in Kafka, for collisions and against the convention. `.kafka` files,
- * Create Topic, the tree view and the command line all use it. It does not search text for names.
+ * Checks that a topic name is valid in Kafka, does not collide with another name, and follows the naming
+ * convention. `.kafka` files, Create Topic, the tree view and the command line all use this check. This
+ * module does not search text for names.
  */
 
 import type {
@@ -69,7 +70,9 @@ export function checkTopicName(
   ];
 }
 
-/** Classifies a name. Hints and notes about similar names do not make it non-conforming. */
+/**
+ * Returns the verdict for a name. A name still conforms if it only has hints or notes about similar names.
+ */
 export function getVerdict(
   name: string,
   convention: NamingConvention,
@@ -100,7 +103,10 @@ export function evaluateName(
   return { findings, verdict };
 }
 
-/** Derives the verdict from findings. They must come from a convention whose severity is warning or error. */
+/**
+ * Derives the verdict from findings. The findings must have been computed with the convention's severity set
+ * to warning or error.
+ */
 function verdictFromFindings(
   findings: readonly NamingFinding[],
   name: string,
@@ -192,8 +198,8 @@ function illegalFinding(
 }
 
 /**
- * Suggests a replacement for an invalid name. The suggestion follows the convention if the name has words for
- * all segments. Otherwise it is only valid in Kafka.
+ * Suggests a replacement for an invalid name. If the name has enough words to fill all segments, the
+ * suggestion follows the convention. Otherwise the suggestion is just a name that Kafka accepts.
  */
 function suggestValidName(
   name: string,
@@ -206,8 +212,8 @@ function suggestValidName(
   if (validName === '' || template === undefined) {
     return validName === '' ? undefined : validName;
   }
-  // Use only the configured service, not one guessed from the module. A project that has configured nothing
-  // only needs a valid name.
+  // Use only the configured service, not one guessed from the module name. If the project has no naming
+  // configuration, a name that Kafka accepts is enough.
   const { suggestion } = matchTemplate(validName, template, { service: context.service });
   return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined
     ? suggestion

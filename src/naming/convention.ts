@@ -48,16 +48,20 @@ export const defaultConvention: NamingConvention = {
 export interface TopicOrigin {
   /** The service that publishes the topic, or the best guess for it. */
   readonly service?: string | undefined;
-  /** True if the name starts with `service`, and that word is not a domain. */
+  /** True if the topic name starts with the value of `service`, and that first word is not a domain. */
   readonly isPrefix?: boolean;
-  /** Set if a tool derives the name. Explains what to change instead of the name. */
+  /**
+   * Set if a tool such as Debezium derives the name from its configuration. The text explains which setting
+   * to change instead of renaming the topic.
+   */
   readonly derivation?: Sentence | undefined;
 }
 
 /** The context in which a name is checked. */
 export interface NameContext {
   /**
-   * The configured service. It is suggested for a name that lacks one, and overrides the service of `origin`.
+   * The configured service. It is suggested if the topic name has no service segment. It takes precedence
+   * over `origin.service`.
    */
   readonly service?: string | undefined;
   /** Undefined if no files were scanned. */

@@ -1,12 +1,12 @@
 /**
- * Recognizes topic names that a tool derives from its configuration. Renaming such a name in code disconnects
- * the code from the tool.
+ * Recognizes topic names that a tool such as Debezium derives from its configuration. If such a name is
+ * changed only in the code, the code and the tool no longer use the same topic.
  */
 import { type Sentence, sentence } from './sentence.ts';
 
 /**
- * The names that one setting of a Kafka Connect connector produces. It is plain data because it is sent
- * between threads.
+ * Describes the topic names that result from one setting of a Kafka Connect connector. It is plain data
+ * because it is sent between threads.
  */
 export interface ConnectorRule {
   /** A regular expression for the whole topic name. */
@@ -17,8 +17,8 @@ export interface ConnectorRule {
 }
 
 /**
- * The part of a pattern that matches a value which the connector reads from a database row to choose the
- * topic.
+ * The regular expression for the variable part of a routed topic name. The connector reads this part from a
+ * database row.
  */
 export const routedValue = '[\\w-]+';
 
@@ -34,7 +34,10 @@ const namingSetting = new RegExp(
   'g',
 );
 
-/** Tests only the path, so that most files do not have to be read. */
+/**
+ * Returns true if the file may define a connector. It tests only the path, so that most files do not have to
+ * be read.
+ */
 export function mayDefineConnector(path: string): boolean {
   return configFile.test(path) && connectorPath.test(path.split('/').slice(-2).join('/'));
 }

@@ -1,7 +1,7 @@
 /**
  * Extracts the parts of a name that are recognizable in any position: environment, version, type, and noise
- * words such as "topic". The rest belongs to the free segments. This is a heuristic, so it is only used for
- * suggestions.
+ * words such as "topic". The remaining parts belong to free segments, such as the domain and the description.
+ * This is a heuristic, so it is only used for suggestions.
  */
 import { isEnvironment, isEnvironmentWord } from './environments.ts';
 import type { NameTemplate, SegmentRule } from './nameTemplate.ts';
@@ -39,8 +39,8 @@ export function withoutEnvironments(parts: readonly NamePart[]): {
 }
 
 /**
- * Returns true for all free segments except the last one, which is the description. Only these are checked
- * for environment names.
+ * Returns true for a namespace segment, such as the service or the domain. All free segments are namespaces,
+ * except the last one, which is the description. Only namespaces are checked for environment names.
  */
 export function isNamespace(rule: SegmentRule, template: NameTemplate): boolean {
   const freeSegments = template.segments.filter((segment) => segment.kind === 'free');

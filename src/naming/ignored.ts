@@ -53,8 +53,8 @@ export function isIgnored(name: string, convention: NamingConvention, context: N
 }
 
 /**
- * Teams also use three-part names. A name only counts as Debezium's if it suggests a database and does not
- * start with the team's service, types or domains.
+ * Returns true if Debezium probably created the name. Teams also use three-part names, so the name must look
+ * like a database table. In addition, it must not start with the team's service, types or domains.
  */
 function looksLikeDebezium(
   name: string,

@@ -1,7 +1,7 @@
 /**
- * Matches a topic name against the template. For each segment it finds the actual and the expected text, and
- * it joins the expected texts into a suggested name. Findings and the segment display of the Publish form
- * both use the result. Severity is decided elsewhere.
+ * Matches a topic name against the template. For each segment, it finds the actual text and the expected
+ * text. The expected texts are joined into a suggested name. The result is used for findings and for the
+ * segments that the Publish form shows. This module does not assign severities.
  */
 
 import { assignFreeSegments, effectiveService } from './assignFreeSegments.ts';
@@ -75,8 +75,8 @@ function buildMatch(name: string, template: NameTemplate, context: NameContext):
 }
 
 /**
- * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion does not trigger
- * a hint.
+ * Puts the description in the past tense (`fail` → `failed`) if the type `event` was guessed. Otherwise the
+ * suggested name would itself get the hint that it reads like a command.
  */
 function withPastTenseDescription(
   slots: readonly SegmentSlot[],
@@ -132,8 +132,8 @@ function matchSegments(
 }
 
 /**
- * Returns true if a namespace segment, such as the service or domain, is an environment name. A description
- * may be `test`.
+ * Returns true if a namespace segment, such as the service or domain, is an environment name. The description
+ * is not checked, so it may be `test`.
  */
 function isEnvironmentInNamespace(rule: SegmentRule, text: string, template: NameTemplate): boolean {
   return isEnvironment(text) && isNamespace(rule, template) && !rule.values.includes(text);
@@ -150,8 +150,8 @@ function matchByPosition(parts: readonly NamePart[], template: NameTemplate): Se
     return undefined;
   }
   const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
-  // The parts are shifted if another part is the type or a noise word, or if the part at the type's position
-  // belongs to the description.
+  // Detect parts that are in the wrong position. This is the case if a type or a word such as "topic" appears
+  // outside the type position, or if the type position holds an action such as `created`.
   const isShifted = parts.some(({ text }, index) =>
     index === typeIndex
       ? isAction(text.toLowerCase())
@@ -208,7 +208,8 @@ function createSlot(
     const text = guessSegment(rule, context, sources) ?? `<${segment}>`;
     return { rule, segment, source, text, state: 'added' };
   }
-  // Words extracted from a longer part are joined with "_", but the service segment has its own joiner.
+  // Words that were extracted from a longer part are joined with "_". The service segment uses its own word
+  // separator instead, usually "-".
   const words =
     segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
   const repaired = rule.repair(words) ?? guessSegment(rule, {}, sources);

@@ -28,13 +28,16 @@ export class NameIndex {
   readonly #groups = new Map<string, NameGroup>();
   /** The first group for each hash from `deletionHashes`. */
   readonly #firstGroups = new Map<number, NameGroup>();
-  /** Names by their deletion variants, for the groups that have a similar group. */
+  /**
+   * Names by their spellings with one character deleted (see `deletionVariants`). Only groups with
+   * `hasSimilarGroup` are included.
+   */
   readonly #byDeletionVariant = new Map<string, string[]>();
   /** Names by normalized spelling. Colliding names also have the same spelling. */
   readonly #bySpelling = new Map<string, string[]>();
   /**
-   * The first two versions of each name, in alphabetical order. Two are enough, because at least one differs
-   * from the queried name.
+   * The first two versioned names in alphabetical order, by the name without its version. Two are enough,
+   * because at least one of them differs from the queried name.
    */
   readonly #versions = new Map<string, readonly string[]>();
 
@@ -89,14 +92,16 @@ export class NameIndex {
   }
 }
 
-/** Returns only the letters of a name, which its shards, versions, dates and spellings have in common. */
+/**
+ * Returns only the letters of a name. Names that differ only in digits, separators or case get the same key.
+ */
 function letterKey(name: string): string {
   return normalizeSpelling(name).replace(/[\d#]+/g, '');
 }
 
 /**
- * Returns the hash of the letters, and the hashes with each single letter removed. Names that are one edit
- * apart always share a hash. Other names almost never do.
+ * Returns the hash of the text, and one hash for each variant of the text with one letter removed. Two texts
+ * that are one edit apart always have a hash in common. Other texts almost never do.
  */
 function deletionHashes(letters: string): readonly number[] {
   if (letters.length > maxLength) return [];

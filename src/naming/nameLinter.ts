@@ -1,6 +1,7 @@
 /**
- * Evaluates topic names in the context of their files, and limits the severity of findings by location. The
- * command line and the editor both use it. It does not read files or search them for names.
+ * Evaluates topic names in the context of their files. It lowers the severity of findings in some places,
+ * such as documentation. The command line and the editor both use it. It does not read files or search them
+ * for names.
  */
 import { evaluateName, type NameVerdict } from './check.ts';
 import type {
@@ -50,8 +51,8 @@ export class NameLinter {
   /** True if the convention is in use, because a team config exists or at least one name conforms. */
   #isAdopted: boolean;
   /**
-   * The results of checking each name without comparing it with other names, by convention. They are
-   * collected until the first conforming name is added.
+   * The results of checking each name on its own, by convention. `add` computes them to detect whether the
+   * convention is in use, and stops at the first conforming name.
    */
   readonly #standaloneResults = new Map<NamingConvention, Map<string, NameEvaluation>>();
   /** Cached results by convention. */
@@ -89,7 +90,10 @@ export class NameLinter {
       : { ...evaluation, findings: [...evaluation.findings, ...usageNotes] };
   }
 
-  /** Returns the findings about how a topic is used. They also apply to baseline names. */
+  /**
+   * Returns the findings about how a topic is used. They are reported even for names in the baseline, which
+   * are exempt from the convention.
+   */
   #usageFindings(
     usedName: UsedName,
     convention: NamingConvention,
@@ -119,8 +123,8 @@ export class NameLinter {
   }
 
   /**
-   * Returns the maximum severity of a violation. It is low in documentation, and until the convention is
-   * adopted.
+   * Returns the maximum severity of a violation. It is `hint` in documentation. Outside of `.kafka` files, it
+   * is `information` until the project uses the convention.
    */
   #maxSeverity({ path, mention }: UsedName): FindingSeverity {
     if (mention) return 'hint';

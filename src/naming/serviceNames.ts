@@ -14,7 +14,7 @@ const noiseWords = new Set(
   ].flatMap((line) => line.split(' ')),
 );
 
-/** A longer name is the title of a repository, not the name of a service. */
+/** A name with more words than this is the title of a repository, not the name of a service. */
 const maxWords = 3;
 
 /** `OrderService` → `order`. Returns undefined if the name does not identify a service. */

@@ -1,6 +1,6 @@
 /**
- * Builds the topic map of a folder: the files that publish to each topic, read it or only name it. It does
- * not read files or search them for names.
+ * Builds the topic map of a folder. For each topic, the map lists the files that publish to it, read it, or
+ * only contain its name. This module does not read files or search them for names.
  */
 import { validateTopicName } from './validity.ts';
 
@@ -25,14 +25,12 @@ export interface UsedTopic extends Omit<NameOccurrence, 'mention'> {
   readonly isAdministrative?: true;
 }
 
-/**
- * A location that refers to a topic. In configuration, scripts and tests, a reference always has the act
- * `named`.
- */
+/** A location that refers to a topic. In configuration, scripts and tests, `act` is always `named`. */
 export interface TopicLocation extends Omit<UsedTopic, 'role'> {
   /**
-   * What the file does with the topic. `named` means that it only contains the name. `unknown` is a use whose
-   * direction could not be determined, and the same file then also has a location with another act.
+   * What the file does with the topic. `named` means that the file only contains the name. `unknown` means
+   * that the file uses the topic, but it is unclear whether it publishes or reads. A file with an `unknown`
+   * location also has a location with another `act`.
    */
   readonly act: 'writes' | 'reads' | 'named' | 'unknown';
 }
@@ -46,7 +44,10 @@ export interface MappedTopic<Location extends TopicLocation = TopicLocation> {
   readonly writes: readonly Location[];
   readonly reads: readonly Location[];
   readonly named: readonly Location[];
-  /** Uses of unknown direction, in services that are not known to publish to the topic or to read it. */
+  /**
+   * The uses for which it is unclear whether they publish or read. They are omitted for services that are
+   * already known to publish to the topic or to read it.
+   */
   readonly unknown: readonly Location[];
 }
 
@@ -56,13 +57,13 @@ export interface ServiceTopic {
   readonly name: string;
   readonly writers: readonly string[];
   readonly readers: readonly string[];
-  /** The services that use the topic in an unknown direction. */
+  /** The services that use the topic, but for which it is unknown whether they publish or read. */
   readonly unknownDirection: readonly string[];
 }
 
 /**
- * Returns the locations of a folder's topics. A file that publishes to or reads a topic is not also listed as
- * naming it.
+ * Returns the locations of a folder's topics. A file that publishes to or reads a topic gets no additional
+ * `named` location for that topic.
  */
 export function topicLocations(
   names: readonly NameOccurrence[],

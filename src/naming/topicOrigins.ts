@@ -9,11 +9,11 @@ import { serviceSegment } from './serviceNames.ts';
 import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 import { joinWords } from './words.ts';
 
-/** The information about a folder that requires reading its files. */
+/** The information about a folder that can only be obtained by reading its files. */
 export interface NameOrigins {
   /**
-   * The names that each module declares, best first, by module folder. Folders are relative and use `/`. The
-   * scanned folder is `.`.
+   * The service names that each module declares, with the best name first. The key is the relative path of
+   * the module folder, with `/` as separator. The scanned folder is `.`.
    */
   readonly serviceNames: Readonly<Record<string, readonly string[]>>;
   readonly connectorRules: readonly ConnectorRule[];
@@ -47,8 +47,8 @@ export class TopicOrigins {
   readonly #references = new Map<string, TopicReference[]>();
   readonly #rules: readonly ConnectorRule[];
   /**
-   * The services of all modules, indexed by the singular of their name and of each word that is unique to
-   * them.
+   * The services of all modules. Each service is indexed by its name, and by each word of its name that no
+   * other service has. The keys are in the singular.
    */
   readonly #services = new Map<string, string>();
   /** The names of projects that have several services. Topic names often start with them. */
@@ -128,8 +128,8 @@ export class TopicOrigins {
     if (publishers.length > 1)
       return publishers.find((service) => service === prefixService) ?? project ?? publishers[0];
     if (prefixService !== undefined) return prefixService;
-    // A service that reads the topic does not own it, unless it also publishes to topics that could not be
-    // determined.
+    // Do not choose a service that reads the topic as its owner. The exception is a service that also
+    // publishes to unknown topics, because this topic may be one of them.
     const isReader = (service: string) => servicesWith('reads', references).includes(service);
     const mayPublish = (service: string) =>
       servicesWith('writes', this.#references.get('') ?? []).includes(service);
@@ -153,7 +153,10 @@ function servicesWith(
   ].sort();
 }
 
-/** Returns the first usable name of the module that contains the folder, or of a folder above that module. */
+/**
+ * Returns the service name for a folder. It tries the names of the module that contains the folder, and then
+ * the names of that module's parent folders.
+ */
 function findService(folder: string, { serviceNames }: NameOrigins): string | undefined {
   let isModuleFound = false;
   for (let current = folder; ; current = parentPath(current)) {
@@ -167,8 +170,8 @@ function findService(folder: string, { serviceNames }: NameOrigins): string | un
 }
 
 /**
- * Returns the names of a project with several modules. A name that a module also has is excluded, because it
- * is a domain.
+ * Returns the names of a project that has several modules. If a module has the same name as the project, that
+ * name is excluded, because it is a domain.
  */
 function systemNames({ serviceNames }: NameOrigins): readonly string[] {
   const { '.': names = [], ...modules } = serviceNames;

@@ -1,6 +1,6 @@
 /**
- * Selects the uses that the topic map shows as uncertain, because either their direction or their topic is
- * unknown.
+ * Selects the topic uses that the topic map shows as uncertain. For these uses, either the topic or the
+ * direction (publish or read) is unknown.
  */
 import { isConfigPath, isTestPath, type TopicLocation, type UsedTopic } from './topicMap.ts';
 
@@ -19,7 +19,8 @@ const administrationPaths: readonly RegExp[] = [
 ];
 
 /**
- * Returns the locations with the act `unknown`, and those that publish to or read a topic with the name ''.
+ * Returns the locations whose `act` is `unknown`, and the locations that publish to or read an unknown topic.
+ * An unknown topic has the name ''.
  */
 export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicLocation[] {
   const locations = uses

@@ -1,7 +1,7 @@
 /**
- * Reports how a topic is used, independent of its name: it is never read, it is never published to, or code
- * and configuration disagree about it. Nothing is reported if the scan may be incomplete, because a false
- * finding is worse than none.
+ * Reports problems in how a topic is used: the topic is never read, it is never published to, or its default
+ * name in the code differs from the configuration. Nothing is reported if the scan may be incomplete, because
+ * a false finding is worse than a missing one.
  */
 import type { FindingCode, NamingConvention, NamingFinding } from './convention.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
@@ -21,9 +21,9 @@ const failureTopicPattern =
   /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
 
 /**
- * Finds the topics that the application only publishes to or only reads. If at least half of the topics are
- * like that, the result is empty, because their other side is probably in another repository. Topics with a
- * use of unknown direction are skipped.
+ * Finds the topics that the application only publishes to or only reads. If this applies to at least half of
+ * the topics, the result is empty, because the missing producers or consumers are probably in another
+ * repository. A topic is skipped if it has a use that could be either publishing or reading.
  */
 export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSidedUsage> {
   const roles = new Map<string, Set<UsedTopic['role']>>();
@@ -54,7 +54,7 @@ export function usageFindings(
   { unusedTopics = true, differentDefaults = true }: NamingConvention,
 ): readonly NamingFinding[] {
   return [
-    // The finding is shown in code. Repeating it in the configuration adds nothing.
+    // Skip configuration files, because the finding is already shown in the code.
     ...(oneSided === undefined || !unusedTopics || isConfigPath(path)
       ? []
       : [

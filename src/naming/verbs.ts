@@ -55,8 +55,8 @@ const outcomePattern =
   /^(?:ok|success(?:ful)?|succeed|fails?|failures?|errors?|exceptions?|timeouts?|invalid|(?:un)?available|ready)$/;
 
 /**
- * Verbs that are an outcome after their subject (`order-complete`), but a command before it
- * (`complete-order`).
+ * Verbs that describe an outcome when they follow a noun (`order-complete`), but a command when they precede
+ * it (`complete-order`).
  */
 const outcomeVerbs = new Set(['complete', 'expire', 'fail', 'finish']);
 
@@ -70,7 +70,10 @@ const dataNouns = /^(?:status|state|info|data|details?|summary|records?|updates|
 const stepNouns =
   /^(?:approval|(?:cancell?|compens|confirm|cre|registr|valid|verific)ation|(?:comple|deduc|dele|rejec)tion)$/;
 
-/** Verbs that are also the name of a domain: `pay` in `pay-history`, but not in `pay-order`. */
+/**
+ * Verbs that can also be the name of a domain. For example, `pay` is a domain in `pay-history`, but a verb in
+ * `pay-order`.
+ */
 const domainVerbs = new Set('dispatch install invite pay query search ship'.split(' '));
 
 /** Words that can follow a verb but are not its object. */
@@ -132,8 +135,8 @@ export function startsWithNoun([word = '', ...others]: readonly string[]): boole
 }
 
 /**
- * Returns true if the next word is the result of this one: `refund failed`, `approval request`,
- * `status updated`.
+ * Returns true if the two words form a description: an action, a step or a kind of data, followed by a
+ * result, request or reply. Examples are `refund failed`, `approval request` and `status updated`.
  */
 export function startsDescription(word: string, next = ''): boolean {
   const isSubject = isAction(word, true) || stepNouns.test(word) || isDataNoun(word);

@@ -1,6 +1,6 @@
 /**
- * Decides how a consumer block reads. The block joins its group unless it specifies partitions or an offset,
- * because a group member gets its partitions and offsets from Kafka.
+ * Decides how a CONSUMER block reads. The block joins its group unless it specifies partitions or an offset.
+ * A group member cannot choose these, because it gets its partitions and offsets from Kafka.
  */
 
 import type { Localizer } from '../base/localizer.ts';

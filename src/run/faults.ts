@@ -49,7 +49,7 @@ export class RunFaults {
       if (state !== 'running' && initialNode?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
-    // The next run needs a settled cluster, even if this one was cancelled.
+    // Wait even if this run was cancelled, because the next run needs a stable cluster.
     await this.#waitUntilSettled(AbortSignal.timeout(settleTimeoutMs));
   }
 

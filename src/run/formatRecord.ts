@@ -91,7 +91,7 @@ function formatHeaders({ headers }: DisplayRecord): string | undefined {
         .join(', ');
 }
 
-/** Formats a timestamp with milliseconds, which distinguish the records of a burst. */
+/** Formats a timestamp with milliseconds, so that records from the same second can be distinguished. */
 function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
   // Shift the timestamp so that formatting it in UTC shows the local time.

@@ -54,7 +54,7 @@ export function messageLines(
 }
 
 export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
-  // Binary data is not shown as hex, because secrets could not be masked in it.
+  // Binary data is not shown as hex, because `maskSecrets` would not find a secret in hex text.
   const format = (bytes: Uint8Array | null, decoded?: DecodedPayload): string | null =>
     bytes &&
     (decoded?.json ??

@@ -28,7 +28,8 @@ export function checkClusterGuard(
 }
 
 /**
- * Returns an error message that lists the partitions that the topic lacks. An unknown topic passes the check.
+ * Returns an error message that lists the requested partitions that do not exist in the topic. Returns
+ * undefined if all of them exist, or if the topic is unknown.
  */
 export function checkPartitionsExist(
   requested: number | readonly number[] | undefined,

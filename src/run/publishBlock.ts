@@ -149,8 +149,8 @@ export async function publishPrepared(
     else scope.variables.results.delete(name);
     return { sent, messages: recentMessages.map((message) => maskMessage(message, scope)), failure };
   };
-  // Seeds are consecutive, because 100,000 random seeds would probably contain a duplicate and produce
-  // duplicate UUIDs.
+  // Each message uses the next seed after this one. Among 100,000 random seeds, two would probably be equal
+  // and produce duplicate UUIDs.
   const seed = randomSeed();
   try {
     while (publisher.sent < total && publisher.failure === undefined) {

@@ -1,6 +1,6 @@
 /**
- * The most recent output of a consumer, as text. Its size is bounded: a burst retains only its newest records
- * and counts the rest, and old entries are dropped.
+ * The most recent output of a consumer, as text. Its size is limited. If many records arrive at once, only
+ * the newest are stored and the others are only counted. Old entries are dropped.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { ReceivedRecord } from '../messages/message.ts';

@@ -5,7 +5,7 @@ import type { LocatedName } from '../locatedName.ts';
 import type { SkippedFile } from '../walk.ts';
 
 export interface CheckedName extends NameEvaluation {
-  /** The path in the form that the user typed, with forward slashes. */
+  /** The path for the report, with forward slashes. It starts with the user's command-line argument. */
   readonly file: string;
   readonly location: LocatedName;
   /** True if the convention for this name comes from a team configuration and not from the default. */

@@ -1,6 +1,7 @@
 /**
- * Lays out topic names for a terminal, each with its problems and locations. Names that occur only in the
- * same file are grouped under its path. To avoid wrapping, redundant details are omitted.
+ * Lays out topic names for a terminal, each with its problems and locations. If several names occur only in
+ * one and the same file, they are grouped under the path of that file. Redundant details are omitted if a
+ * line would otherwise wrap.
  */
 import { displayWidth, escapeUnprintable } from '../../base/textWidth.ts';
 import type { CheckedName } from './lintReport.ts';
@@ -93,7 +94,10 @@ function formatName(listed: ListedName, layout: TerminalLayout): readonly string
   return [...lines, ...linesBelow.flatMap((texts) => formatLocationLines(texts, layout))];
 }
 
-/** Formats a location below a name, with the reference through which the name was found. */
+/**
+ * Formats a location on its own line below a topic name. If the name was found through a reference in another
+ * file, that reference follows.
+ */
 function formatLocationLines(
   [first, ...others]: readonly string[],
   { columns, paint }: TerminalLayout,

@@ -98,7 +98,7 @@ const levels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = 
   hint: 'note',
 };
 
-/** GitHub rejects a run with more results. It shows 5,000 of them. */
+/** GitHub rejects a SARIF run with more results than this. It displays only 5,000 results. */
 export const maxSarifResults = 25_000;
 
 /** The tool version and the directories that a SARIF report needs. */

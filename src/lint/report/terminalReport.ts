@@ -186,7 +186,8 @@ function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
 }
 
 /**
- * The messages that are printed next to a name. They omit the name, and the fix that the suggestion shows.
+ * The short messages that are printed next to a topic name. They do not repeat the name or describe the fix,
+ * because the line already shows the name and the suggested name.
  */
 const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
   collision: ([, other]) => `collides with ${other}`,

@@ -129,8 +129,8 @@ function fetchCurrentOffsets(
 }
 
 /**
- * Returns the committed offsets of a group without joining it. A member would only see its own partitions,
- * and would take them from the service under test.
+ * Returns the committed offsets of a group without joining it. A group member would only read the partitions
+ * assigned to it. Joining would also take those partitions away from the service under test.
  */
 async function fetchCommittedOffsets(
   group: string | undefined,

@@ -18,7 +18,8 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
   return file.blocks.flatMap(({ start, block }) =>
     block.pragmas.flatMap(({ name, value }) => {
       if (name.text !== 'expect' || value.text === '') return [];
-      // Substitute `value` for each template, because both can have any type.
+      // Replace each template with the identifier `value`. Like a template, `value` can have any type, so it
+      // causes no type errors.
       const compiled = compileExpression(value.text.replace(/\{\{.{1,500}?\}\}/g, 'value'));
       return 'error' in compiled ? [shiftProblem(toProblem(compiled.error, value), start)] : [];
     }),

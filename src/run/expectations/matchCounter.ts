@@ -16,7 +16,10 @@ export class MatchCounter {
   #matchCount = 0;
   #lastMatch: StoredRecord | undefined;
   #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
-  /** The first message for which a condition could not be evaluated and none was false. */
+  /**
+   * The first message that may or may not match: one condition could not be evaluated, and no other condition
+   * was false.
+   */
   #firstUndetermined: StoredRecord | undefined;
 
   constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
@@ -117,8 +120,9 @@ export class MatchCounter {
 }
 
 /**
- * Returns true, false, or the reason why the condition cannot be evaluated. Undecoded bytes have no fields,
- * so `!has(value.error)` must not be true for them.
+ * Returns true, false, or the reason why the condition cannot be evaluated. A key or value that could not be
+ * decoded counts as not evaluable. Otherwise `!has(value.error)` would be true for it, only because raw bytes
+ * have no fields.
  */
 function evaluate({ test, fields }: ExpressionCondition, record: StoredRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {

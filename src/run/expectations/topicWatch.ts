@@ -1,6 +1,6 @@
 /**
- * Reads the messages that arrive in a topic within a time limit. A slow reader could miss some, so when the
- * time is up it fetches the end offsets and reads up to them. It either sees all messages or throws.
+ * Reads the messages that arrive in a topic within a time limit. The reader may lag behind, so when the time
+ * is up, it fetches the end offsets and reads up to them. It throws an error if it cannot read all messages.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,7 +69,8 @@ export class TopicWatch {
       if (matchCounter.isDecided) return;
       await sleep(pollIntervalMs, undefined, { signal });
     }
-    // Committed messages may follow an open transaction, so the final read waits for the transaction to end.
+    // An open transaction can hide committed messages that come after it. The final read therefore uses the
+    // `read_uncommitted` end offsets, which makes it wait for the transaction to end.
     this.#topic = undefined;
     if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, timeoutMs)) return;
     throw new RunError(
