@@ -31,8 +31,8 @@ export function removeGroup(shard: ShardState, { groupId }: AnyGroup): void {
 }
 
 /**
- * Restores a removed group after its tombstones could not be written. Does nothing if another group now has
- * its ID.
+ * Undoes `removeGroup` when the group's tombstones could not be written to the log. Does nothing if another
+ * group has taken the group ID in the meantime.
  */
 export function restoreGroup(shard: ShardState, group: AnyGroup): void {
   if (findGroup(shard, group.groupId) !== undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Emits the timeline events for a change to a consumer, share or streams group. They are the same events as
- * for a classic group, with the group epoch as the generation.
+ * Emits the events that the group timeline shows when a consumer, share or streams group changes. These
+ * groups emit the same events as a classic group. Their group epoch is reported as the generation.
  */
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
@@ -21,7 +21,7 @@ interface GroupSnapshot<Member> {
 interface GroupTransition<Member> {
   readonly before: GroupSnapshot<Member>;
   readonly after: GroupSnapshot<Member>;
-  /** The cause of the rebalance, if it cannot be derived from the two states. */
+  /** The cause of the rebalance. If undefined, the cause is inferred by comparing `before` and `after`. */
   readonly reason: RebalanceReason | undefined;
   readonly assignorName: string;
   /**
@@ -43,7 +43,8 @@ export function emitGroupEvents<Member extends MemberSnapshot>(
     const reason = transition.reason ?? inferRebalanceReason(transition);
     onEvent({ type: 'rebalance', at, groupId, generation: oldEpoch, reason });
   }
-  // An empty group gets no target assignment, so its generation starts immediately.
+  // No target assignment is computed for an empty group, so its `generation` event is emitted as soon as the
+  // epoch changes.
   const becameEmpty = epoch !== oldEpoch && members.size === 0;
   if (becameEmpty || targetEpoch !== before.targetEpoch) {
     onEvent({

@@ -47,11 +47,11 @@ export class ClassicGroup {
   leaderId: string | null;
   /** The members in join order. The oldest member becomes the next leader. */
   readonly members = new Map<string, ClassicMember>();
-  /** The member IDs that were returned with MEMBER_ID_REQUIRED and have not joined yet. */
+  /** The member IDs that clients received in a MEMBER_ID_REQUIRED response but have not used to join yet. */
   readonly pendingJoin = new Set<string>();
   /** The members of the current generation that have not sent SyncGroup yet. */
   readonly pendingSync = new Set<string>();
-  /** True if a member joined during the initial rebalance delay, which extends the delay. */
+  /** True if a member joined during the initial rebalance delay. The delay is then extended. */
   newMemberAdded = false;
   #state: GroupState;
   #previousState: GroupState | undefined;
@@ -128,8 +128,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Removes a member or a pending member, and ignores an unknown ID. Does not complete the member's pending
-   * requests.
+   * Removes a member, or a member ID in `pendingJoin`. Ignores an unknown ID. Does not respond to the
+   * member's pending requests.
    */
   remove(memberId: string): void {
     const instanceId = this.members.get(memberId)?.identity.groupInstanceId;
@@ -146,8 +146,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Gives a static member a new member ID and keeps its other state (KIP-345). Pending requests with the old
-   * ID are fenced, because two processes share one `group.instance.id`.
+   * Gives a static member a new member ID and keeps the rest of its state (KIP-345). Pending requests with
+   * the old member ID fail with FENCED_INSTANCE_ID, because only one process may use a `group.instance.id`.
    */
   replaceStaticMember(groupInstanceId: string, newMemberId: string): ClassicMember {
     const oldMemberId = this.#staticMembers.get(groupInstanceId);
@@ -200,7 +200,10 @@ export class ClassicGroup {
     return maxTimeoutMs;
   }
 
-  /** Ensures that the leader is a member that has rejoined. Returns false if no member has. */
+  /**
+   * Keeps the leader if it has rejoined, and otherwise elects a member that has rejoined. Returns false if no
+   * member has rejoined.
+   */
   electJoinedLeader(): boolean {
     const leader = this.leaderId === null ? undefined : this.members.get(this.leaderId);
     if (leader?.isAwaitingJoin === true) return true;
@@ -213,8 +216,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Returns true if a member with these protocols can join. All current members must support at least one of
-   * them.
+   * Returns true if a member with these protocols can join. At least one of the protocols must be supported
+   * by all current members.
    */
   supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.#state === 'Empty') return protocolType !== '' && protocols.length > 0;
@@ -222,8 +225,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Selects the protocol by vote. Each member votes for its preferred common protocol. In a tie, the protocol
-   * that received a vote first wins.
+   * Selects the protocol by vote. The candidates are the protocols that all members support, and each member
+   * votes for the one it prefers. In a tie, the protocol that received a vote first wins.
    */
   selectProtocol(): string {
     const votes = new Map<string, number>();
@@ -252,7 +255,10 @@ export class ClassicGroup {
     return this.#subscribedTopics !== null;
   }
 
-  /** Reads the topics from the members' subscriptions. Offset expiration and OffsetDelete need them. */
+  /**
+   * Updates the set of subscribed topics from the members' subscriptions. Offset expiration and OffsetDelete
+   * use this set.
+   */
   refreshSubscribedTopics(): void {
     this.#subscribedTopics = this.usesConsumerProtocol
       ? subscribedTopics(this.members.values(), this.protocolName)

@@ -60,16 +60,17 @@ export class ClassicMember {
   }
 
   /**
-   * True if the member has a pending request, which counts as a heartbeat. The first JoinGroup of a new
-   * member does not count, because its client may have disconnected.
+   * True if the member has a pending request. Such a request counts as a heartbeat. The exception is the
+   * first JoinGroup of a new member, because that client may have disconnected.
    */
   get hasSatisfiedHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
   }
 
   /**
-   * Holds a JoinGroup until the join phase ends. If the client retried and an earlier request is still
-   * pending, that one fails with REBALANCE_IN_PROGRESS so that it does not wait forever.
+   * Delays the response to a JoinGroup until the join phase ends. If the client retried, its earlier
+   * JoinGroup may still be pending. The earlier request then fails with REBALANCE_IN_PROGRESS, so that it
+   * does not wait forever.
    */
   awaitJoin(respond: Respond<JoinGroupResponse>): void {
     this.completeJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, this.id));
@@ -77,7 +78,8 @@ export class ClassicMember {
   }
 
   /**
-   * Holds a SyncGroup until the leader's assignment is stored. An earlier request fails as in `awaitJoin`.
+   * Delays the response to a SyncGroup until the leader's assignment is stored. If an earlier SyncGroup is
+   * still pending, it fails with REBALANCE_IN_PROGRESS.
    */
   awaitSync(respond: Respond<SyncGroupResponse>): void {
     this.completeSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));

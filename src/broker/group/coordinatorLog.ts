@@ -1,6 +1,6 @@
 /**
- * Appends a shard's records to its partition and tracks the appends that are not committed yet. It does not
- * interpret the records.
+ * Appends the records of a coordinator shard to the shard's partition of the internal topic, and tracks the
+ * appends that are not committed yet. It does not interpret the records.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -18,9 +18,9 @@ export interface TransactionalWriter {
 }
 
 /**
- * Appends records to the shard's partition as one batch and calls `done` exactly once, possibly
- * synchronously. The argument is 0 when the records are committed (below the high watermark). Otherwise it is
- * the append error, such as NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER or REQUEST_TIMED_OUT. Commits are
+ * Appends records to the shard's partition as one batch. Calls `done` exactly once, possibly synchronously.
+ * `done` receives 0 when the records are committed (below the high watermark). Otherwise it receives the
+ * append error, such as NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER or REQUEST_TIMED_OUT. Commits are
  * reported in log order.
  */
 export type AppendRecords = (
@@ -32,9 +32,10 @@ export type AppendRecords = (
 /**
  * Returns true if the records are in the log, even if their commit was not confirmed in time.
  *
- * Such records stay in the log for the lifetime of the shard, because a leader never truncates and a broker
- * that loses leadership drops the shard. The shard must apply them, although the client gets an error.
- * Otherwise its state would differ from the log that the next coordinator replays.
+ * Unconfirmed records stay in the log as long as the shard exists: a leader never truncates its log, and a
+ * broker that loses leadership discards the shard. The shard must therefore apply these records, although the
+ * client gets an error. Otherwise the shard's state would differ from the state that the next coordinator
+ * rebuilds from the log.
  */
 export function isWritten(error: number): boolean {
   return (
@@ -57,8 +58,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * True if the log has records whose commit was not confirmed. The next successful commit also confirms
-   * them, because the log is ordered.
+   * True if the log has records whose commit was not confirmed. Records are committed in log order, so the
+   * next successful commit also confirms these earlier records.
    */
   get hasUnconfirmedWrites(): boolean {
     return this.#hasUnconfirmedWrites;
@@ -87,8 +88,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * Appends records that take effect as soon as they are in the log. `apply` runs at that point, before
-   * `done`, so that the next request sees the new state.
+   * Appends records and calls `apply` as soon as they are in the log, without waiting for the commit. The
+   * next request therefore sees the new state. `done` is called after `apply`.
    */
   write(records: readonly CoordinatorRecord[], apply: () => void, done: (error: number) => void): void {
     let syncResult: number | undefined;
@@ -103,8 +104,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * Calls `run` when all earlier appends have committed or failed, with the first error or 0. Requests that
-   * must not return uncommitted state use this method.
+   * Calls `run` when all earlier appends have committed or failed. `run` receives the first error, or 0.
+   * Request handlers use this method so that they do not return uncommitted state.
    */
   whenSettled(run: (error: number) => void): void {
     if (this.#pendingSequences.size === 0) run(errorCodes.NONE);

@@ -4,7 +4,7 @@ import { encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import type { AnyStruct, Encodable, Message } from '../../protocol/schema.ts';
 import type { CoordinatorRecord } from './coordinatorLog.ts';
 
-/** These keys and values have only one version so far. */
+/** The schema version of the keys and values. So far, they have only version 0. */
 const version = 0;
 
 /** @param value null for a tombstone */

@@ -139,8 +139,8 @@ export function deletedGroup(groupId: string, errorCode: number): DeletedGroup {
 }
 
 /**
- * Maps an append error to the error that the client receives. As in Kafka, clients never see produce errors,
- * and most of the mapped errors make them look up the coordinator again.
+ * Maps an append error to the error that the client receives. As in Kafka, group clients never receive the
+ * errors of the Produce API. Most of the replacement errors make the client look up the coordinator again.
  */
 export function toCoordinatorError(appendError: number): number {
   switch (appendError) {

@@ -8,12 +8,12 @@ export interface GroupConfigs {
    */
   readonly initialRebalanceDelayMs: number;
   /**
-   * `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. Other values fail with
-   * INVALID_SESSION_TIMEOUT.
+   * `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. A JoinGroup with a session timeout
+   * outside this range fails with INVALID_SESSION_TIMEOUT.
    */
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** `group.max.size`. Additional members fail with GROUP_MAX_SIZE_REACHED. */
+  /** `group.max.size`. A member that tries to join a full group gets GROUP_MAX_SIZE_REACHED. */
   readonly maxSize: number;
   /**
    * Returns a group config by its Kafka name. Falls back to the broker's value if the group has no override.
@@ -24,7 +24,10 @@ export interface GroupConfigs {
   readonly streamsMaxSize: number;
   /** `group.share.max.size`. */
   readonly shareMaxSize: number;
-  /** `offset.metadata.max.bytes`. Despite the name, Kafka compares it with the string length. */
+  /**
+   * `offset.metadata.max.bytes`. Despite the name, Kafka applies this limit to the number of characters, not
+   * bytes.
+   */
   readonly offsetMetadataMaxSize: number;
   /** `offsets.retention.minutes`, in milliseconds. */
   readonly offsetsRetentionMs: number;

@@ -1,6 +1,7 @@
 /**
- * Removes empty groups on a DeleteGroups request or when their offsets expire. The group is removed
- * immediately so that no member can join it. Its offsets are removed when the write completes.
+ * Removes empty groups on a DeleteGroups request or when their offsets expire. The group is removed from
+ * memory immediately, so that no member can join it. Its offsets are removed after the tombstones are
+ * written.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -92,9 +93,9 @@ function commitRemovals(
 }
 
 /**
- * Returns true if an offset's retention has passed (KIP-211). Retention starts when the group becomes empty.
- * It starts at the commit instead if the group never had members, or if a stable group no longer subscribes
- * to the topic.
+ * Returns true if the retention period of an offset has passed (KIP-211). Normally, the period starts when
+ * the group becomes empty. It starts at the time of the commit in two cases: the group never had members, or
+ * the group is stable and no longer subscribes to the topic.
  */
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);

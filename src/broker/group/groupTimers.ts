@@ -1,6 +1,7 @@
 /**
- * A shard's timers, keyed by group and name. Scheduling a name again replaces its timer. It wraps the
- * broker's `Timers`, so tests can control time.
+ * The timers of a group coordinator shard, identified by group ID and timer name. Scheduling a timer replaces
+ * an existing one with the same group and name. The class uses the broker's `Timers`, so tests can control
+ * time.
  */
 import type { Timer, Timers } from '../timers.ts';
 

@@ -24,8 +24,8 @@ import { isCurrentGroup, type RequestContext, type ShardState } from './shardSta
 import { replaceStaticMember } from './staticMember.ts';
 
 /**
- * The maximum number of unused member IDs per group. It bounds the memory used for clients that never return.
- * Kafka has no such limit.
+ * The maximum number of member IDs per group that were issued with MEMBER_ID_REQUIRED but not used yet. It
+ * limits the memory used for clients that never send their second JoinGroup. Kafka has no such limit.
  */
 const maxPendingMembers = 10_000;
 
@@ -98,8 +98,8 @@ function admitMember(shard: ShardState, group: ClassicGroup, join: JoinContext):
   } else if (memberId === noMemberId) {
     joinWithoutId(shard, group, join);
   } else if (group.pendingJoin.has(memberId)) {
-    // Only dynamic members receive a member ID before they join. As in Kafka, a request that has both such an
-    // ID and an instance ID is treated as a client bug.
+    // Only dynamic members receive a member ID before they join. If a request has such a member ID and also a
+    // `group.instance.id`, it is treated as a client bug, as in Kafka.
     if (groupInstanceId === null) addMember(shard, group, memberId, join);
     else respond(joinGroupError(errorCodes.UNKNOWN_SERVER_ERROR, memberId));
   } else {
@@ -145,8 +145,9 @@ function storeNewGroup(shard: ShardState, group: ClassicGroup): void {
 }
 
 /**
- * Checks `group.max.size`. During the join phase, only members that have rejoined count. If the limit was
- * lowered, the members that rejoin last are removed.
+ * Returns true if `group.max.size` allows the member to join. During the join phase, only members that have
+ * already rejoined count toward the limit. So if the limit was lowered, the members that rejoin last are
+ * removed.
  */
 function hasRoomFor(shard: ShardState, group: ClassicGroup, memberId: string): boolean {
   const { maxSize } = shard.configs;

@@ -1,6 +1,7 @@
 /**
  * Handles LeaveGroup, versions 0 to 5. Members can leave by themselves, or an administrator can remove them
- * by `group.instance.id`. Versions up to 2 name one member, and later versions name a batch (KIP-345).
+ * by `group.instance.id`. Up to v2, a request contains one member. From v3, it contains a list of members
+ * (KIP-345).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ClassicGroup } from './classicGroup.ts';

@@ -110,8 +110,8 @@ export function unloadGroups(shard: ShardState): void {
 }
 
 /**
- * Creates a group from its stored metadata. Only the selected protocol is stored, so a member that rejoins
- * with additional protocols triggers a rebalance.
+ * Creates a group from its stored metadata. The log stores only the protocol that the group selected. If a
+ * member rejoins with additional protocols, this looks like a change and triggers a rebalance.
  */
 function toClassicGroup(groupId: string, metadata: GroupMetadata): ClassicGroup {
   const { protocol, protocolType, members } = metadata;

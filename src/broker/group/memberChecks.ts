@@ -16,7 +16,9 @@ export interface MemberRequester {
 interface ExistingMember {
   readonly memberId: string;
   readonly epoch: number;
-  /** A member that missed a response still sends this epoch. */
+  /**
+   * The previous member epoch. If the response with the new epoch was lost, the member still sends this one.
+   */
   readonly previousEpoch: number;
 }
 
@@ -28,7 +30,7 @@ export function unknownMemberError(groupId: string, { memberId, instanceId }: Me
   return new ApiError(errorCodes.UNKNOWN_MEMBER_ID, message);
 }
 
-/** Returns the error for a member that joins with an instance ID whose current owner has not left. */
+/** Returns the error for a member that tries to join while another member still uses the same instance ID. */
 export function unreleasedInstanceError(
   existing: ExistingMember,
   { memberId, instanceId }: MemberRequester,
@@ -47,8 +49,9 @@ export function checkInstanceId(existing: ExistingMember, { memberId, instanceId
 }
 
 /**
- * Checks the epoch in a request. The previous epoch is accepted if the member owns nothing outside its
- * assignment, because the response with the new epoch may have been lost.
+ * Checks the member epoch in a request. The member's previous epoch is also accepted, because the response
+ * with the new epoch may have been lost. In that case, the member must not own partitions or tasks outside
+ * its current assignment.
  * @throws FENCED_MEMBER_EPOCH
  */
 export function checkMemberEpoch(

@@ -51,8 +51,8 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
   }
 
   /**
-   * Fences the member unless it completes its revocation, and thus leaves its current epoch, within
-   * `timeoutMs`.
+   * Fences the member unless it completes its revocation within `timeoutMs`. A changed member epoch shows
+   * that the revocation is complete.
    */
   scheduleRevocationTimeout(
     shard: ShardState,
@@ -86,7 +86,10 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     });
   }
 
-  /** Cancels the timers of a member that left. They keep running if the removal could not be written. */
+  /**
+   * Cancels the timers of a member that left. If the removal could not be written to the log, the member is
+   * still in the group, and its timers keep running.
+   */
   onMemberLeft(shard: ShardState, groupId: string, memberId: string): void {
     const isMember = this.#operations.getGroups(shard).get(groupId)?.members.has(memberId);
     if (isMember !== true) cancelMemberTimers(shard, groupId, memberId);

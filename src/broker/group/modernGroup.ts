@@ -1,7 +1,8 @@
 /**
- * Shared code for consumer, share and streams groups, whose state is derived entirely from their records. A
- * change holds the next state and the records that produce it. Requests see the previous state until the
- * records are in the log, so a change that fails halfway has no effect.
+ * Common code for consumer, share and streams groups. The state of these groups is derived entirely from
+ * their records. A `ModernGroupChange` holds the next state of a group and the records that produce it.
+ * Requests see the previous state until the records are in the log, so a change that fails halfway has no
+ * effect.
  */
 import type { CoordinatorLog, CoordinatorRecord } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
@@ -93,7 +94,8 @@ export function replayGroupRecord<
     // Compaction can leave a tombstone without the records that preceded it.
     if (isTombstone) return;
     group = create(groupId);
-    // Offsets that were replayed earlier may have created a simple group with this ID.
+    // When offset records were replayed earlier, they may have created a classic group without members under
+    // this ID. Remove that group.
     shard.groups.delete(groupId);
     groups.set(groupId, group);
   }

@@ -31,10 +31,11 @@ export type CommitValidator = (topic: Topic, partition: number) => number;
 /**
  * Creates the validator for a commit request.
  *
- * - A member with an older epoch can commit the partitions that it has owned since that epoch (KIP-1251).
- * - A request without an epoch comes from an administrator or a manually assigned consumer. It is allowed if
- *   the group is empty.
- * - A transactional commit does not have to name a member.
+ * - A member that sends an outdated epoch can still commit offsets for the partitions that it has owned since
+ * that epoch (KIP-1251).
+ * - A request without an epoch comes from an administrator or from a consumer with manually assigned
+ * partitions. It is allowed if the group is empty.
+ * - A transactional commit does not need a member ID.
  */
 export function createCommitValidator<Member extends { readonly epoch: number }>(
   group: CommittingGroup<Member>,
@@ -62,7 +63,7 @@ export function createCommitValidator<Member extends { readonly epoch: number }>
   };
 }
 
-/** Returns the error code for an offset fetch. A request that names no member is always allowed. */
+/** Returns the error code for an offset fetch. A request without a member ID and epoch is always allowed. */
 export function validateOffsetFetch(
   { members }: { readonly members: ReadonlyMap<string, { readonly epoch: number }> },
   { memberId, memberEpoch }: OffsetFetchGroup,

@@ -1,6 +1,6 @@
 /**
- * Handles OffsetCommit, versions 2 to 10. An offset takes effect, and the response is sent, after its record
- * is committed to the log. From v10, topics are identified by ID.
+ * Handles OffsetCommit, versions 2 to 10. An offset takes effect only after its record is committed to the
+ * log. The response is sent at the same time. From v10, topics are identified by ID.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ClassicGroup } from './classicGroup.ts';
@@ -165,8 +165,9 @@ function validateClassicCommit(
   const error = group.memberError(memberId, groupInstanceId);
   if (error !== errorCodes.NONE) return error;
   if (generation !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  // The member has the new generation but not its assignment yet. Transactional commits skip this check,
-  // because producers treat REBALANCE_IN_PROGRESS as fatal.
+  // In CompletingRebalance, the member has joined the new generation but has not received its assignment yet,
+  // so it may not commit. Transactional commits skip this check, because producers treat
+  // REBALANCE_IN_PROGRESS as fatal.
   const isAwaitingAssignment = group.state === 'CompletingRebalance' && !isTransactional;
   return isAwaitingAssignment ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }

@@ -1,6 +1,6 @@
 /**
- * Handles OffsetFetch, versions 1 to 10. From v8, a request can name several groups, and each shard handles
- * its own. From v10, topics are identified by ID.
+ * Handles OffsetFetch, versions 1 to 10. From v8, a request can contain several groups. Each group is handled
+ * by the coordinator shard that owns it. From v10, topics are identified by ID.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -23,7 +23,10 @@ export interface OffsetFetchOptions {
   readonly requireStable: boolean;
 }
 
-/** Returns the groups of a request of any version in the v8 format. */
+/**
+ * Returns the requested groups in the format of v8 and later. An older request is converted to a list with
+ * one group.
+ */
 export function offsetFetchGroups(
   request: OffsetFetchRequest,
   apiVersion: number,
@@ -97,7 +100,10 @@ function fetchTopicOffsets(
   return { name: topicName ?? name, topicId, partitions };
 }
 
-/** A recreated topic does not inherit the offsets of the deleted topic with the same name. */
+/**
+ * Returns true if the offset was committed for a deleted topic with the same name. A recreated topic does not
+ * inherit such offsets.
+ */
 function hasDifferentTopicId(committed: CommittedOffset, topicId: string): boolean {
   return topicId !== zeroUuid && committed.topicId !== zeroUuid && committed.topicId !== topicId;
 }

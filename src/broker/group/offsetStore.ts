@@ -1,6 +1,7 @@
 /**
- * Stores the committed offsets of a shard's groups. Only committed records change them. The store also tracks
- * pending commits, so that a group or offset is not deleted during a commit.
+ * Stores the committed offsets of the groups in one coordinator shard. An offset changes only after its
+ * record is committed to the log. The store also tracks the offset commits that are still being written, so
+ * that their group or offset is not deleted in the meantime.
  */
 
 export interface CommittedOffset {

@@ -1,6 +1,7 @@
 /**
- * Runs the rebalance of a classic group. The join phase is limited by the initial delay and the rebalance
- * timeout. A further timeout removes members that do not send SyncGroup.
+ * Runs the rebalance of a classic group. The initial rebalance delay and the rebalance timeout determine how
+ * long the join phase can last. After the join phase, another timer removes the members that do not send
+ * SyncGroup.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -17,7 +18,8 @@ const joinTimerName = 'join';
 const syncTimerName = 'sync';
 
 /**
- * Starts a rebalance. If one is already in its join phase, completes that phase when all members have joined.
+ * Starts a rebalance. If the group is already in the join phase, completes that phase instead, provided that
+ * all members have joined.
  */
 export function rebalanceOrCompleteJoin(
   shard: ShardState,
@@ -96,15 +98,15 @@ export function resetAssignments(shard: ShardState, group: ClassicGroup, error: 
   }
 }
 
-/** Records a member's SyncGroup, and cancels the sync timeout after the last one. */
+/** Records that a member has sent SyncGroup. Cancels the sync timeout when all members have sent it. */
 export function markSynced(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   group.pendingSync.delete(member.id);
   if (group.pendingSync.size === 0) shard.timers.cancel(group.groupId, syncTimerName);
 }
 
 /**
- * Waits for the initial delay. The delay is extended while new members join, up to the rebalance timeout in
- * total.
+ * Waits for the initial rebalance delay. The delay is extended as long as new members keep joining. The total
+ * wait is limited to the rebalance timeout.
  */
 function scheduleInitialDelay(
   shard: ShardState,
@@ -125,7 +127,8 @@ function scheduleInitialDelay(
 }
 
 function scheduleJoinTimeout(shard: ShardState, group: ClassicGroup): void {
-  // A client can request a timeout of 0. A timer that is always due would starve the other timers.
+  // Wait at least 1 ms, because a client can request a rebalance timeout of 0. A timer with no delay would
+  // always be due and would keep the other timers from running.
   shard.timers.schedule(group.groupId, joinTimerName, Math.max(group.rebalanceTimeoutMs, 1), () => {
     if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
   });

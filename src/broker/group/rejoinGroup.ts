@@ -29,8 +29,9 @@ export function rejoinGroup(shard: ShardState, group: ClassicGroup, join: JoinCo
 }
 
 /**
- * Returns undefined if nothing changed, which means that the client missed the previous response. A leader
- * that rejoins a stable group always triggers a rebalance, because it may have found new partitions.
+ * Returns the reason for a rebalance, or undefined if nothing changed. In that case, the client only rejoined
+ * because it missed the previous response. A leader that rejoins a stable group always triggers a rebalance,
+ * because it may have found new partitions.
  */
 function rebalanceReason(
   group: ClassicGroup,

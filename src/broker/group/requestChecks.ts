@@ -12,7 +12,7 @@ interface HeartbeatIds {
 }
 
 /**
- * @param needsId false if the member may not have an ID yet
+ * @param needsId false if an empty member ID is allowed, because the member may not have received an ID yet
  * @throws INVALID_REQUEST
  */
 export function checkHeartbeatIds(

@@ -37,8 +37,8 @@ export function cancelHeartbeat(shard: ShardState, group: ClassicGroup, memberId
 }
 
 /**
- * Removes a member. Its pending requests fail with UNKNOWN_MEMBER_ID, so a live client joins again as a new
- * member. The caller continues the rebalance.
+ * Removes a member. Its pending requests fail with UNKNOWN_MEMBER_ID, so a client that is still running joins
+ * again as a new member. The caller must then start or continue the rebalance.
  */
 export function removeMember(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   cancelHeartbeat(shard, group, member.id);

@@ -1,11 +1,13 @@
 /**
- * The group coordinator for one partition of `__consumer_offsets`. The partition's leader creates the shard,
- * replays the log into it, and routes requests for its groups to it. The shard does no I/O: it writes through
- * `append`, uses the broker's timers, and responds through callbacks.
+ * A shard is the group coordinator for one partition of `__consumer_offsets`. The broker that leads the
+ * partition creates the shard, replays the log into it, and passes it the requests for the groups in that
+ * partition. The shard does no I/O: it writes through `append`, uses the broker's timers, and responds
+ * through callbacks.
  *
- * As in Kafka, a member's request changes the group immediately, and the response is sent when its records
- * are committed. Offsets change only after their record is committed, so no client reads an offset that could
- * still be lost. The state always matches the log, so a new shard can replay the log and continue.
+ * As in Kafka, a member's request changes the group immediately, and the response is sent when the records of
+ * the change are committed. Offsets change only after their record is committed, so no client reads an offset
+ * that a failover could still lose. The state always matches the log, so a new shard can replay the log and
+ * continue.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
@@ -115,8 +117,8 @@ export class GroupCoordinatorShard {
   }
 
   /**
-   * Replays an existing record. Call it for each record up to the high watermark before `onLoaded`, and never
-   * for records that this shard wrote.
+   * Replays a record from the log. Before calling `onLoaded`, call this method for each record up to the high
+   * watermark. Never call it for records that this shard wrote itself.
    */
   replay(key: Buffer, value: Buffer | null, producerId = -1): void {
     replayRecord(this.#state, key, value, producerId);

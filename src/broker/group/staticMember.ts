@@ -31,7 +31,8 @@ export function replaceStaticMember(
   const oldTerms = member.terms;
   member.terms = join.terms;
   member.awaitJoin(join.respond);
-  // Uses the new session timeout. Kafka 4.4 still uses the old one for this first interval.
+  // Restart the heartbeat timer with the session timeout from this request. Kafka 4.4 differs: it still uses
+  // the member's old session timeout for this first interval.
   rescheduleHeartbeat(shard, group, member);
   const reason: RebalanceReason = {
     type: 'staticMemberReplaced',
@@ -70,8 +71,9 @@ function storeNewId(
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
     const isLeader = group.leaderId === member.id;
     if (error === 0) {
-      // Before v9, a leader cannot skip the assignment. The response names the old leader ID instead, so the
-      // member acts as a follower (KIP-814).
+      // The group is not rebalancing, so a returning leader must not compute a new assignment. From v9,
+      // `skipAssignment` prevents that (KIP-814). For older versions, the response contains the old leader
+      // ID, so the member acts as a follower.
       const overrides =
         join.context.apiVersion >= 9
           ? { skipAssignment: isLeader }

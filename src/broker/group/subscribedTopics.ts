@@ -1,6 +1,7 @@
 /**
- * Reads the subscribed topics of a classic group's members. Every version of the consumer protocol starts
- * with the fields of version 0. The remaining bytes are for the client-side assignors.
+ * Reads the subscribed topics of a classic group's members. Each subscription is decoded as version 0,
+ * because every version of the consumer protocol starts with the same fields. The remaining bytes are only
+ * needed by the client-side assignors.
  */
 import { ProtocolError, Reader } from '../../protocol/bytes.ts';
 import { consumerProtocolSubscription } from '../../protocol/messages/consumerProtocol.ts';

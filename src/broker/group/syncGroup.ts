@@ -69,7 +69,7 @@ function isMismatch(requested: string | null, actual: string | null): boolean {
   return requested !== null && actual !== null && requested !== actual;
 }
 
-/** Writes the leader's assignment. Members that it omits get an empty assignment. */
+/** Writes the assignment that the leader sent. A member that is missing from it gets an empty assignment. */
 function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGroupRequest): void {
   const leaderAssignments = new Map(
     request.assignments.map(({ memberId, assignment }) => [memberId, assignment]),

@@ -11,8 +11,8 @@ export interface Subscriber {
   readonly memberId: string;
   readonly topics: readonly AssignableTopic[];
   /**
-   * The keys of the partitions in the member's previous target assignment. Assignors move as few of them as
-   * possible.
+   * The keys of the partitions in the member's previous target assignment. Assignors use them to minimize
+   * partition movement.
    */
   readonly previousTarget: ReadonlySet<string>;
 }

@@ -1,6 +1,7 @@
 /**
- * Handles classic protocol members of a consumer group (KIP-848). The coordinator computes the assignment and
- * delivers it through JoinGroup and SyncGroup. Members do not wait for each other.
+ * Handles the members of a consumer group (KIP-848) that still use the classic protocol. The coordinator
+ * computes the assignment and delivers it through JoinGroup and SyncGroup. Unlike in a classic group, members
+ * do not wait for each other during a rebalance.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
@@ -42,7 +43,7 @@ const protocolType = 'consumer';
 /** From this JoinGroup version, a dynamic member first receives an ID and then joins with it (KIP-394). */
 const memberIdRequiredVersion = 4;
 
-/** Handles JoinGroup. The response has the member epoch as its generation and names no leader. */
+/** Handles JoinGroup. In the response, the generation ID is the member epoch, and the leader ID is empty. */
 export function joinConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,

@@ -135,7 +135,10 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
     ];
   }
 
-  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
+  /**
+   * Applies a record to this group. The tombstone of the whole group is handled by the caller, which removes
+   * the group.
+   */
   apply(record: ConsumerGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -156,8 +159,8 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
           this.members.set(record.memberId, { ...this.#member(record.memberId), metadata: record.metadata });
         break;
       case 'assignment':
-        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
-        // the member.
+        // In a compacted log, the tombstone of a member's assignment can come after the tombstone of the
+        // member. Applying it must not recreate the deleted member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });

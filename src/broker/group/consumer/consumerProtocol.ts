@@ -19,8 +19,8 @@ interface NamedPartitions {
 }
 
 /**
- * Decodes the subscription from a member's first protocol, because all its protocols contain the same
- * subscription. Returns undefined if the bytes are not in the consumer protocol format.
+ * Decodes a member's subscription. Only the first protocol is read, because all protocols of a member contain
+ * the same subscription. Returns undefined if the bytes are not in the consumer protocol format.
  */
 export function readSubscription(
   protocols: readonly MemberProtocol[],

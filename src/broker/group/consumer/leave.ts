@@ -1,6 +1,6 @@
 /**
- * Handles a heartbeat with which a member leaves a consumer group. A static member can leave temporarily and
- * keep its partitions.
+ * Handles the heartbeat that a member sends to leave a consumer group. A static member can leave temporarily
+ * and keep its partitions.
  */
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';

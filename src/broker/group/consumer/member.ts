@@ -12,9 +12,11 @@ export type ConsumerMemberMetadata = Decoded<typeof consumerGroupMemberMetadataV
 export type PartitionEpochs = ReadonlyMap<string, number>;
 
 export interface MemberAssignment {
-  /** The member epoch, which is the epoch of the assignment that the member has reached. */
+  /** The member epoch, which is the epoch of the member's current assignment. */
   readonly epoch: number;
-  /** The previous member epoch. A member that missed a response still sends this epoch. */
+  /**
+   * The previous member epoch. If the response with the new epoch was lost, the member still sends this one.
+   */
   readonly previousEpoch: number;
   /**
    * - `stable`: the member has its target assignment.

@@ -18,7 +18,9 @@ import { type ConsumerMember, isClassicMember, newConsumerMember } from './membe
 import { partitionSet } from './partitions.ts';
 import { upgradeClassicGroup } from './upgrade.ts';
 
-/** The request fields that identify a member in both group protocols. */
+/**
+ * The request fields that identify a member, whether it uses the classic protocol or the consumer protocol.
+ */
 interface ConsumerRequester extends MemberRequester, Pick<ConsumerHeartbeatRequest, 'topicPartitions'> {
   readonly isClassic?: boolean;
 }
@@ -101,8 +103,8 @@ function replaceStaticMember(
   request: ConsumerRequester,
 ): ConsumerMember {
   const { memberId, isClassic: joinsAsClassic = false } = request;
-  // A classic member cannot announce a temporary leave, so this check applies only if the old and the new
-  // member both use the consumer protocol.
+  // The old member must have left temporarily before it can be replaced. The classic protocol has no
+  // temporary leave, so this is checked only if the old and the new member both use the consumer protocol.
   if (existing.epoch !== staticLeaveEpoch && !isClassicMember(existing) && !joinsAsClassic) {
     throw unreleasedInstanceError(existing, request);
   }

@@ -25,7 +25,8 @@ export function checkPattern(pattern: string): void {
 }
 
 /**
- * Resolves new expressions immediately, and the others when the refresh interval has passed.
+ * Finds the topics that match each subscribed regular expression. A new expression is resolved immediately. A
+ * known expression is resolved again after `refreshIntervalMs`.
  * @param canDescribe returns true if the requesting member has permission to describe the topic
  * @returns true if the matching topics of any expression changed
  */

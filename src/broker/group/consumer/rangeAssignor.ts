@@ -1,6 +1,6 @@
 /**
- * Kafka's `range` assignor. It divides each topic separately into ranges, so members that subscribe to
- * several topics get the same partition numbers in each.
+ * Kafka's `range` assignor. It divides the partitions of each topic into ranges, one topic at a time. A
+ * member that subscribes to several topics therefore gets the same partition numbers in each topic.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type AssignableTopic, type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';
@@ -16,8 +16,8 @@ export const assignRanges: Assignor = (subscribers) => {
 };
 
 /**
- * Divides a topic's partitions evenly. The remainder goes first to members that already had an extra
- * partition, then to members in list order.
+ * Divides a topic's partitions evenly among its subscribers. If partitions are left over, they go first to
+ * members that already had an extra partition, and then to the other members in list order.
  */
 function assignTopic(
   { id, partitions: count }: AssignableTopic,

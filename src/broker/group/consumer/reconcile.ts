@@ -1,7 +1,7 @@
 /**
- * Moves a member toward its target assignment. The member first revokes the partitions that it loses, then
- * receives those that other members have released. A partition therefore never has two owners, and members
- * that keep their partitions are not interrupted.
+ * Moves a member toward its target assignment in two steps. First, the member revokes the partitions that are
+ * not in its target. Then it receives its new partitions, once their previous owners have released them. A
+ * partition therefore never has two owners, and members that keep their partitions are not interrupted.
  */
 import { type ConsumerMember, emptyAssignment, type PartitionEpochs } from './member.ts';
 

@@ -52,7 +52,10 @@ export function scheduleRejoinTimeout(
   );
 }
 
-/** Starts the rebalance timeout of a member that must revoke partitions. Cancels it for any other member. */
+/**
+ * If the member must revoke partitions, starts the timer that limits the revocation to its rebalance timeout.
+ * Otherwise, or if the member uses the classic protocol, cancels that timer.
+ */
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: ConsumerMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked' || isClassicMember(member))

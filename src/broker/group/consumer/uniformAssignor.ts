@@ -1,6 +1,6 @@
 /**
  * Kafka's default assignor, `uniform`. It balances the number of partitions per member across all topics and
- * moves as few partitions as possible.
+ * minimizes partition movement.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';

@@ -1,6 +1,6 @@
 /**
- * Updates a consumer group from the subscription and owned partitions that a member reports. Both group
- * protocols use this code.
+ * Updates a consumer group from the subscription and owned partitions that a member reports. This code serves
+ * members of both the classic protocol and the consumer protocol.
  */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';

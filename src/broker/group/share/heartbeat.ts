@@ -78,8 +78,8 @@ function leave(
 
 /**
  * Adds or updates the member and responds with its assignment.
- * @param originalMember the member as the client last saw it. It is set only when the heartbeat is processed
- * again after share state was initialized.
+ * @param originalMember the state of the member before this heartbeat. It is set only when the same heartbeat
+ * is processed a second time, after the share state of new partitions was initialized.
  */
 function joinOrUpdate(
   shard: ShardState,
@@ -106,8 +106,9 @@ function joinOrUpdate(
   const memberKnownToClient = originalMember ?? oldMember;
   commitShareGroupChange(shard, change, (writeErrorCode) => {
     const code = toCoordinatorError(writeErrorCode);
-    // A partition is assigned only after its share state is initialized. The heartbeat is then processed
-    // again, so the member gets the partition without waiting for its next heartbeat.
+    // A partition can be assigned only after its share state is initialized. When that is done, this
+    // heartbeat is processed a second time, so that the member gets the partition without waiting for its
+    // next heartbeat.
     const resume = (): void =>
       respondOnError(respond, () => {
         const groupExists = shard.shareGroups.has(groupId);

@@ -37,7 +37,7 @@ export function findShareMember(
     if (memberEpoch === 0) return newShareMember(memberId);
     throw unknownMemberError(groupId, requester);
   }
-  // Partitions are shared, so a member never owns a partition that it must revoke first.
+  // The ownership check always passes, because members of a share group never have to revoke partitions.
   if (memberEpoch > 0) checkMemberEpoch('share', existing, requester, () => true);
   return existing;
 }
@@ -104,7 +104,10 @@ function updateTargetAssignment({ topics, timers }: ShardState, change: ShareGro
   change.write({ type: 'targets', epoch: group.epoch, at: timers.now });
 }
 
-/** Returns the topics with only those partitions whose share state is initialized. */
+/**
+ * Returns the topics that can be assigned. Their partition counts include only the partitions whose share
+ * state is initialized.
+ */
 function toAssignableTopics(
   { states }: ShareGroup,
   names: Iterable<string>,

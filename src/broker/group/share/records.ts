@@ -13,7 +13,9 @@ export type ShareMemberMetadata = Decoded<typeof records.shareGroupMemberMetadat
 /** A member's assigned partitions and its epoch. */
 export interface ShareAssignment {
   readonly epoch: number;
-  /** A member that missed a response still sends this epoch. */
+  /**
+   * The previous member epoch. If the response with the new epoch was lost, the member still sends this one.
+   */
   readonly previousEpoch: number;
   readonly partitions: ReadonlySet<string>;
 }
@@ -46,7 +48,8 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
   switch (record.type) {
     case 'group': {
       const { shareGroupMetadataKey, shareGroupMetadataValue } = records;
-      // Kafka detects topic changes with this hash. Eddy compares the assignment with the topics instead.
+      // Kafka uses `metadataHash` to detect topic changes. Eddy writes 0, because it detects them by
+      // comparing the assignment with the current topics.
       const value = record.epoch === null ? null : { epoch: record.epoch, metadataHash: 0 };
       return encodeCoordinatorRecord(shareGroupMetadataKey, { groupId }, shareGroupMetadataValue, value);
     }
@@ -161,8 +164,8 @@ type StatesValue = Decoded<typeof records.shareGroupStatePartitionMetadataValue>
 
 function toStatesValue({ initialized, deleting }: ShareStateMetadata): StatesValue {
   return {
-    // Kafka records the topics that it is about to initialize. Eddy does not, because initializing twice is
-    // harmless.
+    // Kafka stores the topics whose share state it is about to initialize. Eddy leaves this list empty,
+    // because initializing a topic twice is harmless.
     initializingTopics: [],
     initializedTopics: Array.from(initialized, ([topicId, { name: topicName, partitions }]) => ({
       topicId,

@@ -88,7 +88,10 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
     return this.topics.has(topic);
   }
 
-  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
+  /**
+   * Applies a record to this group. The tombstone of the whole group is handled by the caller, which removes
+   * the group.
+   */
   apply(record: ShareGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -106,8 +109,8 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
         else this.#updateMember(record.memberId, { metadata: record.metadata });
         break;
       case 'assignment':
-        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
-        // the member.
+        // In a compacted log, the tombstone of a member's assignment can come after the tombstone of the
+        // member. Applying it must not recreate the deleted member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           this.#updateMember(record.memberId, record.assignment ?? emptyAssignment);
         }

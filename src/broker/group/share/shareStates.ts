@@ -1,6 +1,7 @@
 /**
- * Initializes and deletes the share state of a group's partitions. The share coordinator
- * (`broker/share/state/`) stores that state, and the group coordinator tracks which partitions have it.
+ * Initializes and deletes share state, which is the start offset and delivery progress of a share group in a
+ * partition. The share coordinator (`broker/share/state/`) stores that state. The group coordinator only
+ * tracks which partitions have it.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { gather } from '../../gather.ts';
@@ -43,8 +44,8 @@ export function initializeMissingShareStates(shard: ShardState, groupId: string,
 }
 
 /**
- * Sets the start offsets of partitions. Calls `done` after the successful partitions are recorded in the
- * group.
+ * Sets the start offsets of partitions in the share coordinator. Then marks the partitions that succeeded as
+ * initialized in the group, and calls `done`.
  */
 export function initializeShareStates(
   shard: ShardState,
@@ -75,8 +76,8 @@ export function initializeShareStates(
 }
 
 /**
- * Deletes a group's share state for topics. The topics are marked as deleting until all their state is
- * deleted, so a coordinator failure leaves no orphaned state.
+ * Deletes a group's share state for the given topics. The topics stay in the group's `deleting` list until
+ * all their state is deleted, so a coordinator failure leaves no orphaned state.
  */
 export function deleteShareStates(
   shard: ShardState,
@@ -158,8 +159,8 @@ function updateStates(
 }
 
 /**
- * Returns the subscribed partitions that have no state. New partitions of an initialized topic start at
- * offset 0, so that no record is missed (KIP-932).
+ * Returns the subscribed partitions that have no share state. A partition that was added to an already
+ * initialized topic starts at offset 0, so that the group misses none of its records (KIP-932).
  */
 function findUninitialized(
   { topics }: ShardState,

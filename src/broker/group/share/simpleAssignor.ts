@@ -1,7 +1,7 @@
 /**
  * Kafka's `simple` assignor, the only assignor for share groups. Every partition gets a member and every
- * member gets a partition. If there are more members than partitions, they share partitions. As few
- * partitions as possible move.
+ * member gets a partition. If there are more members than partitions, several members get the same partition.
+ * The assignor minimizes partition movement.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, type Subscriber, subscribersByTopic } from '../consumer/assignor.ts';
@@ -43,8 +43,9 @@ function distribute(
     assignment.add(partition);
     openSlots.set(partition, (openSlots.get(partition) ?? 0) - 1);
   };
-  // A member keeps at most the average number of partitions, rounded down, so that enough are left for the
-  // other members. The remaining partitions are assigned below.
+  // First, each member keeps partitions from its previous assignment. It keeps at most the average number per
+  // member, rounded down, so that enough are left for the other members. The remaining partitions are
+  // assigned below.
   const maxRetained = Math.max(1, Math.floor((membersPerPartition * partitions.length) / members.length));
   for (const { memberId, previousTarget } of members) {
     const assignment = assignments.get(memberId) ?? new Set();

@@ -22,8 +22,8 @@ type DescribedMember = DescribedStreamsGroup['members'][number];
 type DescribedTopology = NonNullable<DescribedStreamsGroup['topology']>;
 
 /**
- * The values of `TopologyDescriptionStatus`. Eddy never stores the full description, for which Kafka needs a
- * plugin.
+ * The values of `TopologyDescriptionStatus`. Kafka needs a plugin to store the full topology description.
+ * Eddy never stores it.
  */
 const descriptionStatus = { notRequested: 0, notStored: 1 };
 

@@ -1,6 +1,6 @@
 /**
- * Handles a heartbeat with which a member leaves a streams group. A static member can leave temporarily and
- * keep its tasks.
+ * Handles the heartbeat that a member sends to leave a streams group. A static member can leave temporarily
+ * and keep its tasks.
  */
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';

@@ -10,9 +10,11 @@ import { type AssignedTasks, noAssignedTasks } from './tasks.ts';
 export type StreamsMemberMetadata = Decoded<typeof streamsGroupMemberMetadataValue>;
 
 export interface StreamsAssignment {
-  /** The member epoch, which is the epoch of the assignment that the member has reached. */
+  /** The member epoch, which is the epoch of the member's current assignment. */
   readonly epoch: number;
-  /** The previous member epoch. A member that missed a response still sends this epoch. */
+  /**
+   * The previous member epoch. If the response with the new epoch was lost, the member still sends this one.
+   */
   readonly previousEpoch: number;
   /**
    * - `stable`: the member has its target assignment.

@@ -26,7 +26,8 @@ export function createMissingTopics(
     replicationFactor: replicationFactor || -1,
     configs: topicConfigs.map(({ key, value }) => ({ name: key, value })),
   }));
-  // As in Kafka, the delay lets members receive a failure before the next attempt.
+  // As in Kafka, wait two heartbeat intervals after a failed creation, so that the members receive the error
+  // before the next attempt.
   const retryAfterMs = 2 * getNumericGroupConfig(configs, groupId, 'streams.heartbeat.interval.ms');
   const failures = [...createTopics(topics, clientId, retryAfterMs)];
   if (failures.length === 0) return '';

@@ -1,6 +1,7 @@
 /**
- * Computes the partition counts of a topology's internal topics. A repartition topic follows the topics that
- * feed it, or the topics that it is joined with. A changelog topic has one partition per task.
+ * Computes the partition counts of a topology's internal topics. A repartition topic gets its count from the
+ * source topics of the subtopology that writes to it, or from the topics that it is joined with. A changelog
+ * topic has one partition per task.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
@@ -14,7 +15,7 @@ export type PartitionCountLookup = (topic: string) => number | undefined;
 
 /**
  * @throws TopicProblem if copartitioned topics have different partition counts
- * @throws STREAMS_INVALID_TOPOLOGY if the topology cannot work with any topics
+ * @throws STREAMS_INVALID_TOPOLOGY if the topology is invalid regardless of which topics exist
  */
 export function computePartitionCounts(
   { subtopologies }: Topology,
@@ -41,7 +42,10 @@ export function sourceTopicNames({ sourceTopics, repartitionSourceTopics }: Subt
   return [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
 }
 
-/** Resolves the counts in rounds, because one subtopology's output is the input of the next. */
+/**
+ * Computes the partition counts of the repartition topics. This takes several passes, because the output
+ * topic of one subtopology is the input topic of the next.
+ */
 function repartitionCounts(
   subtopologies: readonly Subtopology[],
   getExistingCount: PartitionCountLookup,
@@ -95,7 +99,8 @@ function copartitionGroups(subtopology: Subtopology): readonly (readonly string[
 }
 
 /**
- * Returns the partition counts that a group's repartition topics need to match the other topics in the group.
+ * Returns the partition count that each repartition topic in a copartition group needs. All topics in such a
+ * group must have the same count.
  */
 function enforceCopartitioning(
   group: readonly string[],
@@ -106,8 +111,8 @@ function enforceCopartitioning(
   const groupRepartitions = repartitions.filter(({ name }) => group.includes(name));
   const fixedCountTopics = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
   const externalTopics = group.filter((topic) => !groupRepartitions.some(({ name }) => name === topic));
-  // If the group has only repartition topics, Kafka compares all topics with a fixed count, even those of
-  // other groups.
+  // If the copartition group has only repartition topics, Kafka compares all repartition topics that have an
+  // explicit partition count. This includes the topics of other copartition groups.
   const referenceTopics = externalTopics.length > 0 ? externalTopics : fixedCountTopics;
   const [first] = referenceTopics;
   const count = first === undefined ? Math.max(0, ...group.map(partitionCount)) : partitionCount(first);

@@ -1,7 +1,7 @@
 /**
- * Moves a member toward its target tasks. The member first revokes the tasks that it loses, then receives
- * those that other members have released. Two members therefore never process the same partition, and two
- * threads of an instance never open the same state store.
+ * Moves a member toward its target tasks in two steps. First, the member revokes the tasks that are not in
+ * its target. Then it receives its new tasks, once their previous owners have released them. Two members
+ * therefore never process the same partition, and two threads of an instance never open the same state store.
  */
 import { ownsActiveTask, ownsStandbyTask, type StreamsMember } from './member.ts';
 import { type AssignedTasks, areTasksEqual, noAssignedTasks, type Tasks } from './tasks.ts';

@@ -1,6 +1,6 @@
 /**
- * Kafka's `sticky` task assignor. Tasks stay with their state as long as the load is balanced. A standby task
- * is never on the same instance as its active task.
+ * Kafka's `sticky` task assignor. As long as the load is balanced, a task is assigned to a member that
+ * already has the task's local state. A standby task is never on the same instance as its active task.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { findLeastLoaded, StreamsInstance, StreamThread, TaskQuota } from './taskLoad.ts';
@@ -86,7 +86,8 @@ class Allocation {
       this.#assign(task, thread, 'active');
       return true;
     };
-    // Sort by partition, so that a thread that loses tasks keeps some of each subtopology.
+    // Sort by partition number to interleave the subtopologies. A thread that must give up tasks then keeps
+    // some tasks of each subtopology.
     const byPartition = tasks.toSorted((a, b) => taskPartition(a) - taskPartition(b));
     const tasksToMove = byPartition.filter((task) => !tryAssign(task, this.#previousOwners.get(task)));
     const unassigned = new Set(
@@ -143,8 +144,9 @@ function findOnLeastLoadedInstance(threads: readonly StreamThread[]): StreamThre
 }
 
 /**
- * Ranks the threads that have a task's state. Standby owners come before threads with old local state, and
- * higher offsets come first.
+ * Returns the threads that have a copy of each task's state, best candidate first. Threads that run the task
+ * as a standby come before threads that only have old local state. Within each of these two sets, higher
+ * offsets come first.
  */
 function findStateHolders(
   members: readonly AssignableMember[],

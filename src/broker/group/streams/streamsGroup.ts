@@ -43,8 +43,8 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   metadata: StreamsGroupMetadata;
   topology: Topology | undefined;
   /**
-   * The group epoch and the time at which the target assignment was computed. The timestamp is 0 if there is
-   * none yet.
+   * `targetEpoch` is the group epoch for which the target assignment was computed. `assignmentTimestamp` is
+   * the time of that computation, or 0 if there is no target assignment yet.
    */
   targetEpoch: number;
   assignmentTimestamp: number;
@@ -141,7 +141,10 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     ];
   }
 
-  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
+  /**
+   * Applies a record to this group. The tombstone of the whole group is handled by the caller, which removes
+   * the group.
+   */
   apply(record: StreamsGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -164,8 +167,8 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
           this.members.set(record.memberId, { ...this.#member(record.memberId), metadata: record.metadata });
         break;
       case 'assignment':
-        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
-        // the member.
+        // In a compacted log, the tombstone of a member's assignment can come after the tombstone of the
+        // member. Applying it must not recreate the deleted member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });

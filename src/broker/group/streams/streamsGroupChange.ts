@@ -17,7 +17,8 @@ export function commitStreamsGroupChange(
 ): void {
   const { group, before } = change;
   const apply = (): void => {
-    // A classic group with this ID is empty, and its tombstone is the first record of the change.
+    // If a classic group has the same ID, it is empty and this group replaces it. The change already starts
+    // with the tombstone of that classic group.
     shard.groups.delete(group.groupId);
     shard.streamsGroups.set(group.groupId, group);
     if (group.members.size === 0) group.inMemoryState.shutdownRequestedBy = undefined;

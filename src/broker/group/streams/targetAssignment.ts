@@ -10,8 +10,8 @@ import { areTasksEqual, noTasks, type Tasks } from './tasks.ts';
 const initialDelayTimer = 'first assignment';
 
 /**
- * Delays the first assignment until more members can join, so that the first member does not restore the
- * state of all tasks.
+ * Delays the first assignment so that more members can join. Otherwise the first member would get all tasks
+ * and restore the state of all of them.
  */
 export function scheduleInitialAssignment(shard: ShardState, groupId: string): void {
   const { configs, timers, streamsGroups, topics } = shard;
@@ -27,7 +27,7 @@ export function scheduleInitialAssignment(shard: ShardState, groupId: string): v
   });
 }
 
-/** Returns the reason why a due assignment is delayed, or undefined if it can be computed now. */
+/** Returns the reason why a new target assignment must wait, or undefined if it can be computed now. */
 export function assignmentDelayReason(
   { configs, timers }: ShardState,
   { group }: StreamsGroupChange,

@@ -28,7 +28,10 @@ export function startStreamsGroups(shard: ShardState): void {
   }
 }
 
-/** Starts the rebalance timeout of a member that must revoke tasks. Cancels it for any other member. */
+/**
+ * If the member must revoke tasks, starts the timer that limits the revocation to its rebalance timeout.
+ * Otherwise cancels that timer.
+ */
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: StreamsMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked') shard.timers.cancel(groupId, revocationTimerName(memberId));
@@ -41,7 +44,8 @@ export function removeStreamsMember(group: StreamsGroup, memberId: string): Stre
   writeMemberTombstones(change, memberId);
   const epoch = group.epoch + 1;
   change.write({ type: 'group', metadata: { ...group.metadata, epoch } });
-  // Reset the timestamp, so that the next member does not wait for the assignment interval.
+  // The group is now empty. Reset the assignment timestamp, so that the next member to join does not have to
+  // wait for `streams.assignment.interval.ms`.
   if (change.group.members.size === 0) change.write({ type: 'targets', epoch, at: 0 });
   group.inMemoryState.taskOffsets.delete(memberId);
   return change;

@@ -77,7 +77,10 @@ export function topologyTopicNames({
   return [...new Set(names)];
 }
 
-/** Returns the client tags across which the group spreads its standby tasks. */
+/**
+ * Returns the client tags for rack-aware assignment. Standby tasks are spread across the values of these
+ * tags.
+ */
 export function getRackAwareTags(configs: GroupConfigs, groupId: string): readonly string[] {
   const tags = getGroupConfig(configs, groupId, 'streams.rack.aware.assignment.tags').split(',');
   return tags.map((tag) => tag.trim()).filter((tag) => tag !== '');

@@ -21,7 +21,7 @@ export interface StreamsMemberUpdate {
   readonly before: StreamsMember;
   readonly member: StreamsMember;
   readonly topology: ConfiguredTopology;
-  /** The reason why a due target assignment has not been computed yet. */
+  /** Set if the group needs a new target assignment but must wait for it. Contains the reason. */
   readonly delayReason: string | undefined;
   /** The tasks that the member reports, or null if the request omits them. */
   readonly owned: Tasks | null;
@@ -88,8 +88,8 @@ function mergeMetadata(
 }
 
 /**
- * Stores the metadata and returns true if the group needs a new assignment. A static member that returns
- * unchanged does not need one.
+ * Stores the member's metadata and returns true if the group needs a new assignment. No new assignment is
+ * needed when a static member rejoins with the same topology epoch, rack, client tags and process ID.
  */
 function storeMetadata(
   change: StreamsGroupChange,
