@@ -113,8 +113,8 @@ function appendAll(
   const includeLeaderHints = context.apiVersion >= leaderHintVersion;
   const sendResponse = (): void => respond(buildResponse(broker, request, statuses, includeLeaderHints));
   if (acks === 0) {
-    // There is no response that could carry the error. Closing the connection makes the producer refresh its
-    // metadata.
+    // With acks=0, there is no response in which to report an error. The broker closes the connection
+    // instead, which makes the producer refresh its metadata.
     if (allStatuses.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
     else respond(undefined);
   } else if (acks === 1 || allStatuses.every(({ pending }) => pending === undefined)) {

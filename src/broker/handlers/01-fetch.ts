@@ -77,8 +77,8 @@ export const fetch = handler({
 });
 
 /**
- * Builds the empty response for a client that has exceeded its quota. A throttled full fetch does not create
- * a session.
+ * Builds the empty response for a client that has exceeded its quota. If the throttled request is a full
+ * fetch rather than an incremental one, no fetch session is created.
  */
 function throttledResponse(
   { fetchSessions }: Broker,

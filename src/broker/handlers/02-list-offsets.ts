@@ -1,9 +1,13 @@
 /**
- * ListOffsets: finds the offset for a timestamp. The special timestamps are -1 for the end offset visible to
- * the caller, -2 for the log start offset, and -3 for the highest timestamp (v7). There is no tiered storage,
- * so -4 equals -2 (v8), and -5 and -6 find no offset (v9, v11).
+ * ListOffsets: finds the offset for a timestamp. Negative timestamps have special meanings:
  *
- * v4 adds leader epochs, and v5 OFFSET_NOT_AVAILABLE (KIP-207).
+ * - -1: the end offset that is visible to the caller.
+ * - -2: the log start offset.
+ * - -3 (v7): the offset of the record with the highest timestamp.
+ * - -4 (v8): the earliest local offset. Eddy has no tiered storage, so this is the same as -2.
+ * - -5 (v9) and -6 (v11): offsets for tiered storage. No offset is returned.
+ *
+ * v4 adds leader epochs, and v5 adds OFFSET_NOT_AVAILABLE (KIP-207).
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

@@ -1,8 +1,10 @@
 /**
  * Metadata: returns the brokers, topics and partition leaders from this node's metadata image. A missing
- * topic is created if both `auto.create.topics.enable` and the request allow it, and the client then retries.
+ * topic is created if both `auto.create.topics.enable` and the request allow it. The client then retries to
+ * get the new topic's metadata.
  *
- * An empty list selects all topics in v0, and null does so from v1. v10 adds topic IDs, and v12 lookup by ID.
+ * To request all topics, a client sends an empty list in v0, and null from v1. v10 adds topic IDs, and v12
+ * adds lookup by ID.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

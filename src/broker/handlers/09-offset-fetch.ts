@@ -1,6 +1,7 @@
 /**
- * OffsetFetch: returns the committed offsets of groups. v8 accepts several groups, which can be in different
- * shards (KIP-709).
+ * OffsetFetch: returns the committed offsets of groups. From v8, a request can contain several groups
+ * (KIP-709). They can belong to different partitions of `__consumer_offsets`, and thus to different
+ * coordinator shards.
  */
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import { gather } from '../gather.ts';

@@ -1,6 +1,6 @@
 /**
- * ApiVersions: lists the supported APIs, generated from the handler table. `Connection` handles unsupported
- * versions of this request, and responds to them in version 0.
+ * ApiVersions: lists the supported APIs. The list is generated from the handler table. A request with an
+ * unsupported version does not reach this handler: `Connection` responds to it in the version 0 format.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
@@ -12,7 +12,10 @@ import { type Handler, handler } from './handler.ts';
 /** The client software names and versions that Kafka accepts (KIP-511). */
 const softwareNamePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-/** @param getHandlers returns the client handlers. It is a function because this handler is one of them. */
+/**
+ * @param getHandlers returns the handlers that clients may call. It is a function rather than a list, because
+ * the list contains this handler itself.
+ */
 export function apiVersions(getHandlers: () => Iterable<Handler>): Handler {
   return handler({
     api: apiVersionsApi,

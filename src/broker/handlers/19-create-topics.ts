@@ -6,7 +6,10 @@ import { createTopics as decide } from '../controller/createTopics.ts';
 import { aclOn, clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
-/** Replaces the topic's details for a client without the DESCRIBE_CONFIGS permission. */
+/**
+ * The values that replace a created topic's details in the response if the client lacks the DESCRIBE_CONFIGS
+ * permission.
+ */
 const hiddenConfigs = {
   topicConfigErrorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED,
   numPartitions: -1,

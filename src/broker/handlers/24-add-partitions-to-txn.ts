@@ -1,7 +1,7 @@
 /**
  * AddPartitionsToTxn: registers the partitions that a transaction will write to. Clients use versions up to
- * v3, with one transaction per request. Partition leaders use later versions to add or only verify the
- * partitions of several transactions (KIP-890).
+ * v3, with one transaction per request. Partition leaders use v4 and later, with several transactions per
+ * request. A leader either adds the partitions or only verifies that they were added (KIP-890).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';

@@ -23,7 +23,10 @@ interface PartitionResult {
   errorCode: number;
 }
 
-/** Long enough for slow followers, but shorter than the coordinator's request timeout. */
+/**
+ * How long to wait for the markers to be replicated. It is long enough for slow followers, but shorter than
+ * the coordinator's request timeout.
+ */
 const replicationTimeoutMs = 4_000;
 
 export const writeTxnMarkers = handler({
@@ -97,8 +100,9 @@ function writeMarker(
 }
 
 /**
- * Commits or discards the offsets of the transaction. A shard that is still loading reads the marker from the
- * log instead.
+ * If the marker was written to `__consumer_offsets`, commits or discards the group offsets of the
+ * transaction. A group coordinator shard that is still loading is skipped, because it reads the marker from
+ * the log.
  */
 function completeOffsetCommits(
   broker: Broker,

@@ -49,8 +49,8 @@ export const txnOffsetCommit = handler({
     broker.transactionalWrites.verify(write, (rejections) => {
       const rejection = rejections.get(partition?.key ?? '');
       if (rejection !== undefined) return respond(offsetCommitError(rejection, commit));
-      // Use the equivalent OffsetCommit version. The only relevant difference is that v10 identifies topics
-      // by ID.
+      // Process the request as an OffsetCommit of v9 or v10. The only relevant difference between them is
+      // that v10 identifies topics by ID.
       const apiVersion = context.apiVersion >= topicIdVersion ? 10 : 9;
       shard.commitOffsets(commit, { ...context, apiVersion }, respond, { producerId, producerEpoch });
     });

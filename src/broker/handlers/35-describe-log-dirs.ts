@@ -1,6 +1,7 @@
 /**
- * DescribeLogDirs: returns the sizes of this node's logs. There is one directory. Its capacity is the memory
- * limit that all nodes share, even if the logs are also written to files (KIP-827).
+ * DescribeLogDirs: returns the sizes of this node's logs. Each node has one log directory. The reported
+ * capacity of the directory (KIP-827) is the memory limit that all nodes share, even if the logs are also
+ * written to files.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';

@@ -1,6 +1,6 @@
 /**
- * EndQuorumEpoch: the quorum leader resigns, so that an election starts without a timeout (KIP-595). Used
- * only between nodes.
+ * EndQuorumEpoch: the quorum leader resigns, so that the voters start an election without waiting for a
+ * timeout (KIP-595). Used only between nodes.
  */
 import { endQuorumEpochApi } from '../../protocol/messages/endQuorumEpoch.ts';
 import { internalHandler } from './handler.ts';

@@ -1,7 +1,7 @@
 /**
  * ListConfigResources: lists the resources that have configs (KIP-1142). Topics, brokers and broker loggers
- * are always listed. Groups and client metrics subscriptions are listed only if a config is set. v0 lists
- * only subscriptions.
+ * are always listed. Groups and client metrics subscriptions are listed only if a config is set for them. v0
+ * lists only client metrics subscriptions.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { listConfigResourcesApi } from '../../protocol/messages/listConfigResources.ts';

@@ -1,7 +1,7 @@
 /**
- * ShareFetch: a member of a share group acquires records for a limited time, and acknowledges earlier ones
- * (KIP-932). The request waits for `minBytes`. The share session stores the partitions, so requests list only
- * changes.
+ * ShareFetch: a member of a share group acquires records for a limited time, and acknowledges records that it
+ * acquired earlier (KIP-932). The request waits until `minBytes` are available. The share session stores the
+ * member's partitions, so a request lists only the partitions to add or remove.
  */
 import { errorByCode, errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
@@ -38,7 +38,8 @@ export const shareFetch = handler({
     const reject = (error: unknown): void => {
       const { code, message } = ApiError.from(error);
       const sendResponse = (): void => respond(errorResponse(code, message));
-      // As in Kafka, delay this error, because the client would retry immediately.
+      // As in Kafka, SHARE_SESSION_LIMIT_REACHED is sent only after `maxWaitMs`. Otherwise the client would
+      // retry immediately.
       const isFull = code === errorCodes.SHARE_SESSION_LIMIT_REACHED;
       if (isFull) broker.timers.schedule(broker.timers.now + request.maxWaitMs, sendResponse);
       else sendResponse();
@@ -147,7 +148,7 @@ function acquireRecords(
     batchSize: request.batchSize,
     isRecordLimit,
   };
-  // Rotate the first partition with each request, so that no partition starves.
+  // Start with a different partition in each request, so that every partition is eventually read.
   const first = Math.max(0, epoch) % partitions.length;
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
   const read = new ShareRead(broker, readRequest, order, context.permissions);

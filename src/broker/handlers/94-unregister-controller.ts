@@ -1,6 +1,7 @@
 /**
- * UnregisterController: removes the registration of a decommissioned controller (KIP-1312). For a voter the
- * request succeeds but changes nothing, because in Kafka a voter registers again immediately.
+ * UnregisterController: removes the registration of a decommissioned controller (KIP-1312). If the controller
+ * is a quorum voter, the request succeeds but changes nothing. This matches Kafka, where a voter registers
+ * again immediately.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';

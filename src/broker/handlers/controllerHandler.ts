@@ -1,6 +1,7 @@
 /**
- * Creates handlers for requests that the active controller executes. Any other node forwards the request and
- * retries during an election, so clients do not need to find the controller (KIP-590).
+ * Creates handlers for requests that the active controller executes. Any other node forwards such a request
+ * to the controller, and keeps retrying while a controller is being elected. Clients therefore do not need to
+ * find the controller (KIP-590).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';

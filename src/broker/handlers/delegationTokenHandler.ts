@@ -1,6 +1,6 @@
 /**
- * Creates the handlers for delegation tokens, which are not supported. They return the same errors as Kafka
- * without `delegation.token.secret.key`.
+ * Creates the handlers for the delegation token APIs. Eddy does not support delegation tokens, so the
+ * handlers return the same errors as a Kafka broker on which `delegation.token.secret.key` is not set.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api } from '../../protocol/schema.ts';

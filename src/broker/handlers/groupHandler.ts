@@ -1,6 +1,6 @@
 /**
- * Creates handlers for requests about a single group. They pass the request to the group's shard, or return
- * an error if this node is not its coordinator.
+ * Creates handlers for requests about a single group. A handler passes the request to the coordinator shard
+ * that owns the group. It returns an error if this node is not the group's coordinator.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';

@@ -31,8 +31,8 @@ export interface RequestContext {
    */
   readonly authenticator: Authenticator | undefined;
   /**
-   * The client's permissions. The handler's `acls` are checked before it is called. Use this for checks that
-   * depend on the data that the handler finds.
+   * The client's permissions. The permissions in the handler's `acls` are checked before the handler runs.
+   * Use this field for additional checks that depend on data that is not in the request.
    */
   readonly permissions: ClientPermissions;
   /** Returns the processing time that the request has used so far. */
@@ -72,11 +72,11 @@ export interface HandlerDefinition<A extends Api> {
   ): Encodable<A['response']> | undefined;
 }
 
-/** A handler with its API type erased, as stored in the handler table. */
+/** A handler without its API type parameter, as stored in the handler table. */
 export interface Handler extends HandlerDefinition<Api> {
-  /** True if clients may call it. Other handlers are used only between nodes. */
+  /** True if clients may call the API. False if the API is used only between nodes. */
   readonly forClients: boolean;
-  /** True if ApiVersions omits it even though clients may call it. */
+  /** True if the ApiVersions response omits the API even though clients may call it. */
   readonly isUnlisted?: boolean;
 }
 

@@ -29,7 +29,10 @@ type PartitionState<A extends StateApi> = Omit<
 
 interface ShareStateDefinition<A extends StateApi> {
   readonly api: A;
-  /** The values of the remaining response fields when there is no state to return. */
+  /**
+   * The placeholder values for a partition's state fields in the response. They are used when there is no
+   * state to return.
+   */
   readonly emptyState: PartitionState<A>;
   /** Processes one partition. Calls either `done` or `onState`, exactly once. */
   handle(

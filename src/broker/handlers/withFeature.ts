@@ -3,8 +3,8 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 
 /**
- * Features that Eddy supported before it stored feature levels. They stay enabled in clusters that were
- * persisted without a level.
+ * Features that Eddy already supported before it began to store feature levels. A cluster that was saved by
+ * such an older version has no level for them, so they default to enabled.
  */
 const enabledByDefault: ReadonlySet<string> = new Set(['group.version']);
 

@@ -20,7 +20,10 @@ export type TokenValidationResult =
 type CheckToken = (token: string, now: number) => TokenValidationResult;
 
 const name = 'OAUTHBEARER';
-/** Separates the parts of the client's message. On its own, it acknowledges an error. */
+/**
+ * Separates the parts of the client's message. A message that consists only of this byte acknowledges an
+ * error.
+ */
 const separator = '\x01';
 
 /** The patterns of Kafka's OAuthBearerClientInitialResponse. */

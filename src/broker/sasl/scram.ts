@@ -1,6 +1,6 @@
 /**
- * SCRAM (RFC 5802, RFC 7677): both sides prove that they know the password without sending it. The hash
- * functions are injected to keep this file pure.
+ * SCRAM (RFC 5802, RFC 7677): both sides prove that they know the password without sending it. The caller
+ * provides the hash functions, so this file does not depend on a crypto library.
  */
 import {
   invalidCredentials,
@@ -62,7 +62,7 @@ export function deriveScramKeys(
   };
 }
 
-/** The values from the first round that the second round needs. */
+/** The values from the first pair of messages that are needed to verify the client's final message. */
 interface FirstMessages {
   readonly user: string;
   readonly clientFirstBare: string;

@@ -1,16 +1,17 @@
 /**
- * Validates the claims of a JSON Web Token (RFC 7519). Without verification keys, it follows Kafka's
- * OAuthBearerUnsecuredValidatorCallbackHandler. With keys, it follows Kafka's BrokerJwtValidator. The caller
- * provides the signature check, which keeps this file pure.
+ * Validates the claims of a JSON Web Token (RFC 7519). If no keys for signature verification are configured,
+ * the rules are those of Kafka's OAuthBearerUnsecuredValidatorCallbackHandler. Otherwise they are those of
+ * Kafka's BrokerJwtValidator. The caller provides the signature check, so this file does not depend on a
+ * crypto library.
  */
 import type { TokenValidationResult } from './oauthBearer.ts';
 
 export interface TokenRules {
   /** `sasl.oauthbearer.expected.issuer` */
   readonly issuer?: string;
-  /** `sasl.oauthbearer.expected.audience`. The token must have at least one of them. */
+  /** `sasl.oauthbearer.expected.audience`. The token must contain at least one of these audiences. */
   readonly audience?: readonly string[];
-  /** `unsecuredValidatorRequiredScope`. The token must have all of them. */
+  /** `unsecuredValidatorRequiredScope`. The token must contain all of these scopes. */
   readonly scope?: readonly string[];
   /** `sasl.oauthbearer.sub.claim.name`. Defaults to `sub`. */
   readonly principalClaim?: string;
@@ -32,7 +33,8 @@ export type CheckSignature = (parts: SignedParts) => string | undefined;
 export type Claims = Readonly<Record<string, unknown>>;
 
 /**
- * `sasl.oauthbearer.clock.skew.seconds`. Applies only to signed tokens, which may come from another machine.
+ * `sasl.oauthbearer.clock.skew.seconds`. Applies only to signed tokens, because they may be issued by a
+ * machine with a different clock.
  */
 const clockSkewMs = 30_000;
 

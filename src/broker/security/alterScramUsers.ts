@@ -1,6 +1,7 @@
 /**
  * AlterUserScramCredentials on the controller (Kafka's ScramControlManager). The client sends a salted
- * password. The stored keys are enough to verify an authentication, but not to authenticate.
+ * password, and the controller stores keys that are derived from it. These keys are enough to verify a login,
+ * but cannot be used to log in.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
@@ -31,7 +32,8 @@ export function alterScramUsers(
       if (user === '') {
         throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Username must not be empty');
       }
-      // An error in the first change takes precedence over the error for a duplicate.
+      // Validate the user's first change before checking for duplicates, because a validation error takes
+      // precedence over DUPLICATE_RESOURCE.
       const record = change?.record();
       if (duplicates.length > 0) {
         const message = 'A user credential cannot be altered twice in the same request';

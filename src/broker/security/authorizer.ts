@@ -86,7 +86,10 @@ function matchesPrincipalAndHost(acl: Acl, principal: string, host: string): boo
   return isPrincipal && (acl.host === wildcard || acl.host === host);
 }
 
-/** Implied operations apply only to allow ACLs, not to deny ACLs. */
+/**
+ * Returns true if the ACL applies to the operation. An allow ACL also covers implied operations: for example,
+ * READ implies DESCRIBE. A deny ACL does not.
+ */
 function coversOperation({ operation: aclOperation, permissionType }: Acl, operation: Operation): boolean {
   if (aclOperation === operations.all || aclOperation === operations[operation]) return true;
   if (permissionType === permissionTypes.deny) return false;

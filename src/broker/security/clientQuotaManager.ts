@@ -1,7 +1,7 @@
 /**
  * Tracks the quota usage of clients on this node and computes throttle times, like Kafka's
- * ClientQuotaManager. A client is throttled until its average rate over the window, including the throttle
- * time, is within the quota.
+ * ClientQuotaManager. Usage is measured over a sliding window. The throttle time is the pause that brings the
+ * client's average rate back down to its quota.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { QuotaClient, QuotaLimit, Quotas } from './quotas.ts';
@@ -19,7 +19,10 @@ export class ClientQuotaManager {
   /** The number of samples in the window. The last one is incomplete. */
   readonly #sampleCount: number;
   readonly #sampleDurationMs: number;
-  /** The samples by shared quota key, least recently used first. */
+  /**
+   * The samples by `QuotaLimit.sharedKey`, least recently used first. Clients with the same key are counted
+   * together.
+   */
   readonly #samples = new Map<string, Sample[]>();
 
   constructor(quotas: Quotas, configs: BrokerConfigs) {
@@ -81,8 +84,8 @@ export class ClientQuotaManager {
     const throttleMs = this.#record(limit, amount, now);
     if (throttleMs === 0) return 0;
     const recentSamples = this.#samples.get(limit.sharedKey) ?? [];
-    // An amount far above the burst limit would be throttled forever, so allow it if there is no other usage
-    // in the window.
+    // A single request that is far above the burst limit would be throttled on every retry. It is therefore
+    // allowed if there is no other usage in the window.
     const isOnlyUsage = recentSamples.reduce((sum, sample) => sum + sample.amount, 0) === amount;
     if (isOnlyUsage && throttleMs > this.#sampleDurationMs) return 0;
     const last = recentSamples.at(-1);
@@ -102,15 +105,19 @@ export class ClientQuotaManager {
     if (last !== undefined && now - last.startMs < sampleMs) last.amount += amount;
     else recentSamples.push({ startMs: now, amount });
     const totalAmount = recentSamples.reduce((sum, sample) => sum + sample.amount, 0);
-    // The throttle time is the time that this usage would take at the quota's rate, minus the elapsed time.
-    // Missing samples count as fully elapsed, as in Kafka's Rate.
+    // The throttle time is the time that the recorded usage would take at the allowed rate, minus the time
+    // that has elapsed. If the window has fewer samples than configured, the duration of the missing samples
+    // counts as elapsed time, as in Kafka's `Rate` class.
     const elapsedMs = now - (recentSamples[0]?.startMs ?? now);
     const missing = Math.max(0, samples - 1 - Math.floor(elapsedMs / sampleMs));
     const throttleMs = Math.round((totalAmount / limit.perSecond) * 1_000 - elapsedMs - missing * sampleMs);
     return Math.min(Math.max(0, throttleMs), maxThrottleMs);
   }
 
-  /** Removes idle entries. Clients choose their own IDs, so the map could otherwise grow without limit. */
+  /**
+   * Removes the entries of idle clients. Clients choose their own client IDs, so the map could otherwise grow
+   * without limit.
+   */
   #evictIdle(now: number): void {
     const [samples, sampleMs] = [this.#sampleCount, this.#sampleDurationMs];
     for (const [key, recentSamples] of this.#samples) {

@@ -1,7 +1,7 @@
 /**
  * Checks a client's permissions before calling the handler. Unauthorized parts of the request are rejected in
- * the handler's error format, and the handler receives the rest. Without an authorizer, it receives the whole
- * request.
+ * the handler's error format, and the handler receives the rest. If the cluster has no authorizer, the
+ * handler receives the whole request.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -16,7 +16,7 @@ type Response = Encodable<Api['response']>;
 type Respond = (response: Response | undefined) => void;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** `ItemAcl` with its API type erased. */
+/** `ItemAcl` without its API type parameter. */
 interface UntypedItemAcl {
   readonly requestField: string;
   readonly responseField: string;

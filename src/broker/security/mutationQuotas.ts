@@ -32,7 +32,8 @@ export class MutationQuotas {
   /** The time to refill an empty bucket. */
   readonly #refillMs: number;
   /**
-   * The buckets by shared quota key, least recently used first. A missing bucket is equivalent to a full one.
+   * The buckets by `QuotaLimit.sharedKey`, least recently used first. A missing bucket is equivalent to a
+   * full one.
    */
   readonly #buckets = new Map<string, Bucket>();
 
@@ -44,8 +45,8 @@ export class MutationQuotas {
   }
 
   /**
-   * @param isStrict true if the client supports THROTTLING_QUOTA_EXCEEDED. For other clients, the operation
-   * runs and they are throttled afterwards.
+   * @param isStrict true if the client supports THROTTLING_QUOTA_EXCEEDED. If false, an operation that
+   * exceeds the quota still runs, and the client is throttled afterwards.
    */
   forRequest(client: QuotaClient, isStrict: boolean, now: number): MutationQuota {
     const limit = this.#quotas.findLimit('controller_mutation_rate', client);

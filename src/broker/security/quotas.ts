@@ -17,7 +17,8 @@ export interface QuotaClient {
 }
 
 /**
- * The quota types. Their units are bytes per second, percent of one thread's time, and partitions per second.
+ * The quota types. The byte rates are in bytes per second, `request_percentage` is in percent of one thread's
+ * time, and `controller_mutation_rate` is in partitions per second.
  */
 export type ClientRate =
   | 'producer_byte_rate'
@@ -63,8 +64,8 @@ export class Quotas {
   }
 
   /**
-   * Returns the most specific quota. A user takes precedence over a client ID, and a name over the default
-   * (KIP-55).
+   * Returns the most specific quota that applies to the client (KIP-55). A quota for a user takes precedence
+   * over a quota for a client ID. A quota for a specific name takes precedence over a default quota.
    */
   findLimit(key: ClientRate, { user, clientId }: QuotaClient): QuotaLimit | undefined {
     if (this.#entities.size === 0 || user === '') return undefined;

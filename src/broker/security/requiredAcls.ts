@@ -1,6 +1,6 @@
 /**
- * The types with which each handler declares the permissions it requires. They match the checks in Kafka's
- * KafkaApis and ControllerApis.
+ * Each handler uses these types to declare the permissions that it requires. The declared permissions match
+ * the checks in Kafka's KafkaApis and ControllerApis.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -16,8 +16,8 @@ interface ResourcePermission {
 }
 
 /**
- * Alternative permissions, of which the client needs one. Otherwise it gets the authorization error of the
- * first.
+ * A list of alternative permissions. The client needs at least one of them. If it has none, it gets the
+ * authorization error for the first one.
  */
 export type RequiredAcl = readonly [ResourcePermission, ...ResourcePermission[]];
 
@@ -76,8 +76,9 @@ export function clusterAcl(operation: Operation): RequiredAcl {
 }
 
 /**
- * Returns the permission on the topic or group of a config resource, or else on the cluster. The handler
- * rejects unknown resource types.
+ * Returns the permission that a config resource requires. For a topic or a group, it is a permission on that
+ * topic or group. For any other resource type, it is a permission on the cluster. The handler rejects unknown
+ * resource types.
  */
 export function configResourceAcl(
   operation: Operation,

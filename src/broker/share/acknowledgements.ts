@@ -61,7 +61,8 @@ export function acknowledge(
 }
 
 /**
- * Returns true if the batches are in ascending order, and each has either one valid type or one per offset.
+ * Returns true if the batches are in ascending offset order and their acknowledge types are valid. A batch
+ * must have either one type for all its offsets or one type per offset.
  */
 function areBatchesValid(batches: readonly Acknowledgement[], isRenewAck: boolean): boolean {
   let previousLastOffset = -1;

@@ -1,6 +1,6 @@
 /**
- * Operations on sorted runs of consecutive offsets that have the same state. Share groups use runs to avoid
- * storing one entry per record.
+ * Operations on sorted lists of runs. A run is a range of consecutive offsets that have the same state. Share
+ * groups use runs to avoid storing one entry per record.
  */
 
 export interface OffsetRun {
@@ -8,7 +8,10 @@ export interface OffsetRun {
   readonly lastOffset: number;
 }
 
-/** Applies `update` to the runs in a range, which may be empty. Runs that cross its boundaries are split. */
+/**
+ * Applies `update` to the runs within an offset range. A run that is only partly inside the range is split
+ * first. An empty range changes nothing.
+ */
 export function updateRuns<Run extends OffsetRun>(
   runs: readonly Run[],
   { firstOffset, lastOffset }: OffsetRun,

@@ -1,7 +1,7 @@
 /**
  * Tracks a share group's delivery state for one partition on its leader (KIP-932). A record is available,
- * acquired by a member until its lock expires, or completed. A record cannot be acquired while a change to it
- * is being persisted.
+ * acquired or completed. An acquired record belongs to one member until its lock expires. A record cannot be
+ * acquired while a change to its state is being persisted.
  *
  * Based on Kafka's SharePartition. This class does no I/O, and callers pass in the current time.
  */
@@ -78,7 +78,7 @@ const unowned = { memberId: '', lockExpiryMs: 0, writeId: 0 };
 export class SharePartition {
   readonly stateEpoch: number;
   #startOffset: number;
-  /** The runs from the start offset, without gaps. */
+  /** The in-flight records, as consecutive runs that begin at the start offset and have no gaps. */
   #runs: readonly InFlightRun[];
   #lastWriteId = 0;
 
@@ -125,7 +125,10 @@ export class SharePartition {
     return acquiredRuns.reduce((earliest, { lockExpiryMs }) => Math.min(earliest, lockExpiryMs), Infinity);
   }
 
-  /** Returns true if released records are available or the record lock limit is not reached. */
+  /**
+   * Returns true if records can be acquired: either released records are available again, or the number of
+   * in-flight records is below `maxRecordLocks`.
+   */
   canAcquire({ maxRecordLocks }: DeliveryLimits): boolean {
     return this.nextFetchOffset < this.endOffset || this.endOffset - this.#startOffset < maxRecordLocks;
   }
@@ -138,12 +141,14 @@ export class SharePartition {
     if (first === undefined || last === undefined) return [];
     const endOffset = this.endOffset;
     const capacity = limits.maxRecordLocks - (endOffset - this.#startOffset);
-    // At the record lock limit, only released records can be acquired.
+    // If `maxRecordLocks` is reached, no new records can be acquired. Only records that were released earlier
+    // are available.
     const lastOffset = capacity > 0 ? last.lastOffset : Math.min(last.lastOffset, endOffset - 1);
     const maxRecords = capacity > 0 ? Math.min(request.maxRecords, capacity) : request.maxRecords;
     const newRuns = lastOffset < endOffset ? [] : [newRun({ firstOffset: endOffset, lastOffset })];
-    // Compaction removed the offsets before the first batch. Offsets between batches are still acquired, and
-    // members acknowledge them as gaps.
+    // Offsets between `fetchOffset` and the first batch were removed by compaction, so they are archived.
+    // Missing offsets between two batches are acquired like records, and the member acknowledges them as
+    // gaps.
     const compactedRanges = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
     const runs = [...compactedRanges, ...aborted].reduce<readonly InFlightRun[]>(
@@ -216,8 +221,8 @@ export class SharePartition {
   }
 
   /**
-   * Releases the records whose lock has expired. They are available before the write completes, which is safe
-   * because they were never acknowledged.
+   * Releases the records whose lock has expired. They become available immediately, before the change is
+   * persisted. This is safe because they were never acknowledged.
    * @returns undefined if no lock has expired
    */
   expireLocks(limits: DeliveryLimits, now: number): StateWrite | undefined {
@@ -277,7 +282,7 @@ export class SharePartition {
     };
   }
 
-  /** Advances the start offset to the first record that is incomplete or has a pending write. */
+  /** Advances the start offset to the first record that is not completed or that has a pending write. */
   #dropCompletedRuns(): void {
     const { endOffset } = this;
     const firstIncomplete = this.#runs.findIndex(

@@ -28,7 +28,10 @@ export class SharePartitionManager {
     this.#host = { timers, purgatory, states, getConfigs: (groupId) => shareGroupConfigs(host, groupId) };
   }
 
-  /** Returns undefined unless a member has fetched from the partition since this broker became its leader. */
+  /**
+   * Returns a group's share partition, or undefined if no member has fetched from it since this broker became
+   * the leader.
+   */
   find(groupId: string, topicId: string, index: number): LeaderSharePartition | undefined {
     return this.#groups.get(groupId)?.get(partitionKey(topicId, index));
   }
@@ -69,7 +72,8 @@ export class SharePartitionManager {
     const onReleased = (): void => {
       pending -= 1;
       if (pending > 0 || this.sessions.hasGroup(groupId)) return;
-      // Drop the cached state, because an administrator can reset the offsets before the next member joins.
+      // The group's last session on this broker has ended. Drop the cached state, because an administrator
+      // can reset the offsets before the next member joins.
       for (const sharePartition of [...(this.#groups.get(groupId)?.values() ?? [])])
         this.#close(sharePartition);
     };

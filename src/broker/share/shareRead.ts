@@ -1,6 +1,6 @@
 /**
- * The read of one ShareFetch request. It checks whether enough data is available and then acquires the
- * records.
+ * Reads the records for one ShareFetch request. It checks whether enough data is available and then acquires
+ * the records.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
@@ -44,7 +44,7 @@ interface ReadBatch extends FetchedBatch {
   readonly bytes: Buffer;
 }
 
-/** A requested partition with its share partition or its error. */
+/** A requested partition, with either its `LeaderSharePartition` or the error from looking it up. */
 interface ResolvedPartition {
   readonly requested: SessionPartition;
   readonly sharePartition: LeaderSharePartition | undefined;
@@ -69,7 +69,10 @@ export class ShareRead {
     this.#partitions = partitions.map((requested) => this.#resolve(requested));
   }
 
-  /** The purgatory keys that signal new or released records. */
+  /**
+   * The purgatory keys that a waiting fetch watches. They are triggered when records are appended or
+   * released.
+   */
   get watchKeys(): readonly (string | object)[] {
     return this.#partitions.flatMap(({ sharePartition }) =>
       sharePartition === undefined ? [] : [sharePartition, sharePartition.partition.key],

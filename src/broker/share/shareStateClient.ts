@@ -1,6 +1,7 @@
 /**
- * A broker's client for the share coordinator, which Kafka calls the persister. It finds the coordinator and
- * retries during leader changes. Coordinator errors are passed to the caller.
+ * The client that a broker uses to send requests to the share coordinator. Kafka calls this client the
+ * persister. It finds the coordinator and retries during leader changes. Coordinator errors are passed to the
+ * caller.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';
@@ -45,7 +46,7 @@ export interface StateError {
 
 const requestTimeoutMs = 2_000;
 const retryDelayMs = 20;
-/** Long enough for a coordinator write plus a leader change. */
+/** How long a request is retried. It is long enough for a coordinator write plus a leader change. */
 const retryTimeoutMs = 15_000;
 const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,

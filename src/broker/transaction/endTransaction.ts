@@ -27,8 +27,9 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
       return 'end';
     case 'PrepareCommit':
     case 'PrepareAbort': {
-      // With transaction version 2, preparing the transaction has already bumped the epoch. A request with
-      // that new epoch is not a retry, and it has no transaction to end yet.
+      // With transaction version 2, the epoch was already bumped when the transaction entered the prepare
+      // state, so a retry has the old epoch. A request with the new epoch is rejected, because no transaction
+      // has started in that epoch yet.
       if (transaction.version >= 2 && !isRetry) return { errorCode: errorCodes.PRODUCER_FENCED };
       const isSameResult = request.isCommit === (transaction.state === 'PrepareCommit');
       return { errorCode: isSameResult ? errorCodes.CONCURRENT_TRANSACTIONS : errorCodes.INVALID_TXN_STATE };
@@ -45,8 +46,8 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
 }
 
 /**
- * Validates an EndTxn without an ongoing transaction. Only an abort with transaction version 2 is valid: a
- * producer whose first write failed sends it to get a new epoch.
+ * Validates an EndTxn request when no transaction is ongoing. Only an abort with transaction version 2 is
+ * valid. A producer sends such an abort to get a new epoch after its first write failed.
  */
 function validateEmptyEndTxn({ isCommit, version }: EndTxnRequest): EndTxnDecision {
   return version >= 2 && !isCommit ? 'end' : { errorCode: errorCodes.INVALID_TXN_STATE };

@@ -1,4 +1,7 @@
-/** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for clients that predate it (KIP-588). */
+/**
+ * Replaces PRODUCER_FENCED with INVALID_PRODUCER_EPOCH for old clients that do not support PRODUCER_FENCED
+ * (KIP-588).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 
 /** @param firstVersion the first version of the API that supports PRODUCER_FENCED */

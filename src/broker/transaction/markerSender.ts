@@ -1,6 +1,6 @@
 /**
- * Sends a transaction's markers to the leaders of all its partitions, and retries until each has written one.
- * Deleted partitions are skipped.
+ * Sends the commit or abort marker of a transaction to the leaders of all its partitions. Retries until the
+ * marker is written to every partition. Deleted partitions are skipped.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { writeTxnMarkersApi } from '../../protocol/messages/writeTxnMarkers.ts';
@@ -85,8 +85,8 @@ export class MarkerSender {
   }
 
   /**
-   * Groups the pending partitions by leader. Removes deleted partitions, and leaves those without a leader
-   * for the next attempt.
+   * Groups the pending partitions by leader. Deleted partitions are removed from `pending`. Partitions
+   * without a leader stay in `pending` for the next attempt.
    */
   #groupByLeader(pending: Set<string>): ReadonlyMap<number, Topics> {
     const byLeader = new Map<number, { name: string; partitionIndexes: number[] }[]>();

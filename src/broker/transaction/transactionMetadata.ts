@@ -25,11 +25,14 @@ export interface TransactionMetadata extends ProducerIdAndEpoch {
   readonly transactionalId: string;
   /** The producer ID before its last change, or -1. */
   readonly previousProducerId: number;
-  /** The producer ID for the next transaction if this one exhausts the epochs, or -1. */
+  /**
+   * The new producer ID for the next transaction, if the current producer ID has reached its maximum epoch.
+   * Otherwise -1.
+   */
   readonly nextProducerId: number;
   /**
-   * The epoch before the last bump that the producer requested, or -1. A request that still has this epoch is
-   * a retry of that bump.
+   * The producer epoch before the last epoch bump that the producer requested, or -1. A request with this
+   * epoch is a retry of the request that caused the bump.
    */
   readonly previousEpoch: number;
   readonly timeoutMs: number;
@@ -108,7 +111,8 @@ export function prepareInitProducerId(
   if (current.producerEpoch === -1 || isCurrent) {
     return { next: { ...reset, producerEpoch, previousEpoch: current.producerEpoch } };
   }
-  // This is a retry of the last bump. A request from another producer would have reset `previousEpoch`.
+  // The producer is retrying the request that caused the last epoch bump. It must be the same producer,
+  // because a request from another producer would have reset `previousEpoch`.
   if (expected.producerEpoch === current.previousEpoch) return { next: reset };
   return { error: errorCodes.PRODUCER_FENCED };
 }
@@ -167,7 +171,10 @@ export function prepareAbortOrCommit(
   };
 }
 
-/** Bumps the epoch and aborts the transaction, because it timed out or another producer took over the ID. */
+/**
+ * Bumps the epoch and aborts the transaction. Used when the transaction times out or another producer takes
+ * over the transactional ID.
+ */
 export function prepareFenceProducer(current: TransactionMetadata, now: number): TransactionMetadata {
   const producerEpoch = Math.min(current.producerEpoch + 1, maxEpoch);
   return { ...current, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };

@@ -53,7 +53,8 @@ export function decodeTransaction(
     producerEpoch: decoded.producerEpoch,
     previousProducerId: decoded.previousProducerId,
     nextProducerId: decoded.nextProducerId,
-    // The previous epoch is not persisted. As in Kafka, a retry after a coordinator change is rejected.
+    // The previous epoch is not persisted. As in Kafka, a producer that retries an epoch bump after a
+    // coordinator change is therefore rejected.
     previousEpoch: -1,
     timeoutMs: decoded.transactionTimeoutMs,
     state: transactionStates[decoded.transactionStatus] ?? 'Empty',

@@ -92,8 +92,8 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /**
-   * Handles InitProducerId. Fences the previous producer with this transactional ID, and first aborts its
-   * open transaction.
+   * Handles InitProducerId. Fences the previous producer that used this transactional ID. If that producer
+   * has an open transaction, the transaction is aborted first.
    */
   initProducerId(request: InitProducerIdRequest, respond: (response: ProducerIdResult) => void): void {
     const fail = (errorCode: number): void => respond(errorResult(errorCode));
@@ -156,7 +156,10 @@ export class TransactionShard implements CoordinatorShard {
     return isOpen ? errorCodes.NONE : errorCodes.TRANSACTION_ABORTABLE;
   }
 
-  /** Handles EndTxn. Responds when the prepare state is written, and sends the markers afterward. */
+  /**
+   * Handles EndTxn. Responds when the PrepareCommit or PrepareAbort state is written, and sends the
+   * transaction markers afterward.
+   */
   end(transactionalId: string, end: EndTxnRequest, respond: (response: ProducerIdResult) => void): void {
     const entry = this.#entries.get(transactionalId);
     const fail = (errorCode: number): void => respond(errorResult(errorCode));

@@ -1,7 +1,7 @@
 /**
- * Before a producer's first transactional write to a partition, checks with the coordinator that the
- * partition belongs to the transaction (KIP-890). Without this check, a delayed Produce request could start a
- * transaction that never ends.
+ * Verifies transactional writes on the partition leader (KIP-890). Before a transaction's first write to a
+ * partition, the leader checks with the coordinator that the partition belongs to the transaction. Without
+ * this check, a delayed Produce request could start a transaction that never ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';
@@ -22,7 +22,10 @@ export interface TransactionalWrite extends ProducerIdAndEpoch {
    * itself.
    */
   readonly addsPartitions: boolean;
-  /** Called before the write waits, so that it can copy the bytes that belong to the connection's buffer. */
+  /**
+   * Called if the write has to wait for a verification. The request's records point into the connection's
+   * buffer, so they must be copied first.
+   */
   copyBuffers?(): void;
 }
 
@@ -152,8 +155,8 @@ function readErrors(response: Response | undefined): ReadonlyMap<string, number>
 }
 
 /**
- * Maps a coordinator error to one that producers expect from Produce. Older producers would treat some
- * transient errors as fatal.
+ * Maps a coordinator error to an error that producers can handle in a Produce response. Without this mapping,
+ * older producers would treat some transient errors as fatal.
  */
 function toProduceError(error: number, isTransactionV2: boolean): number {
   switch (error) {

@@ -103,7 +103,10 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     });
   }
 
-  /** Reads the state and fences the leaders with an older epoch. */
+  /**
+   * Reads the state and stores the caller's leader epoch. This fences partition leaders that have an older
+   * epoch.
+   */
   read(
     id: SharePartitionId,
     leaderEpoch: number,

@@ -41,8 +41,8 @@ function mergeDeliveryCompleteCount(state: ShareState, update: ShareStateUpdate)
 }
 
 /**
- * Merges a batch into the existing ones. Where they overlap, the higher delivery count wins, then the higher
- * state.
+ * Merges a state batch into the existing batches. Where two batches overlap, the one with the higher delivery
+ * count wins. If the counts are equal, the one with the higher `deliveryState` value wins.
  */
 function mergeBatch(batches: readonly StateBatch[], batch: StateBatch): StateBatch[] {
   const { deliveryState, deliveryCount } = batch;
