@@ -31,11 +31,11 @@ export type CommitValidator = (topic: Topic, partition: number) => number;
 /**
  * Creates the validator for a commit request.
  *
- * - A member that sends an outdated epoch can still commit offsets for the partitions that it has owned since
+ * A member that sends an outdated epoch can still commit offsets for the partitions that it has owned since
  * that epoch (KIP-1251).
- * - A request without an epoch comes from an administrator or from a consumer with manually assigned
- * partitions. It is allowed if the group is empty.
- * - A transactional commit does not need a member ID.
+ *
+ * A request without an epoch comes from an administrator or from a consumer with manually assigned
+ * partitions. It is allowed if the group is empty. A transactional commit does not need a member ID.
  */
 export function createCommitValidator<Member extends { readonly epoch: number }>(
   group: CommittingGroup<Member>,
