@@ -51,8 +51,8 @@ export async function findNamesInFile(
 }
 
 /**
- * A cheap prefilter. If it returns false, the file does not use Kafka itself. It can still declare a name
- * that another file uses as a topic.
+ * A cheap prefilter. If it returns false, the text alone does not reveal any topic. A name in the text can
+ * still turn out to be a topic, if another file uses it as one.
  */
 export function mayNameTopics({ prefilter, mayContainNames }: Recogniser, text: string): boolean {
   return prefilter.test(text) && (mayContainNames?.(text) ?? true);

@@ -33,7 +33,11 @@ export interface FileRecord {
   hash: string;
   /** True if the text passes the recogniser's keyword prefilter. */
   readonly mayNameTopics: boolean;
-  /** See `LanguageRules.projectWide`. */
+  /**
+   * Flags for frameworks in which one file selects the messaging system for the whole application (see
+   * `LanguageRules.projectWide`). `needsBroker` means that this file depends on that selection.
+   * `namesOtherBroker` means that this file mentions a system other than Kafka.
+   */
   readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
   /** The string literals that are labelled as topics. */
   readonly labelledNames: readonly LocatedName[];

@@ -1,6 +1,6 @@
 /**
- * Reads the data file of `-- @messages:`: CSV with a header line, JSON Lines or a JSON array. One invalid row
- * rejects the whole file.
+ * Reads the data file of `-- @messages:`: CSV with a header line, JSON Lines or a JSON array. If any row is
+ * invalid, the whole file is rejected.
  */
 
 import { basename, resolve } from 'node:path';

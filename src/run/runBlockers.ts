@@ -1,6 +1,6 @@
 /**
- * Finds the problems that prevent a file from running, before anything is sent. These include warnings that
- * would cause part of the file to be skipped.
+ * Finds the problems that prevent a file from running, before anything is sent. A warning also prevents the
+ * run if part of the file would otherwise be skipped.
  */
 import { LineIndex } from '../base/lineIndex.ts';
 import { diagnoseFile } from '../kafkaFile/diagnose.ts';
@@ -76,8 +76,8 @@ function missingVariables(
 }
 
 /**
- * Matches lines that look like an expectation or a step. Without the `@`, it only matches forms that cannot
- * be prose.
+ * Matches lines that look like an expectation or a step. If the `@` is missing, the line only matches if it
+ * cannot be an ordinary comment, as in `-- expect-none`.
  */
 const expectationOrStep =
   /^([ \t]*)(?:-*[ \t]*@[ \t]*(?:expect|do\b)|--[ \t]*expect(?:-none|-count|:.*[=!]=))/gim;

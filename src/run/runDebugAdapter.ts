@@ -150,7 +150,7 @@ export class RunDebugAdapter {
         return { variables: this.#variableLists[args.variablesReference ?? 0] ?? [] };
       case 'evaluate': {
         const name = args.expression ?? '';
-        // Copy Value sends the value itself as the expression.
+        // VS Code's Copy Value command sends the value itself as the expression, so return it unchanged.
         const isCopy = args.context === 'variables' || args.context === 'clipboard';
         const result = isCopy ? name : (this.#variables.get(name) ?? l10n.t('not a variable of this block'));
         return { result, variablesReference: 0 };

@@ -30,7 +30,10 @@ interface RunState {
   readonly file: KafkaFile;
   readonly context: RunContext;
   readonly faults: RunFaults | undefined;
-  /** The end offsets, fetched before the first action. */
+  /**
+   * The end offsets of the topics, fetched before the first action. By default, expectations start reading
+   * there.
+   */
   startOffsets?: readonly PartitionOffset[];
 }
 

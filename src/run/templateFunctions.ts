@@ -1,6 +1,7 @@
 /**
- * Exposes faker as template functions. Methods are discovered by reflection, and only those can be called.
- * The caller passes faker in because it is a separate bundle (see `templates.ts`).
+ * Exposes the faker library as template functions. Its methods are discovered by reflection, and templates
+ * can call only the discovered methods. The caller passes in the faker instance, because faker is a separate
+ * bundle (see `templates.ts`).
  */
 import type { Faker } from '@faker-js/faker';
 import type { TemplateFunctions } from '../kafkaFile/template.ts';

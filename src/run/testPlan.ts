@@ -1,5 +1,6 @@
 /**
- * Decides which `.kafka` files a Test Explorer request runs, up to which line, and which tests it reports.
+ * Plans a Test Explorer request. It decides which `.kafka` files run, up to which line each file runs, and
+ * which tests get a result.
  */
 
 /** The part of `vscode.TestItem` that matters here: a file, or an expectation in it. */
@@ -17,11 +18,14 @@ export interface TestRequest<Item> {
 }
 
 export interface FilePlan<Item> {
-  /** An expectation depends on everything above it, so the file runs down to the last requested one. */
+  /**
+   * The line of the last requested expectation. The file runs from the top to this line, because an
+   * expectation depends on everything above it.
+   */
   readonly lastLine: number;
   /**
-   * The items that receive a result. VS Code counts each of them, so the file itself is only included if it
-   * has no expectations.
+   * The test items that receive a result. The item of the file itself is only included if the file has no
+   * expectations, because VS Code would count it as an additional test.
    */
   readonly tests: readonly Item[];
 }

@@ -4,7 +4,10 @@
  */
 import { type SchemaProblem, schemaLimits } from './schema.ts';
 
-/** The position of a value in its text. Both offsets are 0 for nodes that were not parsed. */
+/**
+ * The position of a value in the JSON text. Both offsets are 0 for nodes that were created by code instead of
+ * being parsed.
+ */
 export interface JsonRange {
   readonly start: number;
   readonly end: number;
@@ -341,7 +344,8 @@ class JsonParser {
   }
 
   /**
-   * Throws a syntax error. At the end of the text it marks the last character, so that an editor can show it.
+   * Throws a syntax error. If the error is at the end of the text, its range is the last character, so that
+   * an editor can underline it.
    */
   #fail(expected: string, end = this.#position + 1, start = this.#position): never {
     const { length } = this.#text;

@@ -8,8 +8,8 @@ export type SchemaOrigin =
   /** A local file. No registry is used, and the bytes contain no schema ID. */
   | { readonly type: 'file'; readonly path: string }
   /**
-   * A file whose schema is looked up in the topic's subject. The bytes start with the schema ID from the
-   * registry.
+   * A local file whose schema is also registered under the topic's subject. The encoded bytes start with the
+   * schema ID from the registry.
    */
   | { readonly type: 'registeredFile'; readonly path: string }
   /** A registry subject. Defaults to the topic's subject. */
@@ -27,8 +27,9 @@ export interface RequestedSchema {
 export const formatNameByKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json-schema' } as const;
 
 /**
- * Parses `orders-value`, `orders-value 3` or `order.avsc`. Empty text means the topic's subject. A subject
- * that looks like a file name, as Protobuf imports do, needs a version: `money.proto latest`.
+ * Parses `orders-value`, `orders-value 3` or `order.avsc`. Empty text means the topic's subject. Some
+ * subjects look like file names, for example those of Protobuf imports. Such a subject must be followed by a
+ * version, as in `money.proto latest`.
  */
 export function parseSchemaOrigin(text: string): SchemaOrigin {
   if (/\.(?:avsc|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };

@@ -1,7 +1,7 @@
 /**
- * Reads the frame of a key or value, which is its schema identifier and its body, in the wire formats of
- * Confluent, Apicurio, AWS Glue and Azure. Detection is heuristic: bytes that only resemble a frame yield an
- * ID that no registry has.
+ * Splits a key or value into its schema identifier and its body, which together are called a frame. It
+ * supports the wire formats of Confluent, Apicurio, AWS Glue and Azure. Detection is heuristic. If other
+ * bytes happen to look like a frame, the result is a schema ID that no registry has.
  */
 import { SchemaError } from './schema.ts';
 
@@ -15,7 +15,7 @@ export interface RecordHeader {
 
 /** The identifier by which a schema is requested from a registry. */
 export type SchemaIdentifier =
-  /** A Confluent ID, or an Apicurio contentId if the frame does not distinguish them. */
+  /** A Confluent schema ID. It can also be an Apicurio contentId, if the frame looks the same for both. */
   | { readonly type: 'id'; readonly id: number }
   | { readonly type: 'guid'; readonly guid: string }
   | { readonly type: 'contentId' | 'globalId'; readonly id: number }
@@ -29,13 +29,17 @@ export interface SchemaFrame {
   readonly compressed?: true;
   /** Set if the body is JSON text even though the schema has another type. */
   readonly json?: true;
-  /** The bytes after the schema identifier in a header, which are Protobuf's message indexes. */
+  /**
+   * Protobuf's message indexes, if the schema identifier is in a record header. They are the bytes after the
+   * identifier.
+   */
   readonly headerIndexes?: Uint8Array;
 }
 
 /**
  * Detects the frame of a key or value. Returns undefined if there is none.
- * @param idBytes 8 for Apicurio 2, which cannot be detected from the bytes.
+ * @param idBytes The size of the schema ID. Pass 8 for Apicurio 2, because the size cannot be detected from
+ * the bytes.
  */
 export function readFrame(
   side: RecordSide,
@@ -142,8 +146,8 @@ function readAzureHeader(
 }
 
 /**
- * Reads Azure's prefix: four zero bytes and 32 hex digits. It must run before the Confluent check, which
- * would read the zeros and the first digit as an ID from 48 to 102.
+ * Reads Azure's prefix: four zero bytes and 32 hex digits. This function must run before
+ * `readConfluentPrefix`, which would misread the zeros and the first digit as a schema ID from 48 to 102.
  */
 function readAzurePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   if (bytes.length < 36 || bytes.subarray(0, 4).some((byte) => byte !== 0)) return undefined;

@@ -1,4 +1,4 @@
-/** The Avro implementation of the operations that each schema type provides. */
+/** Implements `SchemaKindHandler` for Avro. */
 import { getMember, type JsonNode, printJson } from '../exactJson.ts';
 import { nodeAt, parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';
 import type { SchemaKindHandler } from '../kind.ts';
@@ -31,8 +31,8 @@ function parseSource({ text, references }: SchemaSource): AvroType {
 }
 
 /**
- * Locates an incompatibility at the name of the innermost field. A message about the field's type is prefixed
- * with that name.
+ * Sets the range of an incompatibility to the name of the innermost affected field. If the incompatibility
+ * concerns the field's type, the field name is also added to the start of the message.
  */
 function locateIncompatibility(incompatibility: AvroIncompatibility, reader: JsonNode): Incompatibility {
   const path = incompatibility.location.split('/').slice(1);

@@ -1,6 +1,7 @@
 /**
  * Checks whether data written with one Avro schema can be read with another, by Avro's schema resolution
- * rules. Types and locations match Apache Avro's `SchemaCompatibility`, which registries return.
+ * rules. The `type` and `location` of each result match Apache Avro's `SchemaCompatibility`, because schema
+ * registries return those values.
  */
 import { SchemaError, schemaLimits } from '../schema.ts';
 import {

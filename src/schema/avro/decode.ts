@@ -137,7 +137,10 @@ class AvroDecoder {
     return node;
   }
 
-  /** Reads an array or map. It is encoded as blocks that each start with a count. A count of 0 ends it. */
+  /**
+   * Reads an array or map. Avro encodes it as a series of blocks, and each block starts with its item count.
+   * A count of 0 ends the series.
+   */
   #readBlocks(readItem: () => void): void {
     let total = 0;
     for (;;) {

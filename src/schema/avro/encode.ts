@@ -1,6 +1,6 @@
 /**
- * Encodes JSON as Avro bytes, or returns problems with their positions. A union value is either plain, and
- * then uses the first matching branch, or in Avro's wrapper: `{"shop.Card": {…}}`.
+ * Encodes JSON as Avro bytes, or returns problems with their positions. A union value can be wrapped with its
+ * branch name, as in `{"shop.Card": {…}}`. A value without this wrapper uses the first matching branch.
  */
 import {
   type JsonMember,
@@ -33,8 +33,8 @@ interface UnionCandidate {
 /** More problems than this would not help the user. */
 const maxProblems = 100;
 /**
- * One level of JSON counts as two levels if its type is a union. A value therefore stays below this limit,
- * and only nested defaults can exceed it.
+ * The maximum nesting depth while encoding. One level of JSON counts as at most two levels here, if its type
+ * is a union. The JSON input therefore stays below this limit, and only nested default values can exceed it.
  */
 const maxDepth = 3 * schemaLimits.depth;
 /**
@@ -43,15 +43,18 @@ const maxDepth = 3 * schemaLimits.depth;
  */
 const maxSteps = 5 * schemaLimits.nodes;
 
-/** Encodes values. The messages of thrown errors continue the sentence "The value …". */
+/**
+ * Encodes values. The message of a thrown error has no subject, because the caller prefixes it with "The
+ * value ".
+ */
 export class AvroEncoder {
   readonly #writer = new AvroWriter();
   #problems: SchemaProblem[] = [];
   /** Caches failed attempts. Otherwise nested unions would be tried repeatedly. */
   readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
   /**
-   * The number of defaults that enclose the current value. Defaults use neither logical types nor union
-   * wrappers.
+   * Greater than 0 while a field's default value is being encoded. Default values use neither logical types
+   * nor union wrappers.
    */
   #defaultDepth = 0;
   #stepCount = 0;
@@ -75,8 +78,8 @@ export class AvroEncoder {
   }
 
   /**
-   * Returns the JSON for a decoded union value. It is only wrapped if the plain value would select a
-   * different branch.
+   * Returns the JSON for a decoded union value. The value is only wrapped with its branch name if encoding it
+   * without the wrapper would select a different branch.
    */
   wrapUnionValue(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
     for (const candidate of this.#unionCandidates(union, node)) {

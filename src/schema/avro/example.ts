@@ -79,8 +79,8 @@ class ExampleBuilder {
   }
 
   /**
-   * Returns a field's default as a decoded value would show it. The two can differ, because a schema writes
-   * decimal defaults as bytes and date defaults as numbers.
+   * Returns a field's default in the JSON form of decoded messages. That form can differ from the default in
+   * the schema, where decimals are written as bytes and dates as numbers.
    */
   #defaultValue(field: AvroField): JsonNode | undefined {
     const bytes = field.default && this.#encoder.encodeDefault(field.type, field.default);

@@ -1,6 +1,6 @@
 /**
  * Parses an Avro schema into types. Invalid names such as `my-order` are accepted, because registries contain
- * such schemas. As in Avro, a logical type that does not match its type is ignored.
+ * such schemas. As in Apache Avro, a logical type is ignored if it does not match the underlying type.
  */
 import { getMember, type JsonNode, type JsonString, parseJson, printJson } from '../exactJson.ts';
 import { stringValue } from '../jsonText.ts';
@@ -38,7 +38,10 @@ class SchemaParser {
   /** The names of the enclosing records and fields, for error messages. */
   readonly #path: string[] = [];
   #depth = 0;
-  /** While a reference is parsed, this is the position in the main schema that uses it. */
+  /**
+   * While a referenced schema is parsed, this is the position in the main schema where that reference is
+   * used. Errors are reported there.
+   */
   #referenceSite: TextRange | undefined;
 
   constructor(references: readonly SchemaReference[]) {

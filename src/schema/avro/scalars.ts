@@ -9,7 +9,7 @@ export type AvroScalar = AvroPrimitive | AvroEnum | AvroFixed;
 
 /**
  * Writes a scalar value.
- * @param inDefault True inside a default, which does not use logical types.
+ * @param inDefault True if the value is part of a field's default. Defaults do not use logical types.
  * @returns A description of the expected value if the node does not match. Nothing is written in that case.
  */
 export function writeScalar(

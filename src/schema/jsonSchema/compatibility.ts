@@ -1,6 +1,7 @@
 /**
- * Checks whether every value that one JSON Schema allows is also valid in another. This is undecidable in
- * general, so a change to a keyword that is not compared here is reported as incompatible.
+ * Checks whether every value that one JSON Schema allows is also valid in another. In general, this question
+ * is undecidable, so only some keywords are compared. A change to any other keyword is reported as
+ * incompatible.
  */
 import { printJson } from '../exactJson.ts';
 import type { Incompatibility, TextRange } from '../schema.ts';

@@ -1,6 +1,7 @@
 /**
- * Creates a small example for a JSON Schema by trying a few candidates. If none is valid, as with most
- * patterns, it returns the first one, and validation then shows the user what to change.
+ * Creates a small example value for a JSON Schema by trying a few candidates. If no candidate is valid, which
+ * is common for schemas with a `pattern`, the first candidate is returned. Validation then shows the user
+ * what to change.
  */
 import { arrayNode, getMember, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { anySchema, type Subschema } from './subschema.ts';

@@ -1,7 +1,4 @@
-/**
- * The JSON Schema implementation of the operations that each schema type provides. Values are validated on
- * encoding, but not on decoding.
- */
+/** Implements `SchemaKindHandler` for JSON Schema. Values are validated on encoding, but not on decoding. */
 
 import { getMember, parseJson, printJson } from '../exactJson.ts';
 import { parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';

@@ -68,8 +68,9 @@ export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
 ]);
 
 /**
- * Returns the members of a schema under their draft 2020-12 names.
- * @param isLegacyDraft True before draft 2019-09, where the siblings of `$ref` are ignored.
+ * Returns the keywords of a schema, renamed to their draft 2020-12 equivalents.
+ * @param isLegacyDraft True for drafts before 2019-09. In those drafts, the keywords next to a `$ref` are
+ * ignored.
  */
 export function normalizeKeywords(node: JsonObject, isLegacyDraft: boolean): ReadonlyMap<string, JsonMember> {
   const members = new Map(node.members.map((member) => [member.name.value, member]));

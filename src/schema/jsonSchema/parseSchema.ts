@@ -1,6 +1,6 @@
 /**
- * Parses a JSON Schema into subschemas. A `$ref` resolves to the same text or to a reference. Nothing is
- * downloaded.
+ * Parses a JSON Schema into subschemas. A `$ref` can point into the same schema or into one of the referenced
+ * schemas that the caller provides. Nothing is downloaded.
  */
 import {
   getMember,
@@ -35,7 +35,10 @@ export class ParsedJsonSchema {
   /** Resources by URI. References are also stored under their names. */
   readonly #resources = new Map<string, Resource>();
   readonly #parsed = new Map<JsonNode, Subschema>();
-  /** Caches children by key, because thousands of pointers may pass through one object. */
+  /**
+   * Caches the children of each node by key, because thousands of `$ref` pointers may pass through the same
+   * object.
+   */
   readonly #children = new Map<JsonNode, ReadonlyMap<string, JsonNode>>();
   readonly #links: { from: Subschema; target: JsonString; within: Resource }[] = [];
 
@@ -47,8 +50,8 @@ export class ParsedJsonSchema {
       if (node === undefined) this.#report(problem, reference.name, problem.message);
       else this.#parseDocument(node, reference.name);
     }
-    // The list can grow during the loop, because a `$ref` may point to a part of the document that has not
-    // been parsed yet and contains another `$ref`.
+    // `#links` can grow during this loop. A `$ref` may point to a part of the document that has not been
+    // parsed yet, and that part may contain another `$ref`.
     for (const { from, target, within } of this.#links) {
       from.parts.set('$ref', new Map([['', this.#resolveReference(target, within)]]));
     }

@@ -5,11 +5,17 @@ import type { TextRange } from '../schema.ts';
 export class Subschema {
   /** The original JSON, including annotations such as `default`. */
   readonly node: JsonNode;
-  /** The position of the subschema's name in the main schema. Undefined inside a reference. */
+  /**
+   * The position of the subschema's name in the main schema. Undefined if the subschema is in a referenced
+   * schema.
+   */
   readonly range: TextRange | undefined;
   /** The keywords that contain plain values. */
   readonly values = new Map<string, JsonNode>();
-  /** The keywords that contain subschemas. These are keyed by name, by index, or by '' for a single one. */
+  /**
+   * The keywords that contain subschemas. The inner key is a property name or an array index, or '' if the
+   * keyword has a single subschema.
+   */
   readonly parts = new Map<string, ReadonlyMap<string, Subschema>>();
 
   constructor(node: JsonNode, range?: TextRange) {

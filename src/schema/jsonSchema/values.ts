@@ -28,8 +28,8 @@ export function jsonSchemaType(node: JsonNode): string {
 export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
   const [digits, exponent] = toDecimal(value);
   const [step, stepExponent] = toDecimal(divisor);
-  // The number of zeros is capped, because more zeros than the divisor has bits cannot change whether it
-  // divides the value.
+  // Limit the power of ten, to keep the bigint small. Once the exponent exceeds the bit length of the
+  // divisor, a higher exponent cannot change the result.
   const zeros = Math.min(exponent - stepExponent, 4 * divisor.text.length);
   return digits === 0n || (zeros >= 0 && (digits * 10n ** BigInt(zeros)) % step === 0n);
 }

@@ -133,8 +133,8 @@ class CompatibilityChecker {
   }
 
   /**
-   * Reports several existing fields that moved into one oneof. Older values may set all of them, but a oneof
-   * retains only the last.
+   * Reports two or more existing fields that were moved into the same oneof. A message written with the older
+   * schema may set all of them, but a oneof retains only the last field.
    */
   #checkOneofs({ typeName, oneofs }: DescMessage, olderFields: ReadonlyMap<number, DescField>): void {
     for (const { name, fields } of oneofs) {

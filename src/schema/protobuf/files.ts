@@ -1,6 +1,7 @@
 /**
- * Loads a schema with all the files that it imports. Imports come from references, and well-known types from
- * the library. A schema is either text or, as some clients register it, a base64 file descriptor.
+ * Loads a schema with all the files that it imports. Imported files come from the schema's references, and
+ * the well-known types come from the Protobuf library. A schema is either `.proto` text or a base64 file
+ * descriptor, which is the form that some clients register.
  */
 import { SchemaError, type SchemaProblem, type SchemaReference, schemaLimits } from '../schema.ts';
 import {

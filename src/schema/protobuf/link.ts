@@ -69,8 +69,8 @@ export function linkTypes(
 }
 
 /**
- * Returns a function that formats a type name for a scope. Local types get the shortest unambiguous name, and
- * imported types include their package.
+ * Returns a function that formats a type name as it is written in a given scope. A type from this file gets
+ * its shortest unambiguous name. An imported type keeps its package name.
  */
 export function createNameShortener(file: FileDescriptorProto): (scope: string, fullName: string) => string {
   const symbols = collectSymbols(new Set([file]));
@@ -137,8 +137,8 @@ function findType({ types, packages }: SymbolTable, scope: string, name: string)
   for (let currentScope = scope; ; currentScope = parentScope(currentScope)) {
     const qualifiedName = `${currentScope}.${name}`;
     if (types.has(qualifiedName)) return qualifiedName;
-    // The innermost match of the first name component shadows outer scopes, even if it does not contain the
-    // rest of the name.
+    // For a name such as `A.B`, the innermost scope that defines `A` ends the search, even if that `A` does
+    // not contain `B`.
     const isShadowed =
       first !== name && (types.has(`${currentScope}.${first}`) || packages.has(`${currentScope}.${first}`));
     if (isShadowed || currentScope === '') return undefined;

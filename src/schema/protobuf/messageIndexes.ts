@@ -1,7 +1,10 @@
 /**
- * Converts between message names and Confluent's message indexes, where `[1, 0]` is the first message nested
- * in the second one. Clients count differently. Those that read a descriptor include the synthetic `map<…>`
- * entry messages, and those that read text do not. Confluent's JavaScript client never counts map entries.
+ * Converts between message names and Confluent's message indexes. For example, `[1, 0]` is the first message
+ * nested in the second top-level message.
+ *
+ * Clients count messages differently, because each `map<…>` field has a synthetic entry message. Clients that
+ * read a descriptor count these entry messages, and clients that read `.proto` text do not. Confluent's
+ * JavaScript client never counts them.
  */
 import type { DescriptorProto } from './library.ts';
 import type { ProtoFile } from './readFile.ts';
@@ -9,8 +12,9 @@ import type { ProtoFile } from './readFile.ts';
 type MessageFilter = (message: DescriptorProto) => boolean;
 
 /**
- * Returns the full names of the messages that the indexes can refer to. The first name results from counting
- * as in the registered schema, and the others from the ways in which other clients count.
+ * Returns the full names of the messages that the indexes can refer to. The first name comes from counting
+ * the messages as they appear in the registered schema. The other names come from the counting methods of
+ * other clients.
  */
 export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonly string[] {
   const filters: readonly MessageFilter[] = [
@@ -43,8 +47,8 @@ export function findMessageIndexes(file: ProtoFile, fullName: string): readonly 
 }
 
 /**
- * Skips synthetic map entries only. Entries that are explicit in the text or descriptor count like other
- * messages.
+ * Returns a filter that skips only the entry messages that the parser generated for `map<…>` fields. Entry
+ * messages that are declared in the text or descriptor are counted like other messages.
  */
 function asRegistered({ mapEntries }: ProtoFile): MessageFilter {
   return (message) => !mapEntries.has(message);

@@ -18,8 +18,9 @@ import { bracketOptions, optionStatements, quoteString } from './printOptions.ts
 import { scalarTypes, toJsonName } from './readField.ts';
 
 /**
- * `registry` prints like a schema registry, with full type names and with map entries as messages, so that
- * later messages keep their indexes. `reader` prints like handwritten source.
+ * The output style. `registry` prints like a schema registry: type names are fully qualified, and map entries
+ * are printed as messages so that later messages keep their indexes. `reader` prints like a handwritten
+ * `.proto` file.
  */
 export type ProtoStyle = 'registry' | 'reader';
 

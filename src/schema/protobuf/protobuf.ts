@@ -20,7 +20,7 @@ export interface ProtobufSchema extends Schema {
   readonly name: string;
   /** The full names of the file's messages, in declaration order. */
   readonly messages: readonly string[];
-  /** The message indexes for Confluent's frame. */
+  /** The message indexes, which identify this message within its file in Confluent's wire format. */
   readonly indexes: readonly number[];
   /**
    * Returns the number of fields in a value that the schema does not define. They are missing from its JSON.
@@ -32,8 +32,8 @@ export interface ProtobufSchema extends Schema {
    */
   forMessage(message: string): ProtobufSchema;
   /**
-   * Returns the schema for a frame's message indexes. If they are ambiguous, it picks the message that
-   * matches the body.
+   * Returns the schema of the message that the indexes refer to. If the indexes can refer to several
+   * messages, it picks the one that can decode `body`.
    * @throws {SchemaError} If no message has these indexes.
    */
   forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
@@ -145,8 +145,8 @@ class MessageSchema implements ProtobufSchema {
 const maxReferenceDepth = 1000;
 
 /**
- * Returns the depth of the library's recursion. It visits fields in declaration order when reading, and by
- * number when writing.
+ * Returns the recursion depth that the Protobuf library needs for a message. The library visits fields in
+ * declaration order when it reads, and in field number order when it writes.
  */
 function referenceDepth(first: DescMessage, order?: (a: DescField, b: DescField) => number): number {
   const seen = new Set<DescMessage>();

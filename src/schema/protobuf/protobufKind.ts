@@ -1,6 +1,6 @@
 /**
- * The Protobuf implementation of the operations that each schema type provides, and the two formats in which
- * a registry returns a schema.
+ * Implements `SchemaKindHandler` for Protobuf. It also converts a schema to the two formats that a registry
+ * can return: `.proto` text and a base64 descriptor.
  */
 import type { SchemaKindHandler } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
@@ -64,7 +64,8 @@ function isBuiltIn(path: string): boolean {
 }
 
 /**
- * Locates an incompatibility at the name of its field or oneof, or at the message if the field was removed.
+ * Sets the range of an incompatibility to the name of the affected field or oneof. If the field was removed,
+ * the range is the name of the message.
  */
 function locateIncompatibility(
   incompatibility: ProtobufIncompatibility,

@@ -1,5 +1,6 @@
 /**
- * Parses a field of a `.proto` text into a descriptor, including the message of a group or `map<…>` entry.
+ * Parses a field of a `.proto` text into a descriptor. For a group or a `map<…>` field, it also creates the
+ * nested message type.
  */
 import {
   create,

@@ -37,7 +37,7 @@ export class ProtoJsonReader {
       if (field !== undefined) this.#setField(message, field, node);
       return message;
     }
-    // A timestamp or duration without a string form is written as an object with its fields.
+    // A timestamp or duration that cannot be represented as a string is given as an object with its fields.
     if (form === 'message' || (form === 'text' && node.type === 'object'))
       return this.#readFields(desc, node);
     const overflow = findOverflowingNumber(node);

@@ -1,6 +1,6 @@
 /**
- * The files that schema registries have built in, so that schemas can import them without a reference. They
- * only contain the field names and numbers that encoding needs, and no options.
+ * The `.proto` files that are built into schema registries. Schemas can import them without declaring a
+ * reference. These copies contain only the field names and numbers that encoding needs, and no options.
  */
 const googleTypes: Readonly<Record<string, string>> = {
   calendar_period: `enum CalendarPeriod {

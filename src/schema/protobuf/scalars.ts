@@ -14,7 +14,8 @@ const maxFloat = (2 - 2 ** -23) * 2 ** 127;
 
 /**
  * Returns the shortest decimal that yields the same float, such as 0.1 instead of 0.10000000149011612. The
- * maximum float keeps all its digits, because other parsers reject it when it is rounded up.
+ * largest float is not shortened, because rounding it up gives a value that other parsers reject as out of
+ * range.
  */
 function shortestFloat(value: number): number {
   if (!Number.isFinite(value) || value === 0) return value;

@@ -145,7 +145,10 @@ function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report)
   }
 }
 
-/** Returns the values of enums. They are declared in the enum's parent scope. */
+/**
+ * Returns the values of enums. In Protobuf, their names belong to the scope that contains the enum, not to
+ * the enum itself.
+ */
 function enumValues(enums: readonly EnumDescriptorProto[]): readonly { readonly name: string }[] {
   return enums.flatMap(({ value }) => value);
 }
