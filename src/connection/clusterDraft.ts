@@ -22,8 +22,8 @@ export function hasSecret({ secrets, stored }: ClusterDraft, field: SecretField)
 }
 
 /**
- * Returns true if URL encoding may change the client ID or secret. A stored secret is not read, so the result
- * is always true for it.
+ * Returns true if URL encoding may change the client ID or secret. This function does not read a stored
+ * secret, so it always returns true if the secret is stored.
  */
 export function dependsOnEncoding({ saved, secrets, stored }: ClusterDraft): boolean {
   const { clientSecret } = secrets;

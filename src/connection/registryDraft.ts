@@ -14,8 +14,8 @@ import {
 } from './savedRegistry.ts';
 
 /**
- * Basic authentication maps to PLAIN, and bearer authentication to OAUTHBEARER. Without a registry, nothing
- * is prompted for.
+ * Basic authentication maps to PLAIN, and bearer authentication maps to OAUTHBEARER. If the cluster has no
+ * registry, the result has no login or TLS, so the user sees no prompts.
  */
 export function toRegistryDraft({ saved, secrets, stored }: ClusterDraft): ClusterDraft {
   const { id, name, readOnly, bootstrapServers, schemaRegistry: registry } = saved;

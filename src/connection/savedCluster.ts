@@ -33,8 +33,8 @@ export interface SavedCluster extends SavedAccess {
   readonly bootstrapServers: readonly string[];
   readonly readOnly: boolean;
   /**
-   * The machine that the file paths and 127.0.0.1 refer to (see `savedLocation.ts`). Missing in older
-   * entries.
+   * The machine on which the cluster was saved (see `savedLocation.ts`). File paths and 127.0.0.1 refer to
+   * that machine. Missing in older entries.
    */
   readonly savedIn?: string;
   readonly protocol: SecurityProtocol;
@@ -70,7 +70,10 @@ export interface SavedAccess {
   readonly caFile?: string;
   readonly certFile?: string;
   readonly keyFile?: string;
-  /** PEM text from an import that had no files. Certificates are not secret. */
+  /**
+   * The certificates as PEM text, if the imported configuration contained them inline instead of as files.
+   * Certificates are not secret.
+   */
   readonly ca?: string;
   readonly cert?: string;
   /** The name expected in the certificate, if it differs from the broker's address. */
@@ -87,7 +90,7 @@ export interface ClusterSecrets extends RegistrySecrets {
   readonly accessKeyId?: string;
   readonly secretAccessKey?: string;
   readonly sessionToken?: string;
-  /** The private key as PEM text, from an import that had no file. */
+  /** The private key as PEM text, if the imported configuration contained it inline instead of as a file. */
   readonly key?: string;
   /** The passphrase of the private key. */
   readonly passphrase?: string;
@@ -150,7 +153,10 @@ async function buildRegistryProfile(
   };
 }
 
-/** An unreadable registry file is not fatal, because the brokers work without the registry. */
+/**
+ * Converts the error for an unreadable PEM file of the registry to a message. The error is not fatal, because
+ * the brokers work without the registry.
+ */
 function toTlsProblem({
   path = 'a PEM file',
   code,

@@ -8,11 +8,11 @@ import type { SavedCluster } from './savedCluster.ts';
 const localLocation = 'local';
 
 /**
- * Returns the location of a window, as it is stored with a cluster.
+ * Returns a name for the machine that this VS Code window runs on. The name is stored with each cluster.
  * @param remoteName VS Code's remote name, or the address of a browser workbench. Undefined in a local
  * window.
- * @param machine the host name. It is not used for containers, whose names change with each build, or for
- * WSL.
+ * @param machine the host name. It is not used for WSL or containers. A container's host name changes with
+ * each build.
  */
 export function windowLocation(remoteName: string | undefined, machine: string): string {
   if (remoteName === undefined) return localLocation;
@@ -20,8 +20,8 @@ export function windowLocation(remoteName: string | undefined, machine: string):
 }
 
 /**
- * Returns a warning for a cluster that was saved on another machine. Returns undefined if that does not
- * matter or the machine is unknown.
+ * Returns a warning if the cluster was saved on another machine and uses local files or a loopback address.
+ * Returns undefined if that machine is unknown.
  */
 export function formatSavedElsewhere(
   saved: SavedCluster,

@@ -41,7 +41,8 @@ export interface RegistryAddress {
 export function parseRegistryUrl(text: string): RegistryAddress | undefined {
   if (!/^\s*https?:\/\//i.test(text) || !URL.canParse(text)) return undefined;
   const { origin, pathname, search, hash, username, password } = new URL(text);
-  // A password that contains a slash would otherwise be stored as part of the path.
+  // Rejects a URL whose password contains a slash. Such a password is parsed as part of the path, and would
+  // be stored unencrypted.
   if (`${pathname}${search}${hash}`.includes('@')) return undefined;
   const url = origin + pathname.replace(/\/+$/, '');
   return username === ''

@@ -29,7 +29,10 @@ export function withSecret(changes: SecretChanges, field: SecretField, text: str
   return { ...changes, [field]: text === '' ? null : text };
 }
 
-/** Trims tokens and AWS keys, which never contain spaces. In a password, every character counts. */
+/**
+ * Trims tokens and AWS keys, which never contain spaces. Passwords are not trimmed, because a space may be
+ * part of the password.
+ */
 export function normalizeSecret(field: SecretField, text: string): string {
   return /password|passphrase|clientSecret/.test(field) ? text : text.trim();
 }

@@ -1,6 +1,7 @@
 /**
- * The host's end of the control channel. It sends requests to the cluster's worker thread and matches the
- * responses. It does not depend on VS Code, and imports only types from the server's `control.ts`.
+ * The main thread's side of the control channel to the cluster's worker thread. It sends requests and matches
+ * the responses to them. It does not depend on VS Code, and imports only types from the server's
+ * `control.ts`.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -23,14 +24,15 @@ export interface WorkerLike {
 }
 
 /**
- * After thousands of topics are created, V8 would grow the young generation to 128 MiB and never shrink it.
- * Requests create little garbage, so the limit does not slow them down.
+ * Limits the young generation of V8's heap. Without the limit, creating thousands of topics would grow it to
+ * 128 MiB, and V8 would never shrink it. Requests create little garbage, so the limit does not slow them
+ * down.
  */
 const resourceLimits = { maxYoungGenerationSizeMb: 48 };
 
 /**
- * A worker that has not stopped by then is terminated. A persistent cluster has written its files long
- * before.
+ * The worker is terminated if it has not stopped within this time. A persistent cluster needs much less time
+ * to write its files.
  */
 const stopTimeoutMs = 4_000;
 

@@ -1,7 +1,7 @@
 /**
- * Runs the linter in a thread with limits on its memory and time, so that no workspace can harm the editor or
- * the command line. The thread starts with the first request. If a file exceeds a limit, the scan is repeated
- * in a new thread without that file.
+ * Runs the linter in a thread with memory and time limits, so that workspace files cannot freeze or crash the
+ * editor or the command line. The thread starts with the first request. If the analysis of a file exceeds a
+ * limit, the scan is repeated in a new thread without that file.
  */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ export interface ThreadScanOptions {
   readonly progress?: (progress: ScanProgress) => void;
 }
 
-/** A scan of apache/kafka needs about a quarter of this. */
+/** The default heap limit. A scan of the apache/kafka repository needs about a quarter of it. */
 const defaultMaxHeapMb = 512;
 const defaultTimeoutMs = 60_000;
 /** Each restart excludes one more file. */
@@ -52,7 +52,7 @@ export class LintThread {
   readonly #bundle: string;
   readonly #options: LintThreadOptions;
   readonly #pending = new Map<number, PendingRequest>();
-  /** The files that have stopped a thread. Each is excluded until it is saved again. */
+  /** The files that made the thread exceed a limit. Each is excluded until it is saved again. */
   #excluded: readonly (AnalysedFile & { readonly modifiedMs: number | undefined })[] = [];
   #worker: Worker | undefined;
   #currentFile: AnalysedFile | undefined;
@@ -65,7 +65,7 @@ export class LintThread {
     this.#options = options;
   }
 
-  /** Finds the names in a text. `folder` is a path on disk, and `path` is relative to it. */
+  /** Finds the topic names in a text. `folder` is a path on disk, and `path` is relative to it. */
   async findNames(folder: string, path: string, text: string): Promise<TextScanResult> {
     if (!this.#getExcludedPaths(folder).includes(path)) {
       const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
@@ -75,7 +75,8 @@ export class LintThread {
   }
 
   /**
-   * Finds the names in the files of a folder. Rejects if the signal is aborted or the thread keeps failing.
+   * Finds the topic names in the files of a folder. Rejects if the signal is aborted or the thread keeps
+   * failing.
    */
   async scan(folder: string, { paths, signal, progress }: ThreadScanOptions = {}): Promise<FolderScanResult> {
     for (let restarts = 0; ; restarts += 1) {
@@ -137,7 +138,7 @@ export class LintThread {
       );
     });
     worker.on('exit', (code) => this.#fail(worker, new Error(`the linter's thread ended with code ${code}`)));
-    // While a request is pending, the watchdog keeps the process alive.
+    // The worker does not keep the process alive. While a request is pending, the watchdog timer does that.
     worker.unref();
     return worker;
   }

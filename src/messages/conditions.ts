@@ -1,6 +1,6 @@
 /**
- * Splits an expression at its top-level `&&`, to report which condition a message fails and what its values
- * are.
+ * Splits an expression into conditions at each top-level `&&`. This allows reporting which condition a
+ * message fails, and the values of the fields in that condition.
  */
 import { compileExpression, compileSelector, parseExpression } from './expression.ts';
 import { type CelNode, childNodes, rootVariable } from './expressionTree.ts';
@@ -44,8 +44,8 @@ export function formatFieldValue(field: string, record: StoredRecord): string | 
 }
 
 /**
- * Splits the text, because AST ranges exclude parentheses. An `&&` is top-level if the text before it is a
- * complete expression.
+ * Splits the source text at each top-level `&&`. The AST cannot be used for this, because its source ranges
+ * exclude parentheses. An `&&` is top-level if the text before it is a complete expression.
  */
 function splitAtAnd(expression: string): readonly string[] {
   for (const { index } of expression.matchAll(/&&/g)) {

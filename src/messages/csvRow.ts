@@ -58,8 +58,9 @@ function bytesCell(bytes: Uint8Array | null): string {
 }
 
 /**
- * Writes an object, or a list of pairs if an object would lose a name or the order. Names with escapes also
- * need the list, because V8 in Node 24 can parse the key `"\t"` as `"\\"`.
+ * Formats the headers as a JSON object. A list of pairs is used instead if an object would drop a repeated
+ * name or change the order. The list is also used if a name contains an escape, because V8 in Node 24 can
+ * misread the object key `"\t"` as `"\\"`.
  */
 function formatHeaders(headers: readonly RecordHeader[]): string {
   const names = headers.map(({ key }) => toJsonString(key));
@@ -77,7 +78,10 @@ function formatHeaders(headers: readonly RecordHeader[]): string {
  */
 const needsEscape = /^'*(?:[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]|\{"base64":)/;
 
-/** Always adds quotes, so an empty string differs from null. A leading apostrophe escapes special text. */
+/**
+ * Always adds quotes, so that an empty string differs from null. Text that matches `needsEscape` gets a
+ * leading apostrophe.
+ */
 export function toCsvCell(text: string): string {
   return quotedCell(needsEscape.test(text) ? `'${text}` : text);
 }

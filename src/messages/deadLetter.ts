@@ -28,14 +28,15 @@ const errorHeaders =
   /^(kafka_(dlt-|original-|(key-)?exception-)|springDeserializerException|x-(original-(topic|partition|offset|timestamp)|exception-)|__(connect|streams)\.errors\.|dead-letter-)/;
 
 /**
- * Spring Kafka's retry count and timestamps. If they were sent back, it could give up after the first
- * failure.
+ * The headers with Spring Kafka's retry count and timestamps. If a redelivered message still had them, Spring
+ * could stop retrying after the first failure.
  */
 const retryHeaders = /^retry_topic-/;
 
 /**
- * Returns undefined if no header names a topic, or if the message is already in it. Each further failure may
- * add headers that name a retry or dead letter topic, so the first match is used.
+ * Returns the topic that the message originally came from. Returns undefined if no header names a topic, or
+ * if the message is already in that topic. The first matching header is used, because later failures may add
+ * headers that name a retry or dead letter topic.
  */
 export function findOriginalTopic({
   topic,

@@ -4,7 +4,10 @@
 import type { SchemaKind } from '../schema/schema.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
-/** Fields are optional, because a file has no ID and some registries do not report the subject. */
+/**
+ * Describes a schema. Most fields are optional, because a schema from a file has no ID, and some registries
+ * do not report the subject.
+ */
 export interface SchemaInfo {
   readonly kind: SchemaKind;
   /** The record or message name, such as `shop.Order`. */
@@ -25,7 +28,10 @@ export type DecodedPayload =
     }
   | { readonly json?: undefined; readonly schema?: SchemaInfo; readonly reason: string };
 
-/** A side is missing if no schema applies to it. */
+/**
+ * The results for the key and the value. A result is missing if no schema applies to that part of the
+ * message.
+ */
 export type DecodedSides = { readonly [side in RecordSide]?: DecodedPayload | undefined };
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {

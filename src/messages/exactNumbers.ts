@@ -3,8 +3,8 @@
 export type Numeric = number | bigint;
 
 /**
- * The operators for a CEL double and a CEL int. The double may be a whole number too, because JSON does not
- * distinguish 5 from 5.0.
+ * The operators for one CEL double and one CEL int. The double may be a whole number too, because JSON does
+ * not distinguish 5 from 5.0.
  */
 export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric) => Numeric>> = {
   '+': (left, right) => withPrecision(Number(left) + Number(right), left, right, (a, b) => a + b),
@@ -14,7 +14,10 @@ export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric)
   '/': (left, right) => Number(left) / Number(right),
 };
 
-/** Returns the double result, unless the operands are integers and a value is too large for a double. */
+/**
+ * Returns `result`, which was computed with doubles. If both operands are integers and a double could lose
+ * digits, it computes the result with bigints instead.
+ */
 function withPrecision(
   result: number,
   left: Numeric,

@@ -77,8 +77,8 @@ function compile(text: string): CompiledExpression | { readonly error: FilterErr
 }
 
 /**
- * Starts with plain `JSON.parse`. Once a message needs exact numbers, it and all later messages use the exact
- * parser.
+ * Returns a function that evaluates the expression for a record. It parses JSON with the fast `JSON.parse`
+ * until a message needs exact numbers. From that message on, it uses the slower exact parser.
  */
 function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledExpression['evaluate'] {
   let isExact = false;
@@ -165,7 +165,9 @@ function matchesPattern(text: string, pattern: string): boolean {
   return compiled.test(text);
 }
 
-/** Keeps only the first line of the library's message. The other lines draw the error position. */
+/**
+ * Keeps only the first line of the library's message. The other lines only mark the position of the error.
+ */
 function toFilterError(error: unknown): { readonly error: FilterError } {
   const message = errorMessage(error);
   return { error: { kind: 'expression', detail: message.split('\n')[0] ?? '' } };

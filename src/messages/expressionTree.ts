@@ -1,7 +1,13 @@
 /**
- * Rewrites a CEL AST before type checking. A missing field becomes null, `key` is parsed as JSON where it is
- * used as JSON, and quoted numbers in decoded data become numbers. To bound the run time, regular expressions
- * use RE2, and a nested loop must iterate over a part of an outer loop's variable.
+ * Rewrites a CEL AST before type checking:
+ * - A missing field evaluates to null.
+ * - `key` is parsed as JSON where the expression uses it as JSON, as in `key.id`.
+ * - Numeric strings in decoded data are converted to numbers.
+ *
+ * Two more rules limit the run time:
+ * - Regular expressions use RE2.
+ * - A nested loop must iterate over data from the variable of an outer loop, as in
+ *   `value.orders.all(o, o.items.all(…))`.
  */
 
 import { WrongTypeError } from './evaluationFailure.ts';
@@ -83,8 +89,8 @@ export function rewriteAst(
 }
 
 /**
- * True for `value.id > 5` and `value.id == 5`. In `value.id == "5"`, the field is compared as the text that
- * is displayed.
+ * Returns true if the operands must be converted to numbers, as in `value.id > 5` and `value.id == 5`. In
+ * `value.id == "5"`, the field is compared as text.
  */
 function expectsNumbers({ op, args }: CelNode): boolean {
   const operands = childNodes(args);
@@ -93,7 +99,10 @@ function expectsNumbers({ op, args }: CelNode): boolean {
   return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
 }
 
-/** Returns true if the node is statically a number, or a list that contains one. */
+/**
+ * Returns true if the node is known to be a number without evaluating it, or is a list that contains such a
+ * node.
+ */
 function isNumber({ op, args }: CelNode): boolean {
   if (op === 'value') return typeof args === 'number' || typeof args === 'bigint';
   if (op === 'id') return args === 'offset' || args === 'partition' || args === 'size';
@@ -139,8 +148,9 @@ function rewriteMethodCall(call: unknown[], expression: string, variables: reado
 }
 
 /**
- * Most keys are text, so `key == "7"` and `key.startsWith("7")` use the text. Field access, loops and
- * comparisons with non-strings use JSON.
+ * Decides whether `key` is read as text or as JSON. Most keys are text, so `key == "7"` and
+ * `key.startsWith("7")` read it as text. Field access (`key.id`), loops and comparisons with non-strings
+ * (`key == 7`) parse it as JSON.
  */
 function useJsonKey({ op, args }: CelNode): void {
   const [first, second] = childNodes(args);

@@ -1,7 +1,7 @@
 /**
  * Filters messages by text, regular expression or CEL expression over the key, value and headers. Filters run
- * synchronously and must be fast, so regular expressions use linear-time RE2 and only the first megabyte of a
- * value is searched.
+ * synchronously, so they must be fast. Regular expressions therefore use RE2, which runs in linear time. Only
+ * the first megabyte of a value is searched.
  */
 
 import { RE2JS } from 're2js';
@@ -23,7 +23,9 @@ export interface MessageFilter {
 }
 
 export interface FilterError {
-  /** `result` means that the expression is not boolean. `detail` is then its type. */
+  /**
+   * `result` means that the expression does not return a boolean. `detail` is then the type that it returns.
+   */
   readonly kind: 'regex' | 'expression' | 'result';
   /** The library's English message. */
   readonly detail: string;

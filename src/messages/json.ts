@@ -3,7 +3,7 @@
 /** Matches a long integer in a list or object. It can also match inside a string. */
 const longNumber = /([:,[]\s*)(-?(?:9\d{15}|\d{17,}))(?=\s*[,\]}])/;
 const longNumbers = new RegExp(longNumber, 'g');
-/** Prefixes a long integer while it is temporarily a string. */
+/** Long integers are temporarily converted to strings for parsing. This prefix marks those strings. */
 const numberMarker = '\u0001';
 
 /**
@@ -35,14 +35,17 @@ export function parseExactJson(text: string): unknown {
   return typeof value === 'number' ? JSON.parse(text, revive) : value;
 }
 
-/** Avoids a reviver, which is three times slower. Some topics have a long integer in every message. */
+/**
+ * Converts long integers to marked strings, parses the JSON, and converts them back. A `JSON.parse` reviver
+ * would be three times slower, which matters because some topics have a long integer in every message.
+ */
 function parseLongNumbers(text: string): unknown {
   try {
     const parsed: unknown = JSON.parse(text.replace(longNumbers, '$1"\\u0001$2"'));
     restoreMarkedNumbers(parsed as Record<string, unknown>);
     return parsed;
   } catch {
-    return JSON.parse(text, revive); // A match was inside a string.
+    return JSON.parse(text, revive); // The pattern matched inside a string, so the replacement made the JSON invalid.
   }
 }
 
@@ -74,8 +77,8 @@ function revive(_name: string, value: unknown, context?: { readonly source?: str
     const source = context?.source ?? '';
     return /^-?\d{16,}$/.test(source) ? parseInteger(source) : value;
   }
-  // The CEL library identifies objects by their constructor, so an object with a field of that name becomes a
-  // Map.
+  // The CEL library uses the `constructor` property to detect the type of an object. An object with its own
+  // field named `constructor` is therefore converted to a Map.
   return typeof value === 'object' && value !== null && Object.hasOwn(value, 'constructor')
     ? new Map(Object.entries(value))
     : value;

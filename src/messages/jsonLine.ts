@@ -74,8 +74,9 @@ function escapeUnsafeCharacters(json: string): string {
 }
 
 /**
- * Only `value` is required, and unknown fields are ignored. A key or value of any other JSON type is sent
- * exactly as written. Headers can also be one object or a list of objects, and the timestamp can be a date.
+ * Parses one JSON line. Only `value` is required, and unknown fields are ignored. If a key or value is not a
+ * string, null or base64 object, its JSON text is sent exactly as written. Headers can also be one object or
+ * a list of objects, and the timestamp can be a date.
  */
 export function readJsonLine(line: string): MessageParseResult {
   return readMessage(() => JSON.parse(line), line);
@@ -86,7 +87,8 @@ export function isMessageLine(line: string): boolean {
   try {
     const parsed: unknown = JSON.parse(line);
     if (!isObject(parsed) || !('value' in parsed)) return false;
-    // Many values have their own "schema" field, so it counts only together with "exactValue".
+    // Ordinary JSON values often have a "schema" field. That field therefore indicates the message format
+    // only if "exactValue" is present too.
     return Object.keys(parsed).every(
       (name) => exportFieldNames.has(name) || (name === 'schema' && 'exactValue' in parsed),
     );
@@ -192,7 +194,10 @@ function parseBytes(value: unknown, name: string, line: string): Uint8Array | nu
   return bytes;
 }
 
-/** A lone surrogate cannot be encoded in UTF-8, so a replacement character would be sent. */
+/**
+ * Rejects text with a lone surrogate. UTF-8 cannot encode it, so a replacement character would be sent
+ * instead.
+ */
 function checkText(text: string, name: string): void {
   // The first test is faster and rules out most strings.
   if (/[\ud800-\udfff]/.test(text) && /\p{Surrogate}/u.test(text))

@@ -8,14 +8,18 @@ import { base64Json, type JsonLineRecord, toJsonString, writeJsonLine } from './
 
 /** The number of bytes to process between capacity checks. */
 const chunkBytes = 16 * 1024;
-/** One byte expands to at most `\u0000`. */
+/** The longest escape, such as `\u0000`, has 6 bytes. */
 const maxEscapeBytes = 6;
 const maxCachedNames = 200;
 const backslash = 0x5c;
 
 /**
- * How a byte is written in a JSON string: unchanged, as an escape like `\n`, as a `\u` escape, not at all
- * (binary data), or as part of a multi-byte character.
+ * The ways to write a byte in a JSON string:
+ * - `plainByte`: unchanged.
+ * - `shortEscape`: as an escape like `\n`.
+ * - `unicodeEscape`: as a `\u` escape.
+ * - `binaryByte`: not possible, because the byte indicates binary data.
+ * - `multiByte`: as part of a multi-byte character.
  */
 const plainByte = 0;
 const shortEscape = 1;

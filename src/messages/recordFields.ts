@@ -63,7 +63,10 @@ export class RecordFields {
     return schema === undefined ? null : schemaFields(schema);
   }
 
-  /** Decoded JSON represents Protobuf's 64-bit integers and Avro's decimals as strings. */
+  /**
+   * True if the record was decoded with a schema. Its JSON may then contain numbers as strings, namely
+   * Protobuf's 64-bit integers and Avro's decimals.
+   */
   get quotesNumbers(): boolean {
     return isDecoded(this.#record);
   }

@@ -41,7 +41,8 @@ export class RecordList {
 
   /**
    * Adds records. `shown` is the subset that matches the filter.
-   * @param isLive false for existing records, which are read in any order
+   * @param isLive true for newly produced records. False for records that were already in the topic, which
+   * can be read in any order.
    */
   add(records: readonly StoredRecord[], shown: readonly StoredRecord[], isLive = true): void {
     if (isLive) this.#sortEvictionQueue();
@@ -111,7 +112,7 @@ export class RecordList {
     return this.shown[index] === record ? this.shown.length - 1 - index : -1;
   }
 
-  /** Returns shown records in descending order. */
+  /** Returns `count` of the shown records, starting at row `first`, in descending sort order. */
   rows(first: number, count: number): readonly StoredRecord[] {
     const end = this.shown.length - first;
     return end <= 0 ? [] : this.shown.slice(Math.max(0, end - count), end).reverse();

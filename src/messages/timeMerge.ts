@@ -1,6 +1,7 @@
 /**
- * Merges partitions into one stream while they are read, by always taking the oldest of their next messages.
- * Each partition keeps its offset order, whatever its timestamps are.
+ * Merges the messages of several partitions into one stream while they are being read. It compares the next
+ * message of each partition and takes the oldest one. The offset order within a partition is preserved, even
+ * if its timestamps are out of order.
  */
 import type { StoredRecord } from './message.ts';
 
@@ -17,7 +18,10 @@ const recordOverheadBytes = 300;
 
 export class TimeMerge {
   readonly #queues: Map<number, PartitionQueue>;
-  /** The non-empty queues, with the oldest next message last. */
+  /**
+   * The non-empty queues, sorted by the timestamp of their next message. The queue with the oldest message is
+   * last.
+   */
   readonly #ready: PartitionQueue[] = [];
   /** The number of unfinished partitions whose queue is empty. */
   #emptyCount: number;
@@ -56,15 +60,16 @@ export class TimeMerge {
   }
 
   /**
-   * Returns the bytes of a partition that are waiting for other partitions, or 0 if `take` can make progress.
+   * Returns the size of the partition's buffered records while the merge waits for other partitions. Returns
+   * 0 if `take` can make progress.
    */
   blockedBytes(partition: number): number {
     return this.#emptyCount === 0 ? 0 : (this.#queues.get(partition)?.bytes ?? 0);
   }
 
   /**
-   * Removes and returns records, oldest first, until an unfinished partition has none left. Its next record
-   * could be the oldest.
+   * Removes and returns records, oldest first. It stops when the queue of an unfinished partition is empty,
+   * because the next record of that partition could be the oldest one.
    */
   take(): readonly StoredRecord[] {
     const taken: StoredRecord[] = [];

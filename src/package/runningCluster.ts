@@ -14,11 +14,14 @@ import type {
 } from '../server/control.ts';
 import type { Cluster, Fault } from './index.d.cts';
 
-/** Noticeable in every acknowledgement, but below the failure timeouts. */
+/**
+ * The default delay of `slow`. It is long enough to be noticeable in every acknowledgement, but shorter than
+ * the timeouts that detect a failed broker.
+ */
 const defaultDelayMs = 200;
 /**
- * A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower
- * this.
+ * The minimum time to wait for a restarted broker, even if `startTimeoutMs` is lower. The broker may have to
+ * wait until its previous session expires.
  */
 const minBrokerTimeoutMs = 10_000;
 const pollIntervalMs = 20;
@@ -90,7 +93,8 @@ export class RunningCluster implements Cluster {
     // No cancellation is needed: after `stop`, the status request rejects.
     const { signal } = new AbortController();
     if (await pollUntil(isSettled, { timeoutMs, delayMs: pollIntervalMs, signal })) return;
-    // Another broker can be the one that is not ready, for example because it is slow.
+    // The cluster is not ready, but the cause may be another broker, such as a slow one. The call fails only
+    // if this broker is not ready.
     const { nodes, readyNodeIds } = await status();
     if (!readyNodeIds.includes(broker)) throw notReadyError(broker, timeoutMs, nodes);
   }

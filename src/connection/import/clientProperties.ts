@@ -29,10 +29,13 @@ export type ImportNote =
   | { readonly kind: 'loginModule'; readonly text: string; readonly key: string }
   | { readonly kind: 'protocol'; readonly text: string; readonly key: string }
   | { readonly kind: 'servers'; readonly text: string; readonly key: string }
-  /** The value is omitted, because it may contain a password. */
+  /** The registry URL is invalid. The note omits the URL, because it may contain a password. */
   | { readonly kind: 'registryUrl'; readonly key: string }
   | { readonly kind: 'missingFile'; readonly file: string }
-  /** The trusted CAs are specified as a folder or as `probe`, not as a file. */
+  /**
+   * The trusted CAs are specified as a folder, or with librdkafka's `ssl.ca.location=probe`, instead of as a
+   * file.
+   */
   | { readonly kind: 'authorities'; readonly text: string }
   | { readonly kind: 'endpoint'; readonly text: string }
   /** A suspicious user name or secret. Only the field name is reported, never the value. */

@@ -1,6 +1,6 @@
 /**
- * Finds the clusters in a configuration file. There is one candidate for each profile and client with
- * distinct connection settings.
+ * Finds the clusters in a configuration file. Each combination of Spring profile and client (such as producer
+ * or consumer) is a candidate for import. Combinations with the same connection settings are listed once.
  */
 import { readProperties } from './propertiesFile.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
@@ -64,7 +64,10 @@ export async function readCandidates(
 /** Limits the recursion, because files may import each other. */
 const maxImportDepth = 5;
 
-/** Imported documents follow the importing one and therefore override it, as in Spring. */
+/**
+ * Returns the documents of a file and of the files that it imports. Imported documents come after the
+ * document that imports them, so they override it, as in Spring.
+ */
 async function readDocuments(
   file: ConfigFile,
   open: OpenImport,

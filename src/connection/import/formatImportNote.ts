@@ -71,7 +71,10 @@ function formatMissingFile(file: string, l10n: Localizer): string {
     : l10n.t('File {0} was not found next to the configuration file or in the workspace.', file);
 }
 
-/** The value is still imported unchanged. */
+/**
+ * Returns a warning about a suspicious user name or secret. The value is imported unchanged despite the
+ * warning.
+ */
 function formatSuspiciousValue(
   { field, oddity }: Extract<ImportNote, { readonly kind: 'odd' }>,
   l10n: Localizer,

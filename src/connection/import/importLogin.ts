@@ -34,7 +34,7 @@ export function importLogin(settings: ClientSettings): ImportedPart {
   const login = text === undefined ? undefined : readJaas(text);
   const matchesMechanism =
     login !== undefined && mechanismsByModule[login.name]?.includes(mechanism) === true;
-  // Only the module name is reported, because the text may contain a password.
+  // The note contains only the name of the login module, because the JAAS text may contain a password.
   const moduleNotes = text === undefined || matchesMechanism ? [] : [unexpectedModuleNote(login)];
   const options = matchesMechanism ? login.options : new Map<string, string>();
   const part = importMechanism(mechanism, settings, options);
@@ -98,7 +98,10 @@ function usesIamTokens(settings: ClientSettings): boolean {
   return settings.get(loginHandler)?.endsWith('.IAMOAuthBearerLoginCallbackHandler') === true;
 }
 
-/** Imports Amazon's Java login module. Without a profile, it uses the default AWS credentials. */
+/**
+ * Imports the options of Amazon's Java login module. If they name no AWS profile, the default AWS credentials
+ * are used.
+ */
 function importIam(options: ClientSettings): ImportedPart {
   const awsProfile = options.get('awsProfileName');
   const unsupportedOptions = [...options.keys()].filter((name) => name !== 'awsProfileName');
@@ -131,9 +134,12 @@ const tokenNames = {
 const urlencodeKey = 'sasl.oauthbearer.header.urlencode';
 /** The librdkafka setting, in the format `logicalCluster=lkc-1,identityPoolId=pool-1`. */
 const extensionsKey = 'sasl.oauthbearer.extensions';
-/** Java uses one login module option per extension. */
+/** The prefix of SASL extensions in Java, where each extension is an option of the login module. */
 const extensionPrefix = 'extension_';
-/** These select the token fetcher in other clients. Eddy fetches tokens itself. */
+/**
+ * Other clients use these settings to select how tokens are fetched. Eddy ignores them, because it fetches
+ * tokens itself.
+ */
 const tokenHandlerKeys = [loginHandler, 'sasl.oauthbearer.method'];
 
 function importOAuth(settings: ClientSettings, options: ClientSettings): ImportedPart {

@@ -25,7 +25,7 @@ export function isRegistryKey(key: string): boolean {
   return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key);
 }
 
-/** @param cluster the imported brokers, whose login the registry may inherit */
+/** @param cluster the imported broker connection. The registry may inherit its login. */
 export function importRegistry(settings: ClientSettings, cluster: ImportedCluster): ImportedRegistry {
   // All URLs in a list belong to the same registry, so the first is used.
   const [firstUrl = ''] = (settings.get(registryUrlKey) ?? '')

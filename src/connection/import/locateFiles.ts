@@ -1,6 +1,6 @@
 /**
- * Locates the files that a configuration refers to. Java uses its working directory and class path, which are
- * unknown here, so likely folders are searched.
+ * Locates the files that a configuration refers to. A Java application resolves such paths against its
+ * working directory and class path. Eddy knows neither of them, so it searches the most likely folders.
  */
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -5,8 +5,8 @@
 import type { ConfigFile } from './settings.ts';
 
 /**
- * Normalizes an enum value: converts it to upper case, and removes quotes, full-width forms and a trailing
- * period.
+ * Normalizes a keyword such as `SASL_SSL`. It converts the text to upper case, replaces full-width characters
+ * with ASCII, and removes quotes and a trailing period.
  */
 export function normalizeKeyword(text: string): string {
   const plain = text.normalize('NFKC').toUpperCase();
@@ -15,7 +15,10 @@ export function normalizeKeyword(text: string): string {
 
 export type ValueOddity = 'blank' | 'encoding' | 'invisible' | 'letters' | 'quotes';
 
-/** Checks a user name or secret. These values are imported unchanged. */
+/**
+ * Returns what is suspicious about a user name or secret, if anything. Unlike keywords, these values are
+ * never corrected.
+ */
 export function findOddity(value: string): ValueOddity | undefined {
   if (/[\u00a0\u00ad\u2000-\u200f\u2028-\u202f\u2060\u3000\ufeff]/.test(value)) return 'invisible';
   if (/^\s|\s$/.test(value)) return 'blank';

@@ -10,7 +10,10 @@ export interface ResolvedSettings {
   readonly missing: readonly { readonly name: string; readonly key: string }[];
 }
 
-/** In Kafka's syntax, a prefix such as `env:` names a config provider and does not start a default. */
+/**
+ * The syntax determines the meaning of `${env:NAME}`. For Kafka, `env` is a config provider. For Spring,
+ * `NAME` is the default value of `env`.
+ */
 export type PlaceholderSyntax = 'kafka' | 'spring';
 
 interface ResolveContext {
@@ -40,9 +43,9 @@ export function resolvePlaceholders(
 }
 
 /**
- * Looks a name up like Spring: in the user's input, then the environment, then the file. `my.item-price` also
- * matches MY_ITEMPRICE and MY_ITEM_PRICE in the environment, and `my.itemPrice` in the file. Of Kafka's
- * config providers, only `env:NAME` is supported.
+ * Looks up a placeholder name as Spring does: first in the user's input, then in the environment, then in the
+ * file. `my.item-price` also matches MY_ITEMPRICE and MY_ITEM_PRICE in the environment, and `my.itemPrice` in
+ * the file. The only supported Kafka config provider is `env:NAME`.
  */
 export function lookUpPlaceholder(
   name: string,
@@ -75,8 +78,9 @@ function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefin
 }
 
 /**
- * Maven replaces `@name@` at build time. It must be the whole value, because a password may contain `@`. In
- * `bootstrap.servers`, it can appear anywhere.
+ * Converts Maven's `@name@` placeholders to `${name}`. A placeholder is recognized only if it is the whole
+ * value, because a password may contain `@`. The exception is `bootstrap.servers`, where it can appear
+ * anywhere.
  */
 function convertMavenPlaceholders(key: string, text: string): string {
   const pattern = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
@@ -116,7 +120,9 @@ function splitNameAndDefault(
   return { name: name.trim(), fallback };
 }
 
-/** Returns the index of the brace that closes the one opened before `from`, or -1. */
+/**
+ * Returns the index of the `}` that closes a placeholder, or -1. `from` is the index after the opening `${`.
+ */
 function findClosingBrace(text: string, from: number): number {
   let depth = 1;
   for (let index = from; index < text.length; index++) {

@@ -32,8 +32,8 @@ export function hasSpringKafkaSettings(documents: readonly ConfigDocument[]): bo
 }
 
 /**
- * Returns the clients that have bootstrap servers, without duplicate connections. Those of the file's active
- * profiles come first, followed by those without a profile.
+ * Returns the clients that have bootstrap servers. Clients with the same connection are listed once. The
+ * clients of the file's active profiles come first, followed by the clients without a profile.
  */
 export function findSpringClients(documents: readonly ConfigDocument[]): readonly SpringClient[] {
   const normalized = documents.map(normalizeKeys);
@@ -185,8 +185,8 @@ function clientSettings(file: ConfigDocument, role: SpringClientRole | undefined
 }
 
 /**
- * The registry is often configured only for consumers or producers, but it applies to all clients of the same
- * cluster.
+ * Copies the schema registry settings from another client of the same cluster, if this client has none.
+ * Applications often configure the registry only for consumers or only for producers.
  */
 function withSharedRegistry(settings: ConfigDocument, file: ConfigDocument): ConfigDocument {
   if (settings.has(registryUrlKey)) return settings;
@@ -224,8 +224,8 @@ function jaasSettings(file: ConfigDocument): ConfigDocument {
 }
 
 /**
- * Returns the values that must be equal for two clients to have the same connection, including resolved
- * placeholders.
+ * Returns the connection settings with their resolved values. Two clients have the same connection if their
+ * results are equal.
  */
 function connectionFingerprint(settings: ConfigDocument, file: ConfigDocument): readonly string[] {
   const lookUp = (name: string) => lookUpPlaceholder(name, { typed: new Map(), environment: {}, file });

@@ -59,7 +59,10 @@ function normalizeIndentation(text: string): string {
   return text.replaceAll(/^[ \u00a0]+/gm, (blanks) => ' '.repeat(blanks.length));
 }
 
-/** `name: @project.name@` is invalid YAML until Maven replaces it, and it is common in Maven projects. */
+/**
+ * Returns true if the error is caused by a Maven placeholder, as in `name: @project.name@`. Such lines are
+ * common in Maven projects, and are invalid YAML until Maven replaces the placeholder.
+ */
 function isFilteredByMaven(
   text: string,
   { code, pos: [start] }: { readonly code: string; readonly pos: readonly [number, number] },
@@ -67,7 +70,10 @@ function isFilteredByMaven(
   return code === 'BAD_SCALAR_START' && text.startsWith('@', start);
 }
 
-/** Returns the offset of a value. For a value from an anchor, it returns the offset of the nearest parent. */
+/**
+ * Returns the position of a value in the text. For a value that comes from a YAML anchor, it returns the
+ * position of the nearest parent node.
+ */
 function findValueOffset(document: YamlDocument, path: YamlPath): number {
   const node = document.getIn(path, true) as { readonly range?: readonly number[] | null } | undefined;
   return node?.range?.[0] ?? (path.length === 0 ? 0 : findValueOffset(document, path.slice(0, -1)));
