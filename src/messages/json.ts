@@ -45,7 +45,7 @@ function parseLongNumbers(text: string): unknown {
     restoreMarkedNumbers(parsed as Record<string, unknown>);
     return parsed;
   } catch {
-    return JSON.parse(text, revive); // The pattern matched inside a string, so the replacement made the JSON invalid.
+    return JSON.parse(text, revive); // A match inside a string made the JSON invalid.
   }
 }
 
