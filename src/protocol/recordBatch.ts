@@ -152,8 +152,8 @@ export function readBaseTimestamp(buffer: Buffer, position: number): number {
 }
 
 /**
- * Returns the delete horizon, or undefined if it is not set (KIP-534). After this time, compaction can remove
- * the batch's tombstones or its transaction marker.
+ * Returns the delete horizon, or undefined if it is not set (KIP-534). From this time on, compaction can
+ * remove the batch's tombstones or its transaction marker.
  */
 export function readDeleteHorizon(buffer: Buffer, position: number): number | undefined {
   const hasHorizon = (readAttributes(buffer, position) & deleteHorizonBit) !== 0;

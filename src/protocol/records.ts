@@ -81,8 +81,8 @@ export interface NewBatch {
   /** The leader's append time, if the topic uses LogAppendTime. */
   readonly logAppendTime?: number;
   /**
-   * The time after which compaction can remove tombstones or the transaction marker (KIP-534). It is stored
-   * in place of the base timestamp.
+   * The earliest time at which compaction can remove tombstones or the transaction marker (KIP-534). It is
+   * stored in place of the base timestamp.
    */
   readonly deleteHorizon?: number;
   /** Set by compaction, which may have removed the last record. */

@@ -23,7 +23,7 @@ export interface FieldOptions<T = unknown> {
   readonly tag?: number;
   /**
    * If true, the value is silently dropped when encoding a version that does not have this field. Otherwise,
-   * encoding throws.
+   * encoding that version throws unless the field has its default value.
    */
   readonly ignorable?: true;
   /** If false, the field keeps its fixed-size length prefix in flexible versions. */

@@ -1,6 +1,7 @@
 /**
  * Reads a data directory at startup. It has one subdirectory per broker (`node-1`, `node-2`, …) with Kafka's
- * files. Replicas with identical data share one buffer.
+ * files. If a replica's file equals a copy that was already read, or is a prefix of it, they share one
+ * buffer.
  */
 
 import { readdir, readFile, rm, stat } from 'node:fs/promises';

@@ -56,7 +56,7 @@ interface FileTableEntry {
   readonly modified: number;
 }
 
-/** A log segment, and the nodes that have an identical copy of it. */
+/** A log segment, and the nodes whose replicas share its buffers in memory. */
 interface SharedSegment {
   readonly path: string;
   readonly exported: ExportedLog;

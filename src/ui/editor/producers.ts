@@ -338,8 +338,8 @@ export class Producers implements vscode.Disposable {
 
   #endSchedule(schedule: RunningSchedule): void {
     const { reference, scheduler, topic } = schedule;
-    // The user may have stopped and restarted the schedule while its last send was in progress. Do not remove
-    // the new schedule.
+    // A connection change removes a schedule immediately, so the block may have a new schedule by the time
+    // the last send finishes. Do not remove the new schedule.
     if (this.#schedules.get(blockId(reference)) !== schedule) return;
     this.#schedules.delete(blockId(reference));
     scheduler.stop();

@@ -80,7 +80,10 @@ function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefine
   return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
 }
 
-/** Returns the value that applies after the override on this topic or broker is deleted. */
+/**
+ * Returns the value that applies after the override is deleted from the topic, the broker or the cluster-wide
+ * defaults.
+ */
 function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
   return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
 }

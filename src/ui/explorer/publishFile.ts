@@ -132,8 +132,8 @@ function notifyResult(
       topic,
       ensurePeriod(failure.message),
     );
-    // In a failed batch, the acknowledged messages are not contiguous. Report the range of the whole batch as
-    // unconfirmed.
+    // In a failed batch, the acknowledged messages are not contiguous, so report the range of the whole
+    // batch.
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
     const unconfirmedText =
       failure.acknowledged === 0

@@ -1,5 +1,6 @@
 /**
- * Shows a status bar item if the scan for topic names failed or skipped files. Otherwise, the item is hidden.
+ * Shows a status bar item if the scan for topic names failed, or if the analysis of a file reached a limit.
+ * Otherwise, the item is hidden.
  */
 
 import * as vscode from 'vscode';

@@ -63,8 +63,8 @@ export class SchemaFiles {
   }
 
   /**
-   * Stores the subject under which a file was registered. If the schema has no type name, this is the only
-   * way to find its subject later.
+   * Stores the subject under which a file was registered, because a registry search cannot match a schema
+   * that has no type name to its subject.
    */
   async saveSubject({ uri }: vscode.TextDocument, subject: string): Promise<void> {
     await this.#workspaceState.update(storageKey, { ...this.#savedSubjects, [uri.toString()]: subject });

@@ -53,8 +53,9 @@ export function registerSecurity(
 }
 
 /**
- * Prompts the user to restart the cluster. It is never restarted automatically, because applications may be
- * connected. Several setting changes cause only one prompt.
+ * Returns a function that prompts the user to restart the cluster. The cluster is never restarted
+ * automatically, because applications may be connected. Several changes to settings or passwords share one
+ * prompt.
  */
 function createRestartPrompt(
   clusters: Clusters,

@@ -157,8 +157,8 @@ export class TestRuns {
 
 /**
  * Reports the result of one action to the test run.
- * @param tests The test items that are part of the run. If a block without a test item fails, the run stops,
- * and the error is reported on the file's test item.
+ * @param tests The test items that are part of the run. An error in a block that is not one of these tests
+ * stops the run, so it is reported on the file's test item.
  */
 function reportResult(
   run: vscode.TestRun,
