@@ -45,7 +45,7 @@ export function findApplicationTopics(
 }
 
 /**
- * Returns the values of variables that are named like a topic, regardless of their use:
+ * Returns the values of variables whose name indicates a topic, even if no command uses them:
  * `topics=(orders:3 payments:6)`.
  */
 function findVariableTopics(variables: ShellVariables): readonly NameOccurrence[] {
@@ -68,7 +68,9 @@ function findVariableTopics(variables: ShellVariables): readonly NameOccurrence[
     );
 }
 
-/** Returns false for a sentence or a command. */
+/**
+ * Returns true if the value is a single word or a list of names. Returns false for a sentence or a command.
+ */
 function isList(name: string, value: string): boolean {
   return !/\s/.test(value) || (/topics$|list$/i.test(name) && !isCommandOrFile(value));
 }

@@ -25,13 +25,15 @@ export function findChannelTopics(tree: ConfigNode): readonly NameOccurrence[] {
     const bindings = getEntry(getEntry(value, 'bindings'), 'kafka');
     const bindingTopic = getText(bindings, 'topic');
     const address = getText(value, 'address');
-    // The binding's topic takes precedence. The address is reported too only if it is the same name.
+    // The `topic` of the Kafka binding takes precedence over the channel's `address`. The address is also
+    // reported only if both are equal.
     const isSame = address !== undefined && address.value === bindingTopic?.value;
     if (bindingTopic !== undefined)
       return [...(isSame ? toOccurrence(address) : []), ...toOccurrence(bindingTopic)];
     if (bindings === undefined && (!isKafka || isOtherBroker)) return [];
     if (address !== undefined) return toOccurrence(address);
-    // In version 3, a channel without an address gets one at run time.
+    // In AsyncAPI 2, the key of a channel is its address. In AsyncAPI 3, a missing address is known only at
+    // run time.
     return version.startsWith('2') ? toOccurrence({ value: key, start: keyStart }) : [];
   });
 }

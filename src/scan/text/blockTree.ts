@@ -35,7 +35,7 @@ export function parseBlocks(text: string): ConfigMap {
   return new BlockReader(text, tokens).readFile();
 }
 
-/** Handwritten files are never nested this deeply. */
+/** The maximum nesting depth. Handwritten files never reach it. */
 const maxDepth = 60;
 const maxLabels = 3;
 

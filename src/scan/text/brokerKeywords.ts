@@ -1,4 +1,7 @@
-/** Uses keywords to decide whether a configuration belongs to Kafka or to another broker that has topics. */
+/**
+ * Uses keywords to decide whether a configuration is for Kafka or for another messaging system that has
+ * topics, such as MQTT. In this folder, "other broker" means such a system, not another Kafka broker.
+ */
 import { containsAny } from '../patterns.ts';
 
 const kafkaKeywords =
@@ -15,8 +18,8 @@ const otherBrokerKeywords = containsAny(
   'i',
 );
 /**
- * Systems whose settings are rarely called "topic", or that most services use for something else. They count
- * only in a key or its parent keys, not for the whole file.
+ * Weak signs of another messaging system. These systems rarely call a setting "topic", or are mostly used for
+ * other purposes. They therefore count only in a key or its parent keys, and not for the whole file.
  */
 const incidentalKeywords =
   /rabbit|amqp|topic[-_.]?exchange$|(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
@@ -26,12 +29,15 @@ export function mentionsKafka(text: string): boolean {
   return kafkaKeywords.test(text);
 }
 
-/** Returns true if a key, name or text contains the keyword of another broker. */
+/** Returns true if a key, name or text mentions a messaging system other than Kafka. */
 export function mentionsOtherBroker(text: string): boolean {
   return otherBrokerKeywords.test(text) || incidentalKeywords.test(text);
 }
 
-/** Returns true if a whole file uses another broker. Redis or RabbitMQ next to Kafka does not count. */
+/**
+ * Returns true if a file uses a messaging system other than Kafka. Redis and RabbitMQ do not count here (see
+ * `incidentalKeywords`).
+ */
 export function usesOtherBroker(text: string): boolean {
   return otherBrokerKeywords.test(text);
 }
@@ -42,8 +48,8 @@ export function hasBrokerAddress(text: string): boolean {
 }
 
 /**
- * Returns true if a whole text is about Kafka and no other broker, so that a plain `topic` key refers to
- * Kafka.
+ * Returns true if a text indicates Kafka and no other messaging system. A plain `topic` key in such a text
+ * refers to Kafka.
  */
 export function isAboutKafka(text: string): boolean {
   return (mentionsKafka(text) || hasBrokerAddress(text)) && !usesOtherBroker(text);

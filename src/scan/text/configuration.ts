@@ -33,7 +33,9 @@ export function findInProperties(source: RecogniserInput): RecogniserResult {
   return findInConfig(source, parsePropertiesTree);
 }
 
-/** Reads INI and `.conf` files. Some have blocks in brackets, and others have only lines. */
+/**
+ * Reads INI and `.conf` files. Some of them use nested blocks in brackets, and others only `key=value` lines.
+ */
 export function findInSections(source: RecogniserInput): RecogniserResult {
   const hasBrackets = /[{[(][ \t]*(?:#.*)?$|=>?[ \t]*[[{]|^\w+\(/m.test(source.text);
   const { names } = findInConfig(source, hasBrackets ? parseBlocks : parseIniTree);
@@ -57,7 +59,10 @@ export function findInEnvironment(source: RecogniserInput): RecogniserResult {
   return findInConfig(source, parseEnvironmentTree);
 }
 
-/** An XML file may be a document, so only the keys near a value count as evidence for Kafka. */
+/**
+ * Finds the names in an XML file. The file may be a document and not a configuration, so only the keys near a
+ * value count as evidence for Kafka.
+ */
 export function findInXml({ text, topicProperties }: RecogniserInput): RecogniserResult {
   return {
     names: mentionsKafka(text)
@@ -70,7 +75,9 @@ export function findInXml({ text, topicProperties }: RecogniserInput): Recognise
 const translationFile =
   /(?:^|\/)(?:messages|labels|strings|i18n)[\w-]*\.(?:properties|json|ya?ml)$|(?:^|\/)(?:i18n|locales?|lang|translations)\//i;
 
-/** Words that can introduce a topic, such as keys, channels, tool names and URIs. */
+/**
+ * Words that can precede a topic name, such as configuration keys, tool names and the URI scheme `kafka:`.
+ */
 const topicKeywords = /topic|dl[qt]|dead.?letter|bindings|channels|kcat|\brpk\b|\bkaf\b|\bkafka:[\w.-]/i;
 /** Tools and keys that indicate Kafka even if the file does not mention it. */
 const impliedKafkaKeywords =
@@ -92,8 +99,8 @@ function findInConfig(
     TopicKeyIndex.of(topicProperties).mayBeSetIn(text);
   if (!mayContainNames || translationFile.test(path)) return { names: [] };
   const trees = [parse(text)].flat();
-  // The YAML documents of a Spring file are profiles of one configuration, so the broker addresses in one
-  // document count for all of them.
+  // The YAML documents in a Spring file are profiles of the same configuration. If one document has Kafka
+  // broker addresses, all documents are treated as Kafka configuration.
   const hasKafkaProfile =
     trees.length > 1 && springFile.test(path) && isAboutKafka(trees.map(flattenWithoutProse).join('\n'));
   const context = { isKafkaFile: isKafkaFile || hasKafkaProfile };

@@ -1,6 +1,7 @@
 /**
  * Finds topics in Kafka Connect configurations. A connector's `topics` are always Kafka topics, even if Kafka
- * is not mentioned. Settings of the connected system have that system in their key, as in `mqtt.topics`.
+ * is not mentioned. Topics of the external system are skipped. Their keys contain the name of that system, as
+ * in `mqtt.topics`.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker } from './brokerKeywords.ts';
@@ -21,7 +22,7 @@ export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[]
   if (node.kind === 'list') return node.items.flatMap(findConnectorTopics);
   if (getEntry(node, 'connector.class') !== undefined) return findNamesInConnector(node);
   const config = getEntry(node, 'config') ?? getEntry(node, 'configs');
-  // In an operator's custom resource, `class` is next to `config` and not inside it.
+  // In the custom resource of a Kubernetes operator, `class` is next to `config` and not inside it.
   const isResource = /Connector$|^FileStreamS|Source$|Sink$/.test(getText(node, 'class')?.value ?? '');
   return [
     ...(isResource && config?.kind === 'map' ? findNamesInConnector(config) : []),
@@ -35,8 +36,9 @@ export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[]
 const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(?!\\?\3)[^\n]){0,4000})/g;
 
 /**
- * Returns the names in connector definitions within a script or a statement. It reads pairs of strings
- * instead of parsing, because variables and nested quotes make such JSON invalid until the script runs.
+ * Returns the names in connector definitions that are embedded in a script or SQL statement. It searches for
+ * quoted key-value pairs instead of parsing the JSON. Variables and nested quotes make such JSON invalid
+ * until the script runs.
  */
 export function findInlineConnectorTopics(text: string): readonly NameOccurrence[] {
   if (!text.includes('connector.class')) return [];
@@ -61,7 +63,8 @@ function findNamesInConnector({ entries }: ConfigMap): readonly NameOccurrence[]
   const isSink = /Sink/.test(texts.get('connector.class')?.value ?? '');
   return entries.flatMap(({ key, value }) => {
     if (topicMap.test(key)) return findMatchedNames(value, /(?:^|,)\s{0,80}([\w.-]+)(?=\s*[:#=])/g);
-    // In Lenses' query language, a sink selects from a topic and a source inserts into one.
+    // In Lenses' query language (KCQL), the topic follows `FROM` for a sink connector and `INTO` for a source
+    // connector.
     if (key.endsWith('.kcql'))
       return findMatchedNames(
         value,
@@ -71,7 +74,7 @@ function findNamesInConnector({ entries }: ConfigMap): readonly NameOccurrence[]
   });
 }
 
-/** Returns the first group of each match. The group must end the match. */
+/** Returns the first capture group of each match as a name. The group must be at the end of the match. */
 function findMatchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccurrence[] {
   if (text.kind !== 'text') return [];
   const names = [...text.value.matchAll(pattern)].flatMap(({ 0: matchedText, 1: value = '', index }) =>
@@ -80,7 +83,7 @@ function findMatchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccur
   return mapToSource(text, names);
 }
 
-/** The key prefixes of connected systems that `mentionsOtherBroker` does not recognise. */
+/** The key prefixes of external systems that `mentionsOtherBroker` does not recognise. */
 const externalSystemKey = /^(?:camel|connect|cps|ems|gcp|sol|wmq)\./;
 
 function isTopicSetting(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {

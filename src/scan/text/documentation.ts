@@ -1,6 +1,6 @@
 /**
- * Finds topic names in the code blocks and inline commands of Markdown and similar files. They are reported
- * as mentions, and prose is ignored.
+ * Finds topic names in the code blocks and inline commands of Markdown and similar files. Prose is ignored.
+ * The names are marked with `NameOccurrence.mention`.
  */
 import type { CodeExample, NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import {
@@ -38,7 +38,10 @@ const languages: readonly (readonly [language: RegExp, find: NameFinder])[] = [
   [/^(?:hcl|tf|terraform)$/i, (text) => findInTerraform(toInput(text)).names],
 ];
 
-/** The lookahead matches the fence atomically, so a long run of backticks causes no backtracking. */
+/**
+ * Matches a fenced Markdown code block. The lookahead acts as an atomic group, so a long run of backticks
+ * causes no backtracking.
+ */
 const fencedBlock =
   /^[ \t>]*(?=(`{3,}|~{3,}))\1[ \t]*\{?\.?([\w-]*)[^\n]*\n([\s\S]*?)(?:^[ \t>]*\1[ \t]*$|(?![\s\S]))/gm;
 const asciiDocBlock = /^\[source,[ \t]*([\w-]+)[^\]\n]*\]\n(-{4,})\n([\s\S]*?)(?:\n\2[ \t]*$|(?![\s\S]))/gm;

@@ -1,6 +1,6 @@
 /**
- * Finds topic names in the scripts and commands that configuration values contain, and maps their offsets
- * back to the source.
+ * Finds topic names in configuration values that contain scripts or commands. The offsets of the names are
+ * mapped back to the source file.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { findApplicationTopics, findOptionTopics } from './applicationCommands.ts';
@@ -58,7 +58,8 @@ function findNamesInString(text: string, isKafkaScript: boolean): readonly NameO
   const optionTopics = text.includes('=') ? findSettingOptionTopics(text) : [];
   const sqlTopics = /\bCREATE\s/i.test(text) ? findSqlTopics(text) : [];
   const commandTopics = mentionsKafkaTool(text) ? findShellTopics(text) : [];
-  // The arguments for an image's entry point have no program name, so add a placeholder.
+  // A text that starts with an option holds arguments for a container's entry point. Prepend a dummy program
+  // name, so that it parses as a command.
   const program = text.startsWith('-') ? 'run ' : '';
   const applicationTopics = isKafkaScript
     ? findApplicationTopics(program + text, undefined, -program.length)

@@ -42,7 +42,10 @@ export function isCommandOrFile(value: string): boolean {
   );
 }
 
-/** Words before TOPIC that show that the variable is a switch or only part of a name. */
+/**
+ * If one of these words precedes `TOPIC` in a variable name, the value is not a complete topic name. It may
+ * be an on/off flag or a prefix, for example.
+ */
 const nonTopicPrefix = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTITIONS?|MODEL)(?:_|$)/;
 
 /**
@@ -57,7 +60,8 @@ export function findNamesInVariable(
 ): readonly NameOccurrence[] {
   if (!/topic|destination|dl[qt]|dead/i.test(rawKey)) return [];
   const key = splitKeyWords(rawKey).join('_').toUpperCase();
-  // `KAFKA_FCM_TOPIC` is a Kafka topic for push notifications, and `FCM_TOPIC` belongs to Firebase.
+  // `KAFKA_FCM_TOPIC` is a Kafka topic for push notifications, but `FCM_TOPIC` is a topic of Firebase Cloud
+  // Messaging.
   const isKafkaVariable = mentionsKafka(key)
     ? !usesOtherBroker(rawKey)
     : isKafka && !mentionsOtherBroker(key) && !mentionsOtherBroker(rawKey);
@@ -87,8 +91,8 @@ export function findNamesInVariable(
 
 /**
  * Finds the topics in a script's variables: `export KAFKA_TOPIC=orders`, `${KAFKA_TOPIC:-orders}`. Scripts
- * also keep state in variables such as `TOPIC_STATUS`, so a variable that is not exported needs a topic-like
- * key or value.
+ * also store state in variables such as `TOPIC_STATUS`. A variable that is not exported therefore counts only
+ * if its name or value indicates a topic name.
  */
 export function findAssignedTopics(text: string, isKafka: boolean): readonly NameOccurrence[] {
   if (!/[=$]/.test(text)) return [];

@@ -10,8 +10,8 @@ const opening = /<<-?[ \t]*(["']?)(\w+)\1/g;
 
 export function findHereDocuments(text: string): readonly HereDocument[] {
   const lines = splitLines(text);
-  // This map shows in constant time whether a closing delimiter follows. That matters because `1 << n` looks
-  // like an opening, and may be on every line.
+  // Maps each line to its last position, to check in constant time whether a closing delimiter follows. The
+  // check must be fast, because `1 << n` looks like the start of a here-document and may occur on every line.
   const lastLineIndex = new Map(lines.map(({ value }, index) => [value.trim(), index]));
   const documents: HereDocument[] = [];
   for (let index = 0; index < lines.length; index += 1) {

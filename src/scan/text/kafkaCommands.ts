@@ -113,7 +113,7 @@ export function findCommandTopics(
   ];
 }
 
-/** Turns `\"orders\"` into a quoted word at the same offset. */
+/** Replaces `\"orders\"` with `"orders"`, and pads it with spaces so that the offsets do not change. */
 function withoutEscapedQuotes(script: string): string {
   return script.replace(/(?<=\s)\\"([^"\\]*)\\"/g, ' "$1" ');
 }
@@ -121,8 +121,8 @@ function withoutEscapedQuotes(script: string): string {
 /** Shell keywords and prefixes that can precede a command. */
 const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
 /**
- * Programs that run other programs. If a command starts with any other word that has only letters, it is a
- * sentence or a search command.
+ * Programs that run other programs. If a line starts with any other plain word, it is treated as a sentence
+ * or a search command that only mentions a Kafka tool.
  */
 const launcher = equalsAny({
   privileges: /sudo|doas|su|gosu/,
@@ -221,7 +221,8 @@ function findArgumentsAfter(words: ShellCommand, ...subcommands: readonly RegExp
   for (let index = position; index < words.length; index += 1) {
     const text = words[index]?.[0]?.text ?? '';
     if (/^[<>]/.test(text)) break;
-    // An option consumes the next word, unless it has an inline value or is a switch.
+    // Skip the word after an option, because it is the option's value. This does not apply to
+    // `--option=value` or to options without a value.
     if (text.startsWith('-'))
       index +=
         text.includes('=') || /^--?(?:if-not-exists|f|v|q|d|D|regex|quiet|help|verbose)$/.test(text) ? 0 : 1;

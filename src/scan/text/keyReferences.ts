@@ -15,8 +15,8 @@ export class KeyReferences {
   }
 
   /**
-   * Returns the names in a value and in the settings that it refers to. Each key is followed once for each
-   * role, which ends cycles and keeps the work linear.
+   * Returns the names in a value and in the settings that it refers to. Each key is followed at most once per
+   * role (reads or writes). This prevents endless loops and keeps the running time linear.
    */
   resolveNames(text: ConfigText, role: TopicRole | undefined): readonly NameOccurrence[] {
     const texts = [text];

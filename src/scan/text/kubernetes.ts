@@ -28,7 +28,10 @@ export function findKubernetesTopics(tree: ConfigNode): readonly NameOccurrence[
   );
 }
 
-/** Dapr defines its brokers in other files, so only the name of the pub/sub component can indicate Kafka. */
+/**
+ * Dapr configures the messaging system in other files, so only the name of the pub/sub component can indicate
+ * Kafka.
+ */
 function findDaprSubscriptionTopic(spec: ConfigNode | undefined): readonly NameOccurrence[] {
   const topic = getText(spec, 'topic');
   const isKafka = mentionsKafka(getText(spec, 'pubsubname')?.value ?? '');

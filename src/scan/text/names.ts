@@ -1,4 +1,7 @@
-/** Extracts topic names from a value. A placeholder yields its default, and a list yields several names. */
+/**
+ * Extracts topic names from a configuration value. For a placeholder such as `${TOPIC:orders}`, the default
+ * value is the name. A list contains several names.
+ */
 import type { NameOccurrence } from '../recogniser.ts';
 
 /** A string and its source offset. Offsets within it are exact only if the source has no escape sequences. */
@@ -10,8 +13,8 @@ export interface TextSpan {
 /** The prefixes with which some tools select the source of a variable: `${env:TOPIC:-orders}`. */
 const variableSource = '(?:env|sys|ctx|opt|self|param|ssm|file|secret):';
 /**
- * Matches `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}` and `${env:TOPIC, 'orders'}`. A default
- * that is itself a template is unknown.
+ * Matches `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}` and `${env:TOPIC, 'orders'}`. It does not
+ * match if the default value is itself a template.
  */
 const placeholder = new RegExp(
   `^\\$\\{(?:${variableSource})?(?!${variableSource})[\\w.\\-[\\]]+(?::(?!\\?)[-=]?|, *|(?<=\\{[A-Z][A-Z0-9_]*)-)([^{}]*)\\}$`,

@@ -1,5 +1,6 @@
 /**
- * Converts the code cells of a Jupyter notebook to one Python example. Its names are reported as mentions.
+ * Combines the code cells of a Jupyter notebook into one Python example. Topic names in it are treated like
+ * names in documentation.
  */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
@@ -20,8 +21,8 @@ export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
 }
 
 /**
- * Matches a line end (with Python's backslash before it and JSON's comma after it), a single-line literal, or
- * any other escape sequence.
+ * Matches one of three things in JSON-encoded Python code: a line end, a single-line string literal, or any
+ * other escape sequence. A line end includes a preceding Python line continuation and a following JSON comma.
  */
 const escapeSequence =
   /((?:\\\\)?(?:\\r)?\\n(?:",\s*")?)|[bfru]{0,2}(?:\\"){3}|([bfru]{0,2}\\"(?:[^\\"]|\\\\(?:\\.|[^\\"]))*\\")|\\./g;

@@ -10,8 +10,8 @@ import { parseNames } from './names.ts';
 export type QuoteStyle = 'double' | 'single' | 'plain';
 
 /**
- * A folded line break with its surrounding whitespace becomes one space. Each further line break is
- * preserved.
+ * Matches line breaks with their surrounding whitespace. YAML folds the first line break into a space, and
+ * preserves any further ones.
  */
 const fold = '[ \\t]*(?:\\r?\\n[ \\t]*)+';
 const specialSequences: Readonly<Record<QuoteStyle, RegExp>> = {

@@ -1,4 +1,7 @@
-/** Finds the topics that `.eddy/schemas.json` assigns a schema or subject to. Patterns are skipped. */
+/**
+ * Finds the topic names in `.eddy/schemas.json`, which assigns schemas and subjects to topics. Topic patterns
+ * are skipped.
+ */
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { getEntry, getText } from './configTree.ts';
 import { parseJsonTree } from './jsonTree.ts';

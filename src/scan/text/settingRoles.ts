@@ -9,8 +9,9 @@ const rolesByKey: readonly (readonly [path: RegExp, role: TopicRole])[] = [
 ];
 
 /**
- * @param isReadByProgram true if a program uses the key itself, and so may pass the default topic to a
- * listener
+ * Returns whether a setting makes the service read or write its topic.
+ * @param isReadByProgram true if the code also reads this key. The code may then pass Spring's default topic
+ * to a listener, so the direction is unknown.
  */
 export function getSettingRole(path: string, isReadByProgram: boolean): TopicRole | undefined {
   if (/^spring\.kafka\.template\.default-?topic$/i.test(path)) return isReadByProgram ? undefined : 'writes';
@@ -18,8 +19,9 @@ export function getSettingRole(path: string, isReadByProgram: boolean): TopicRol
 }
 
 /**
- * Returns true for a file that configures the service that contains it. Deployment files and the files of a
- * configuration server configure other services, so their roles would be attributed to the wrong service.
+ * Returns true if a file configures the service that it belongs to. Deployment files and the files of a
+ * configuration server configure other services. Their reads and writes would be attributed to the wrong
+ * service.
  */
 export function isOwnConfiguration(path: string): boolean {
   return (

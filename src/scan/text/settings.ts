@@ -1,7 +1,8 @@
 /**
- * Decides which configuration values are topics. A key with `topic` in it counts only with evidence for Kafka
- * in its path, in its sibling keys, or in a file that uses no other broker. A value never counts only because
- * it looks like a name.
+ * Decides which configuration values are topics. A key that contains `topic` counts only if there is evidence
+ * for Kafka. The evidence may be in the key's path or in its sibling keys. It may also be elsewhere in the
+ * file, if the file uses no other messaging system. A value never counts only because it looks like a topic
+ * name.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokerKeywords.ts';
@@ -32,7 +33,10 @@ import {
 } from './topicKeys.ts';
 import { findStructuredTopics } from './topicMaps.ts';
 
-/** Keys that hold Kafka topics, unless a sibling key selects the binder or connector of another broker. */
+/**
+ * Keys that hold Kafka topics, unless a sibling key selects the binder or connector of another messaging
+ * system.
+ */
 const knownTopicKeys: readonly RegExp[] = [
   /^mp\.messaging\.(?:incoming|outgoing|connector)\.[^.]+\.(?:topics?|dead-letter-queue\.topic|delayed-retry-topic\.topics)$/i,
   /^spring\.cloud\.stream\.bindings\..+\.destination$/i,
@@ -47,8 +51,8 @@ const knownTopicKeys: readonly RegExp[] = [
 
 export interface SettingsContext {
   /**
-   * True if the tree may be a document that mentions Kafka. Only the keys near a value then count as
-   * evidence.
+   * True if the file may be a document that only mentions Kafka, and not a configuration. In that case, only
+   * the keys near a value count as evidence.
    */
   readonly mayBeDocument?: boolean;
   /** True if there is evidence for Kafka outside the tree, such as the file name. */
@@ -70,7 +74,8 @@ export function findSettingTopics(
   const topicKeys = TopicKeyIndex.of(topicProperties);
   const treeText = flattenToText(tree);
   const hasOtherBroker = usesOtherBroker(treeText);
-  // If a program passes a key to Kafka, its sibling keys with "topic" in their name hold Kafka topics too.
+  // If the code uses one setting as a Kafka topic, the other keys in that section that contain "topic" hold
+  // Kafka topics too.
   const kafkaSections = new Set(
     settings.filter(({ path }) => topicKeys.has(path.join('.'))).map(({ path }) => getSection(path)),
   );
@@ -92,8 +97,8 @@ export function findSettingTopics(
       return findEnvironmentSettingTopics(setting, aboutKafka);
     if (bindings.isForOtherBroker(path)) return [];
     const isNearKafka = setting.path.length > 1 && kafkaSections.has(getSection(setting.path));
-    // If the file also uses Redis or RabbitMQ, file-wide evidence is enough only for a value that looks like
-    // a topic name.
+    // If the file also mentions Redis or RabbitMQ, Kafka elsewhere in the file is not enough evidence. The
+    // value must also look like a topic name.
     const isLikelyKafka =
       isKafkaConfig &&
       (!hasAnyOtherBroker || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
@@ -119,8 +124,8 @@ function getSection(path: readonly string[]): string {
 }
 
 /**
- * Returns true if keys, addresses or class names indicate Kafka. A mention is not enough, because a course,
- * blog or repository about Kafka has "topics" too.
+ * Returns true if keys, addresses or class names indicate Kafka. The word "Kafka" in a value is not enough,
+ * because a course, blog or repository about Kafka has "topics" too.
  */
 function configuresKafka(node: ConfigNode): boolean {
   if (node.kind === 'text')
@@ -182,14 +187,15 @@ function isTopicSetting(
 /** Sections of a Kafka configuration in which "topic" means something else. */
 const unrelatedSection = /^(?:labels|annotations|fields|tags|with|search|match\w*|rules)$/i;
 
-/** Returns the broker that the sibling keys or the nearest parent key indicate. */
+/** Returns the messaging system that the sibling keys or the nearest parent key indicate. */
 function findNearestBroker(
   parentKeys: readonly string[],
   { parent }: ConfigSetting,
 ): 'kafka' | 'other' | undefined {
   if (parent?.broker !== undefined) return parent.broker;
   for (const [index, key] of [...parentKeys.entries()].reverse()) {
-    // In `kafka.topics.fcm.name`, the word after "topics" identifies a topic and not a broker.
+    // In `kafka.topics.fcm.name`, `fcm` is the label of a Kafka topic. It does not indicate another messaging
+    // system.
     const isTopicLabel = isTopicKey(parentKeys[index - 1] ?? '') && !usesOtherBroker(key);
     if (mentionsOtherBroker(key) && !isTopicLabel) return 'other';
     if (mentionsKafka(key)) return 'kafka';

@@ -4,7 +4,8 @@
 import { parseCommands, type ShellCommand, ShellVariables, type WordValues } from './shellWords.ts';
 
 /**
- * Marks a positional parameter while a function body is analysed. No shell word starts with this character.
+ * A prefix that marks the values of `$1`, `$2` and so on while a function body is analysed. No real shell
+ * word starts with this character.
  */
 const parameterMarker = '\0';
 const positionalParameters = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];

@@ -156,8 +156,8 @@ export function splitWord(word: ShellWord): readonly ShellWord[] {
 }
 
 /**
- * The tokens of a script. Expansions have a maximum length, so that unterminated ones cannot make the scan
- * slower than linear.
+ * Matches the tokens of a script. The length of `${…}` and `$(…)` is limited, so that the scan takes linear
+ * time even if they are not closed.
  */
 const tokenPattern = containsAny(
   {

@@ -1,6 +1,6 @@
 /**
- * Indexes sibling keys such as `….connector`, `….type` and `….pattern`, which determine the meaning of a
- * setting in flat formats like properties files.
+ * In flat formats such as properties files, the meaning of a setting can depend on a sibling key such as
+ * `….connector`, `….type` or `….pattern`. This file indexes those keys.
  */
 import { mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigSetting } from './configTree.ts';
@@ -12,9 +12,12 @@ type Broker = 'kafka' | 'other';
 const maxPathDepth = 64;
 
 export class SiblingKeys {
-  /** The broker of all settings below a path. */
+  /**
+   * The messaging system that a `connector` or `binder` key selects. It applies to all settings below the
+   * path.
+   */
   readonly #brokers = new Map<string, Broker>();
-  /** The broker of the direct children of a path. */
+  /** The messaging system that a `type` key selects. It applies only to the direct children of the path. */
   readonly #brokersByTypeKey = new Map<string, Broker>();
   readonly #patternPaths = new Set<string>();
   readonly #topicDefinitionPaths = new Set<string>();
@@ -30,7 +33,8 @@ export class SiblingKeys {
       const broker = detectBroker(text.value);
       if (/^(?:connector|binder)$/i.test(key) && broker !== undefined)
         this.#brokers.set(getParentPath(path), broker);
-      // Skip a map that declares its own broker, because the other maps in its list have the same path.
+      // Skip a map that declares its own messaging system. All maps in a list share one path, so its `type`
+      // would also be applied to the other maps.
       if (key === 'type' && broker !== undefined && parent?.broker === undefined) {
         this.#brokersByTypeKey.set(getParentPath(path), broker);
       }
@@ -52,7 +56,10 @@ export class SiblingKeys {
     return undefined;
   }
 
-  /** Returns true if a sibling key has the name or a setting of a topic. */
+  /**
+   * Returns true if the key is part of the definition of one topic, which means that a sibling key holds the
+   * topic's name or a topic setting.
+   */
   isInTopicDefinition(path: string): boolean {
     return (
       this.#topicDefinitionPaths.size > 0 && this.#topicDefinitionPaths.has(getParentPath(path.split('.')))

@@ -33,9 +33,10 @@ interface TopicPattern {
 }
 
 const topicPatterns: readonly TopicPattern[] = [
-  // ksqlDB, and Kafka loads in StarRocks and Doris.
+  // ksqlDB, and the jobs that load data from Kafka in StarRocks and Doris.
   { pattern: /(\bKAFKA_TOPIC["']?\s*=\s*["'])([^"']*)["']/gi, needsConnector: false },
-  // Match only upper case, as is usual in ksqlDB, because other languages also have `print`.
+  // ksqlDB's `PRINT`. Only upper case matches, as is usual in ksqlDB, because other languages have a
+  // lower-case `print`.
   { pattern: /(\bPRINT\s+')([^']*)'/g, needsConnector: false },
   // Flink, RisingWave.
   {

@@ -12,7 +12,10 @@ const destination = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/i;
 const bindingProperty =
   /^spring\.cloud\.stream\.(?:([\w-]+)\.(?:streams\.)?)?bindings\.(.+?)\.(binder|group|consumer|producer)(?:\.|$)/i;
 const functionBinding = /^(.+)-(in|out)-\d+$/;
-/** Words that form a noun with "in" or "out". For example, the binding `check-in` may be an output. */
+/**
+ * Words that form a phrase with "in" or "out", which then does not indicate a direction. For example, the
+ * binding `check-in` may be an output.
+ */
 const phrasalVerb =
   /^(?:check(?:ed)?|sign(?:ed)?|log(?:ged)?|opt(?:ed)?|clock(?:ed)?|stock|sold|time[d]?|pay|cash|plug|roll|lock(?:ed)?|drop|transfer)$/;
 
@@ -27,7 +30,10 @@ export class StreamBindings {
   /** The generated name of a function's binding, by its alias. */
   readonly #namesByAlias = new Map<string, string>();
   #defaultBinder: string | undefined;
-  /** The binding prefixes of the functions that are bound. Undefined if the file does not list them. */
+  /**
+   * The functions that `function.definition` lists, as the prefixes of their binding names. Undefined if the
+   * file does not list any.
+   */
   #functions: Set<string> | undefined;
 
   constructor(settings: readonly ConfigSetting[]) {
@@ -35,7 +41,10 @@ export class StreamBindings {
       if (path[0] === 'spring' && path[1] === 'cloud') this.#add(path.join('.'), text.value);
   }
 
-  /** Returns true for the destination of a binding that uses RabbitMQ or another broker. */
+  /**
+   * Returns true for the destination of a binding that uses RabbitMQ or another messaging system instead of
+   * Kafka.
+   */
   isForOtherBroker(path: string): boolean {
     const name = destination.exec(path)?.[1];
     if (name === undefined) return false;
@@ -52,7 +61,7 @@ export class StreamBindings {
     const name = destination.exec(path)?.[1];
     if (name === undefined) return undefined;
     const [, functionName, direction] = functionBinding.exec(this.#namesByAlias.get(name) ?? name) ?? [];
-    // StreamBridge sends to any output binding, but an input binding needs a bound function.
+    // StreamBridge can send to any output binding. An input binding is read only if its function is bound.
     if (direction === 'out') return 'writes';
     if (functionName !== undefined) return this.#isBound(functionName) ? 'reads' : undefined;
     const roles = this.#roles.get(name) ?? new Set();

@@ -1,7 +1,7 @@
 /**
- * Finds topic resources in Terraform and OpenTofu, using the locals, defaults and literal sets of the same
- * file. A string ends at its closing quote or at the end of the line, so an unterminated one is not scanned
- * to the end of the file.
+ * Finds topic resources in Terraform and OpenTofu. Names are resolved through the locals, variable defaults
+ * and literal sets of the same file. The patterns in this file end a string at the end of the line, so an
+ * unterminated string is not scanned to the end of the file.
  */
 import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
@@ -63,7 +63,7 @@ function findResourceTopics(
   if (type === 'aws_pipes_pipe') return findPipeTopics({ labels, body, start }, values);
   const [, attribute] = topicAttributes.find(([pattern]) => pattern.test(type)) ?? [];
   if (attribute === undefined) return [];
-  // A Lambda trigger may belong to another service, so its body must mention Kafka.
+  // A Lambda trigger may read from a source other than Kafka, so its body must mention Kafka.
   if (type.startsWith('aws_lambda') && !/kafka|msk/i.test(body)) return [];
   if (type.endsWith('kafka_acl') && !isLiteralTopicAcl(body)) return [];
   const attributes = parseAttributes(body, start);
@@ -90,8 +90,8 @@ function findPipeTopics({ body, start }: TerraformBlock, values: TerraformValues
 }
 
 /**
- * Returns true if an ACL is for one topic. The Confluent and Mongey providers also support other resource
- * types and prefixes.
+ * Returns true if an ACL applies to exactly one topic. In the Confluent and Mongey providers, an ACL can also
+ * apply to another resource type or to a name prefix.
  */
 function isLiteralTopicAcl(body: string): boolean {
   const readAttribute = (name: string) =>
@@ -204,8 +204,8 @@ function findVariableTopics(
   return parseAttributes(body, start).flatMap(({ name, value, valueStart }) => {
     const key = name === 'default' ? (labels[1] ?? '') : name;
     if ((labels[0] === 'variable' && name !== 'default') || !/topic/i.test(key)) return [];
-    // Do not follow references, because they can form a large graph. Their literals are found where they are
-    // declared.
+    // Do not follow references to other values, because they can form a large graph. The referenced literals
+    // are found at their own declarations.
     const node = new TerraformValues().evaluate({ value, start: valueStart });
     if (node === undefined) return [];
     return findSettingTopics(

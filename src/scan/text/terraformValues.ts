@@ -8,7 +8,9 @@ import type { TextSpan } from './names.ts';
 /** The locally bound names, such as `each.value` or the `t` in `for t in …`. */
 export type TerraformBindings = ReadonlyMap<string, ConfigNode>;
 
-/** Handwritten files are never nested this deeply. The limit also applies to chains of locals. */
+/**
+ * The maximum nesting depth, and the maximum length of a chain of locals. Handwritten files never reach it.
+ */
 const maxDepth = 60;
 
 export class TerraformValues {
@@ -68,7 +70,9 @@ export class TerraformValues {
     return node;
   }
 
-  /** Evaluates `for t in local.topics : t.name`. The map form is in braces and continues with `=> t`. */
+  /**
+   * Evaluates `[for t in local.topics : t.name]`, or the map form `{for t in local.topics : t.name => t}`.
+   */
   #evaluateFor(
     { value, start }: TextSpan,
     isMap: boolean,
@@ -105,8 +109,8 @@ export function createEachBindings(collection: ConfigNode | undefined): Terrafor
 }
 
 /**
- * Creates a list without duplicates. Locals that each include another one twice would otherwise grow
- * exponentially.
+ * Creates a list without duplicates. Otherwise the list would grow exponentially if each local includes the
+ * next one twice.
  */
 function createList(items: readonly ConfigNode[]): ConfigNode {
   return { kind: 'list', items: [...new Set(items)] };

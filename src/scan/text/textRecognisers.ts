@@ -21,14 +21,17 @@ import { findInTerraform } from './terraform.ts';
 import { findInTopicList } from './topicLists.ts';
 
 const topicKeywords = /topic|kafka|destination|kcat|\brpk\b/i;
-/** Every configuration that contains a name matches this, even if the name is in an embedded script. */
+/**
+ * A quick text test. It matches every configuration that contains a topic name, even if the name is in an
+ * embedded script.
+ */
 const configKeywords = /topic|kafka|destination|kcat|\brpk\b|\bkaf\b/i;
 
 /** Translation files, where `"topic": "Thema"` is a UI label. */
 const translations =
   /(?:^|\/)(?:i18n|l10n|locales|translations)\/(?:[^/]*[._])?[a-z]{2}(?:[-_][A-Z]{2})?(?:\/[^/]+)?\.(?:json|ya?ml|properties)$/;
 
-/** A longer configuration file is generated. */
+/** Longer configuration files are assumed to be generated, and are skipped. */
 const maxLength = 512 * 1024;
 
 /** Matches files by extension, including templates and examples such as `application.yml.j2`. */

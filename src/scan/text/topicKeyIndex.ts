@@ -2,7 +2,7 @@
  * An index of the setting keys that programs pass to Kafka as topics. See `RecogniserInput.topicProperties`.
  */
 
-/** One set of keys serves all files of a scan, so it is indexed only once. */
+/** Caches the index for each set of keys. All files of a scan share one set, so it is indexed only once. */
 const indexes = new WeakMap<ReadonlySet<string>, TopicKeyIndex>();
 
 export class TopicKeyIndex {
@@ -36,8 +36,8 @@ export class TopicKeyIndex {
   }
 
   /**
-   * A cheap test before parsing. It looks for the first word of each key's last part, which is the same in
-   * all spellings.
+   * A cheap test before parsing. Returns true if the text may set one of the keys. For `app.order-topic`, it
+   * searches for `order`, because that word is the same in all spellings of the key.
    */
   mayBeSetIn(text: string): boolean {
     return this.#firstWords?.test(text) === true;

@@ -1,4 +1,7 @@
-/** Distinguishes the configuration keys whose value is a topic name from those that only relate to topics. */
+/**
+ * Distinguishes configuration keys whose value is a topic name from other keys that contain "topic", such as
+ * `topic.partitions`.
+ */
 
 /**
  * Returns true for keys such as `topic`, `topics`, `order-topic`, `TopicName`, `inputTopics` and `topic2`.
@@ -7,7 +10,10 @@ export function isTopicKey(key: string): boolean {
   return /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) && !actionKey.test(key);
 }
 
-/** `auto-create-topics` is a switch and `create-topic` a job, but `order-create-topic` is a topic. */
+/**
+ * Matches keys that describe an action and hold no topic name, such as the flag `auto-create-topics` or the
+ * job `create-topic`. It does not match `order-create-topic`, which holds a topic.
+ */
 const actionKey =
   /(?:create|missing|delete)[-_]?topics$|(?:^|auto|allow|kafka|init)[-_]?(?:create|missing|delete)[-_]?topic$/i;
 
@@ -16,7 +22,8 @@ export function isTopicPrefixKey(key: string, value: string): boolean {
   const words = splitKeyWords(key);
   const remainingWords = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
   if (!/^(?:kafka )?topics? /.test(words.join(' '))) return false;
-  // Debezium's router, in an application that registers the connector itself.
+  // `topic.replacement` is the target topic of Debezium's router. It appears here if an application registers
+  // the connector itself.
   if (remainingWords.join() === 'replacement') return true;
   const remainingKey = remainingWords.join('-');
   return (
@@ -29,8 +36,8 @@ const directionWord =
   /^(?:to-)?(?:in|out|input|output|source|sink|target|consumer?|producer?|publish|subscribe|read|write|dl[qt]|dead-letter)$/;
 
 /**
- * Returns true for `dlq: orders.dlq`. Such keys also hold modes and suffixes, so the value must look like the
- * name.
+ * Returns true for a dead-letter topic setting such as `dlq: orders.dlq`. Such a key may also hold a mode or
+ * a suffix, so the value must look like the name of a dead-letter topic.
  */
 export function isDeadLetterKey(key: string, value: string): boolean {
   return (
@@ -53,7 +60,7 @@ export function isSizeKey(key: string): boolean {
   );
 }
 
-/** Words in the keys below `topic` that hold settings and not names. */
+/** Words that mark a key as a topic setting and not a topic name, as in `topic.partitions`. */
 const tuningWords = new Set(
   [
     'partition partitions replica replicas replication retention count size enable enabled auto create',
@@ -72,20 +79,20 @@ export function isTuningKey(key: string): boolean {
 }
 
 /**
- * A key that ends in one of these words is a setting, regardless of its value:
+ * A key that ends in one of these words never holds a topic name, even if its value repeats the key:
  * `consumer-group: consumer-group`.
  */
 const attributeWord =
   /^(?:prefix|suffix|pattern|regex|group|id|class|(?:de)?serializer|serde|strategy|host|url|path)$/;
-/** Tuning words that can also identify a topic on their own: `create: order-create`. */
+/** Words from `tuningWords` that can also be the whole key of a topic name: `create: order-create`. */
 const eventWord = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
 
 /** Values of Kafka's own settings. */
 const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
 
 /**
- * Like `isTuningKey`, but also considers the value. A key with a word such as "reset" or "max" may also name
- * a topic. Its value then repeats the key's words: `password-reset: user.password-reset`.
+ * Like `isTuningKey`, but also considers the value. A key with a word such as "reset" or "max" holds a topic
+ * name if the value repeats the words of the key: `password-reset: user.password-reset`.
  */
 export function isTuningSetting(key: string, value: string): boolean {
   if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;
@@ -115,12 +122,15 @@ export function splitKeyWords(key: string): readonly string[] {
     .filter((word) => word !== '');
 }
 
-/** No legal name is longer, and the limit keeps the comparison of words cheap. */
+/**
+ * The maximum length of a Kafka topic name. Values are truncated to it, so that comparing their words is
+ * cheap.
+ */
 const maxNameLength = 249;
 
 /**
- * Splits a value into words. It skips the variable name of a placeholder, which repeats the key in any kind
- * of setting.
+ * Splits a value into words. In `${NAME:default}`, it skips `NAME`, because that name repeats the key even in
+ * settings that are not topics.
  */
 function splitValueWords(value: string): readonly string[] {
   return splitKeyWords(value.replace(/^\$\{[\w.-]*/, '').slice(0, maxNameLength));

@@ -1,6 +1,6 @@
 /**
- * Reads text files with one topic per line, such as `orders` or `payments:3:1`, which a script uses to create
- * the topics.
+ * Reads text files that list the topics for a script to create. Each line has one topic, such as `orders` or
+ * `payments:3:1`.
  */
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { toOccurrence } from './names.ts';

@@ -83,8 +83,9 @@ function isPartitionCountMap({ entries }: ConfigMap, path: readonly string[], ab
 }
 
 /**
- * Returns true for `orders` in `topic-partitions: {orders: 3}` or `topics: {orders: {partitions: 3}}`. The
- * map must be in a Kafka context, or be a top-level `topics` with partitions.
+ * Returns true if the key itself is a topic name, like `orders` in `topic-partitions: {orders: 3}` or
+ * `topics: {orders: {partitions: 3}}`. There must be evidence for Kafka, except in a top-level `topics` map
+ * whose entries have `partitions`.
  */
 function isKeyATopicName(
   key: string,
@@ -97,8 +98,8 @@ function isKeyATopicName(
   const isKafka = aboutKafka || path.some(mentionsKafka);
   if (/topic-?partitions$/i.test(parentKey)) return isKafka;
   const keys = value.kind === 'map' ? value.entries.map(({ key }) => key) : [];
-  // Accept a top-level `topics` map with partitions even without evidence for Kafka. A file for another
-  // broker with partitions usually mentions that broker.
+  // Accept a top-level `topics` map with partitions even without evidence for Kafka. Other messaging systems
+  // have partitions too, but their files usually mention the system by name.
   if (!isKafka && (path.length > 1 || !keys.includes('partitions'))) return false;
   return /topics$/i.test(parentKey) && keys.some(isSizeKey) && !keys.some(isNameKey);
 }

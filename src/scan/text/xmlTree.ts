@@ -36,7 +36,7 @@ export function parseXmlTree(source: string): ConfigMap {
   return { kind: 'map', entries: root.entries };
 }
 
-/** Handwritten files are never nested this deeply. */
+/** The maximum nesting depth. Handwritten files never reach it. */
 const maxDepth = 60;
 
 function parseAttributes(raw: string, start: number): ConfigEntry[] {

@@ -1,15 +1,18 @@
 /**
- * Parses YAML into one configuration tree per document. Template actions (`{{ … }}`) do not break the
- * surrounding structure.
+ * Parses YAML into one configuration tree per document. Helm and Jinja template expressions (`{{ … }}`) are
+ * masked first, so that they do not break the YAML structure.
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments, Scalar } from 'yaml';
 import type { ConfigEntry, ConfigNode, OffsetMapping } from './configTree.ts';
 import { decodeScalar, type QuoteStyle } from './scalars.ts';
 
-/** Handwritten files are never nested this deeply. */
+/** The maximum nesting depth. Handwritten files never reach it. */
 const maxDepth = 60;
 
-/** Only aliases of short scalars are resolved. Others could make the tree much larger than the text. */
+/**
+ * A YAML alias is resolved only if it refers to a scalar of at most this length. Resolving other aliases
+ * could make the tree much larger than the text.
+ */
 const maxAliasLength = 300;
 
 export function parseYamlTrees(text: string): readonly ConfigNode[] {
@@ -84,8 +87,8 @@ function readBlockScalar(source: string, from: number, to: number, isFolded: boo
   for (const line of lines) {
     const indentLength = Math.min(indent, line.length);
     offsetMappings.push({ from: value.length, source: lineStart + indentLength });
-    // Do not fold a comment line. It would comment out the rest of the script, which its author did not
-    // intend.
+    // Do not join a comment line with the next line. That would comment out the rest of the script, which its
+    // author did not intend.
     const isJoined = isFolded && !/^\s*#/.test(line);
     value += `${line.slice(indentLength).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
     lineStart += line.length + 1;
@@ -103,8 +106,8 @@ function getCommonIndent(lines: readonly string[]): number {
 }
 
 /**
- * Replaces Helm and Jinja actions with filler of the same length. This preserves the offsets, and the filler
- * is never taken for a name.
+ * Replaces Helm and Jinja template expressions with filler of the same length. This preserves the offsets,
+ * and the filler never looks like a topic name.
  */
 function maskTemplates(text: string): string {
   if (!/\{[{%]/.test(text)) return text;
@@ -119,8 +122,8 @@ function maskTemplates(text: string): string {
 }
 
 /**
- * Masks one action. The default in `{{ .Values.topic | default "orders" }}` keeps its offset, in the form
- * `${______:orders }`.
+ * Masks one template expression. `{{ .Values.topic | default "orders" }}` becomes a placeholder like
+ * `${______:orders }`, in which the default value keeps its offset.
  */
 function maskTemplate(template: string): string {
   const [, prefix, name] =

@@ -2,7 +2,7 @@
 import type { LibraryRule } from '../code/rules.ts';
 
 export const erlangRules: readonly LibraryRule[] = [
-  // The overloads with fewer arguments take a producer process and a key instead.
+  // The overloads with fewer arguments take a producer process and a key instead of a client and a topic.
   {
     form: 'call',
     name: /^produce(?:_sync(?:_offset)?|_no_ack|_cb)?$/,
@@ -24,7 +24,7 @@ export const erlangRules: readonly LibraryRule[] = [
     topicAt: ['0'],
   },
   { form: 'call', name: /^produce$/, chain: /^Kaffe\.Producer$/, topicAt: ['0'] },
-  // With two arguments, the first may be a key.
+  // In the overload with two arguments, the first argument may be a key and not a topic.
   { form: 'call', name: /^produce_sync$/, chain: /^Kaffe\.Producer$/, topicAt: ['0'], arguments: [3, 4] },
   {
     form: 'struct',

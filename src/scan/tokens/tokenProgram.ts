@@ -1,6 +1,7 @@
 /**
  * Builds a `Program` from tokens by reading calls, lists, settings and constants. An expression with an
- * operator is unknown, so that part of a name is never mistaken for a whole name.
+ * operator, such as `"orders-" + region`, has an unknown value. This ensures that part of a name is never
+ * mistaken for a whole name.
  */
 import { createCall, createMember, createReference } from '../code/expressionReaders.ts';
 import {
@@ -39,7 +40,7 @@ export function buildTokenProgram(text: string, syntax: TokenSyntax): Omit<Progr
 
 class TokenReader {
   readonly calls: Call[] = [];
-  /** All literals with keys. They get the type `Map`. */
+  /** All literals with key-value pairs. They get the type `Map`, so that rules for structs can match them. */
   readonly structs: Mapping[] = [];
   readonly declarations = new Map<string, Declaration[]>();
   readonly #syntax: TokenSyntax;
@@ -72,7 +73,7 @@ class TokenReader {
     return { name, value: argumentValue };
   }
 
-  /** Declares the name, if any, that the value at `index` is assigned to. */
+  /** If the value at `index` is assigned to a variable or constant, declares that variable or constant. */
   #declareAssignment(tokens: readonly Token[], index: number, value: Expression): void {
     const [name, previous] = [tokens[index - 2], tokens[index - 1]];
     if (previous === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * The recognisers for languages that are only tokenised, without cross-file analysis: C, C++, Elixir, Erlang,
- * Groovy, F# and Clojure.
+ * The recognisers for C, C++, Elixir, Erlang, Groovy, F# and Clojure. These languages are tokenised instead
+ * of parsed, and have no cross-file analysis.
  */
 import { csharpRules, expandCsharpLiteral } from '../code/csharpRules.ts';
 import { findNames } from '../code/findNames.ts';

@@ -21,7 +21,9 @@ export interface Token {
   readonly startsLine: boolean;
   /** The tokens inside a group. */
   readonly children: readonly Token[];
-  /** The token's indentation block, which is limited to its enclosing brackets. */
+  /**
+   * The indented block that contains the token. A block ends at the closing bracket around it at the latest.
+   */
   readonly block: { readonly end: number };
 }
 
@@ -31,7 +33,10 @@ interface BracketLevel {
   readonly blocks: { readonly indent: number; end: number }[];
 }
 
-/** Deeper brackets are generated or unbalanced, so the rest of the text is skipped. */
+/**
+ * The maximum nesting depth of brackets. Deeper nesting indicates generated code or unbalanced brackets, so
+ * the rest of the text is skipped.
+ */
 const maxDepth = 100;
 const kinds = ['opaque', 'text', 'word', 'group', 'sign'] as const;
 
