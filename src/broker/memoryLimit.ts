@@ -1,7 +1,8 @@
 /**
  * Limits the memory used by all logs in the process. Near the limit, the oldest segments of topics with the
- * `delete` cleanup policy are evicted. If nothing can be evicted, produce requests are rejected. Eviction
- * applies to all nodes together, because replicas share their buffers and a single node cannot free them.
+ * `delete` cleanup policy are evicted. If nothing can be evicted, produce requests are rejected. A segment is
+ * evicted on all nodes together, because its replicas use the same buffers. Evicting it on one node would
+ * free no memory.
  */
 import { errorCodes } from '../protocol/errors.ts';
 import type { Disk } from './disk.ts';
@@ -28,7 +29,10 @@ export interface MemoryLimitOptions {
 export interface MemoryUsage {
   readonly limitBytes: number;
   readonly heldBytes: number;
-  /** The size of the records evicted because of the limit, counting each record once for all its replicas. */
+  /**
+   * The total size of the records that were evicted because of the limit. Each record is counted once,
+   * regardless of the number of replicas.
+   */
   readonly droppedBytes: number;
   /** True while produce requests are rejected. */
   readonly refusing: boolean;
@@ -43,17 +47,20 @@ interface EvictionCandidate {
 }
 
 /**
- * Fractions of the limit. The remaining headroom is for records that are not replicated yet and cannot be
- * evicted.
+ * Eviction starts at the threshold and stops at the target. Both are fractions of the limit. The memory above
+ * the threshold is reserved for records that cannot be evicted because they are not replicated yet.
  */
 const evictionThreshold = 15 / 16;
 const evictionTarget = 14 / 16;
 /**
- * Coordinators may exceed the limit up to this ratio, so that groups keep working when producers have filled
- * the memory.
+ * Coordinators may append until the memory usage reaches this multiple of the limit, so that groups keep
+ * working when producers have filled the memory.
  */
 const coordinatorLimitRatio = 5 / 4;
-/** The pause after a search that freed too little. Searching is expensive when there are many partitions. */
+/**
+ * The pause after a search for segments to evict has freed too little memory. The search is expensive when
+ * there are many partitions.
+ */
 const searchPauseMs = 10;
 
 export class MemoryLimit {
@@ -124,8 +131,9 @@ export class MemoryLimit {
   }
 
   /**
-   * Evicts a segment from the leader and then from the other replicas. This includes stopped nodes, because
-   * their logs use the same memory and they would adopt the leader's log start offset after a restart anyway.
+   * Evicts a segment from the leader and then from the other replicas. This includes replicas on stopped
+   * nodes, because their logs use the same buffers. After a restart, they would move to the leader's log
+   * start offset anyway.
    */
   #evict({ leader, endOffset }: EvictionCandidate): void {
     const { topic, index, log } = leader;
@@ -148,10 +156,13 @@ function isDeletable({ topic, log }: Partition): boolean {
 }
 
 /**
- * Producers get POLICY_VIOLATION, which fails immediately and shows the message. KAFKA_STORAGE_ERROR is
- * closer to a full disk, but clients would retry it until the delivery timeout and then report only a
- * timeout. Coordinators do get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry
- * later.
+ * Returns the error for an append that exceeds the memory limit.
+ *
+ * Producers get POLICY_VIOLATION, because clients fail immediately on this error and show its message.
+ * KAFKA_STORAGE_ERROR would describe the problem better, but clients would retry until the delivery timeout
+ * and then report only a timeout.
+ *
+ * Coordinators get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry later.
  */
 function memoryFullRejection(origin: AppendOrigin, limitBytes: number): AppendRejection {
   const mebibytes = Math.floor(limitBytes / (1024 * 1024));

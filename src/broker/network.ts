@@ -1,6 +1,7 @@
 /**
- * The transport between the nodes of a cluster. The production network is a queue that is drained in the same
- * event loop turn. The simulator provides its own network with delays, message loss and partitions.
+ * The transport between the nodes of a cluster. Outside of tests, the network is a queue that delivers
+ * messages in the event loop turn in which they were sent. The simulator provides its own network with
+ * delays, message loss and network partitions.
  */
 
 export interface Network {

@@ -1,8 +1,8 @@
 /** Builds the map key of a partition from its topic ID and index. */
 
 /**
- * Recently built keys, by topic ID. The replicas, disks and fetchers of a partition then share one string
- * instead of holding eight copies.
+ * Recently built keys, by topic ID. With this cache, the replicas, disks and fetchers of a partition all use
+ * one string instead of eight copies.
  */
 const keyCache = new Map<string, Map<number, string>>();
 /** The cache is cleared when it reaches this size. */
@@ -18,8 +18,8 @@ export function partitionKey(topicId: string, partition: number): string {
     cachedKeyCount = 0;
     topicKeys = undefined;
   }
-  // `join` creates a flat string. A template literal would retain a tree of string fragments for each of
-  // thousands of keys.
+  // `join` creates a flat string. V8 would store the result of a template literal as a tree of fragments,
+  // which wastes memory for thousands of keys.
   const key = [topicId, partition].join(':');
   if (topicKeys === undefined) keyCache.set(topicId, new Map([[partition, key]]));
   else topicKeys.set(partition, key);

@@ -1,7 +1,8 @@
 /**
  * Holds requests whose response is delayed, such as a produce that waits for replication or a fetch that
- * waits for data. An operation is retried whenever one of its keys is touched, and expires at its deadline.
- * This is Kafka's DelayedOperationPurgatory without threads.
+ * waits for data. An operation watches keys, such as partitions. It is retried whenever `touch` reports a
+ * change to one of its keys, and expires at its deadline. This is Kafka's DelayedOperationPurgatory without
+ * threads.
  */
 import type { Timer, Timers } from './timers.ts';
 
@@ -15,8 +16,8 @@ export interface DelayedOperation {
 }
 
 /**
- * A listener that is notified immediately each time a key is touched, even if no operation is waiting. It
- * must only record the change.
+ * A listener that is notified immediately each time its key is touched, even if no operation is waiting. The
+ * listener may record the change, but must do nothing else.
  */
 export interface PurgatoryListener {
   touched(): void;
@@ -41,8 +42,8 @@ export class Purgatory {
   readonly #timers: Timers;
   readonly #watchers = new Map<WatchKey, Set<WatchedOperation>>();
   /**
-   * Arrays use less memory than sets, and most of the thousands of keys have one or two listeners. An array
-   * is replaced, never modified.
+   * The listeners by key. They are in arrays, which use less memory than sets, because there are thousands of
+   * keys and most have one or two listeners. An array is replaced, never modified.
    */
   readonly #listeners = new Map<string, readonly PurgatoryListener[]>();
   /** The keys touched during the current `batch` call, if there is one. */
@@ -94,7 +95,10 @@ export class Purgatory {
     else this.#listeners.set(key, others);
   }
 
-  /** Signals a change to `key`, and retries the operations that watch it in arrival order. */
+  /**
+   * Signals a change to `key`. The operations that watch the key are retried in the order in which they
+   * arrived.
+   */
   touch(key: WatchKey): void {
     if (typeof key === 'string') for (const listener of this.#listeners.get(key) ?? []) listener.touched();
     if (this.#touchedKeys !== undefined) this.#touchedKeys.add(key);
@@ -102,8 +106,9 @@ export class Purgatory {
   }
 
   /**
-   * Defers all retries until `run` returns, and then retries each affected operation once. Otherwise a fetch
-   * that watches a thousand partitions would complete and be sent again for each of them.
+   * Defers all retries until `run` returns, and then retries each affected operation once. Without this, a
+   * change to a thousand partitions would cause a thousand responses and new requests for a fetch that
+   * watches them all.
    */
   batch(run: () => void): void {
     if (this.#touchedKeys !== undefined) {

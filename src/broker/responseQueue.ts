@@ -15,8 +15,8 @@ export interface ResponseSlot {
 }
 
 /**
- * The limit for requests that wait for replication together. Their records are held in memory twice until
- * they complete.
+ * The maximum total size of the Produce requests that wait for replication at the same time. Their records
+ * are held in memory twice until the requests complete.
  */
 const maxPipelinedBytes = 1024 * 1024;
 

@@ -17,7 +17,7 @@ interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
 }
 
 export class ShareGroups {
-  /** Reads and writes share state through the responsible share coordinator. */
+  /** Reads and writes the state of a share group through the share coordinator that is responsible for it. */
   readonly states: ShareStateClient;
   /** This node's share coordinator. */
   readonly coordinator: ShareCoordinator;

@@ -45,7 +45,8 @@ export class Timers {
   }
 
   /**
-   * Like `schedule`, but a leap does not postpone the deadline. Use it for client sessions and stored data.
+   * Like `schedule`, but `leap` does not postpone the deadline. Use it for the expiration of client sessions
+   * and stored data.
    */
   scheduleExpiry(at: number, run: (now: number) => void): Timer {
     return this.#expiries.add(at, this.#sequence++, run);
@@ -66,7 +67,7 @@ export class Timers {
     this.leap(ms);
   }
 
-  /** Advances the clock by `ms` and postpones all deadlines except expiries. */
+  /** Advances the clock by `ms` and postpones all deadlines, except those from `scheduleExpiry`. */
   leap(ms: number): void {
     this.#now += ms;
     this.#activeOriginMs += ms;
@@ -78,7 +79,10 @@ export class Timers {
     if (now > this.#now) this.#now = now;
   }
 
-  /** Sets the current time and runs all due callbacks, including due ones that those callbacks schedule. */
+  /**
+   * Sets the current time and runs all due callbacks. If a callback schedules another one that is already
+   * due, that one runs too.
+   */
   advanceTo(now: number): void {
     this.setTime(now);
     for (

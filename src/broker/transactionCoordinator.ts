@@ -16,8 +16,9 @@ export interface TransactionCoordinatorHost extends CoordinatorRuntimeHost {
 }
 
 /**
- * Writes never time out while this node is the leader. The outcome of a transaction must be committed before
- * its markers are sent, and a state change that may still commit must not be followed by another.
+ * Writes to the transaction log never time out while this node is the leader. The outcome of a transaction
+ * must be committed before the transaction markers are sent. Also, a write that timed out could still be
+ * committed, so it would not be safe to write the next state change.
  */
 const commitTimeoutMs = Number.POSITIVE_INFINITY;
 

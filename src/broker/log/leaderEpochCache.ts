@@ -57,9 +57,9 @@ export class LeaderEpochCache {
   }
 
   /**
-   * Returns the largest epoch that is not above `epoch`, with its end offset (KIP-279). The end offset is the
-   * start of the next epoch, or `logEndOffset` for the latest. An epoch older than all entries ends where the
-   * first entry starts. A newer epoch returns (-1, -1).
+   * Returns the largest epoch that is not above `epoch`, with its end offset (KIP-279). An epoch ends where
+   * the next epoch starts, and the latest epoch ends at `logEndOffset`. If `epoch` is older than all entries,
+   * it ends where the first entry starts. If it is newer than all entries, the result is (-1, -1).
    */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
     if (epoch === -1) return undefinedEnd;
@@ -90,8 +90,8 @@ export class LeaderEpochCache {
   }
 
   /**
-   * Removes the epochs that ended before `startOffset`, and moves the start of the first remaining epoch to
-   * it.
+   * Removes the epochs that ended before `startOffset`. The first remaining epoch then starts at
+   * `startOffset`.
    */
   truncateFromStart(startOffset: number): void {
     const current = this.#entries.findLast((entry) => entry.startOffset <= startOffset);

@@ -1,7 +1,7 @@
 /**
  * One replica's log of a partition: append, read, truncation and retention. Batches are stored as the
- * producer sent them, except for baseOffset and leaderEpoch. The high watermark and replication belong to
- * `Partition`.
+ * producer sent them, except for baseOffset and leaderEpoch. `Partition` manages the high watermark and
+ * replication.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -44,7 +44,10 @@ export class Log {
   readonly host: LogHost;
   #configs: LogConfig;
   #files: LogFiles | undefined;
-  /** This and `#chunks` are created lazily, because most of a large number of partitions stay empty. */
+  /**
+   * `#producers` and `#chunks` are created on first use, because a cluster can have many partitions and most
+   * of them stay empty.
+   */
   #producers: ProducerState | undefined;
   #chunks: ChunkWriter | undefined;
   /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
@@ -151,9 +154,9 @@ export class Log {
   }
 
   /**
-   * Appends the leader's batches unchanged and without copying, so that replicas in one process share the
-   * bytes. The batches must follow the log end offset. The exception is an empty log, which may start inside
-   * the first batch after DeleteRecords.
+   * Appends the leader's batches unchanged and without copying, so that replicas in one process use the same
+   * buffers. The batches must start at or after the log end offset. Only an empty log accepts a batch that
+   * starts earlier, because DeleteRecords can move the log start offset into the middle of a batch.
    */
   appendAsFollower(batches: readonly Buffer[]): void {
     for (const view of batches) {
@@ -164,10 +167,11 @@ export class Log {
   }
 
   /**
-   * Reads whole batches, starting with the one that contains `offset`. Returns no records outside
-   * [logStartOffset, logEndOffset); the caller is responsible for OFFSET_OUT_OF_RANGE.
-   * @param upperBound exclusive: the high watermark, last stable offset or log end offset
-   * @param minOneBatch returns the first batch even if it exceeds `maxBytes` (KIP-74)
+   * Reads whole batches, starting with the one that contains `offset`. Returns no records if `offset` is
+   * outside [logStartOffset, logEndOffset). The caller must then report OFFSET_OUT_OF_RANGE.
+   * @param upperBound the first offset that must not be read: the high watermark, last stable offset or log
+   * end offset
+   * @param minOneBatch if true, the first batch is returned even if it exceeds `maxBytes` (KIP-74)
    */
   read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogReadResult {
     const records: Buffer[] = [];
@@ -188,7 +192,8 @@ export class Log {
       if (read.bytes > 0) nextOffset = read.nextOffset;
       if (!read.reachedEnd) return { records, bytes, nextOffset };
     }
-    // Compaction may have removed all records up to the log end.
+    // Continue at the log end offset, because compaction may have removed all records between the last batch
+    // and the log end.
     return { records, bytes, nextOffset: this.#logEndOffset };
   }
 
@@ -275,8 +280,8 @@ export class Log {
   /**
    * Replaces adjacent segments with one compacted segment that has the same base offset. Offsets, epochs and
    * existing views are not affected.
-   * @param aborted the aborted transactions that still have records; others that ended in these segments are
-   * removed from the index
+   * @param aborted the aborted transactions that still have records. All other aborted transactions that
+   * ended in these segments are removed from the transaction index.
    * @returns false, without changing anything, if the segments are no longer in the log
    */
   replaceSegments(
@@ -337,8 +342,8 @@ export class Log {
   }
 
   /**
-   * Returns the limit for read_committed consumers: the high watermark or the first unstable offset,
-   * whichever is lower.
+   * Returns the offset up to which read_committed consumers can read. It is the lower of the high watermark
+   * and the first unstable offset.
    */
   lastStableOffset(highWatermark: number): number {
     const unstable = this.#producers?.firstUnstableOffset(highWatermark) ?? highWatermark;
@@ -380,7 +385,8 @@ export class Log {
   }
 
   /**
-   * Removes the segments from index `first` on. The newest goes first, so that the files never have a gap.
+   * Removes the segments from index `first` on. The newest is removed first, so that a crash cannot leave a
+   * gap between the segment files.
    */
   #removeSegmentsFrom(first: number): void {
     const removed = this.#segments.slice(first).toReversed();

@@ -22,7 +22,10 @@ export interface LogConfig {
    */
   readonly messageTimestampBeforeMaxMs: number;
   readonly messageTimestampAfterMaxMs: number;
-  /** `min.cleanable.dirty.ratio`: a log is cleaned once more than this share of its bytes is dirty. */
+  /**
+   * `min.cleanable.dirty.ratio`: a log is compacted when more than this fraction of its bytes is dirty (not
+   * compacted yet).
+   */
   readonly minCleanableDirtyRatio: number;
   /** `min.compaction.lag.ms`: records newer than this are not cleaned. */
   readonly minCompactionLagMs: number;

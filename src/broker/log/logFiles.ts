@@ -1,6 +1,6 @@
 /**
- * Receives every change to a log, in order to persist it. The calls are ordered so that the files hold a
- * valid earlier or intermediate state of the log after a crash between any two of them.
+ * Receives every change to a log, in order to persist it. The order of the calls makes them crash-safe. After
+ * a crash between any two calls, the files contain a valid earlier or intermediate state of the log.
  */
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { Segment } from './segment.ts';
@@ -16,8 +16,8 @@ export interface LogFiles {
   /** Compaction replaced adjacent segments with one that has the same base offset. */
   replaced(oldSegments: readonly Segment[], cleaned: Segment): void;
   /**
-   * The log now ends at `offset`, which cannot be derived from its last segment. The next record gets this
-   * offset.
+   * The log now ends at `offset`, so the next record gets this offset. It must be stored, because it cannot
+   * be derived from the last segment.
    */
   emptied(offset: number): void;
   /** The log start offset changed. */

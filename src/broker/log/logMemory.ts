@@ -5,7 +5,7 @@
 import { assert } from '../assert.ts';
 
 export class LogMemory {
-  /** The number of extents and chunk writers that reference each buffer. */
+  /** The number of references to each buffer, from segments and chunk writers. */
   readonly #refCounts = new Map<ArrayBufferLike, number>();
   #heldBytes = 0;
 

@@ -1,6 +1,6 @@
 /**
- * Finds records by timestamp, for ListOffsets. The search narrows from segment to batch header to record.
- * This is the only read path that decodes a batch.
+ * Finds records by timestamp, for ListOffsets. The search first finds the segment, then the batch by its
+ * header, and then the record. No other read of the log decodes a batch.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import {
@@ -62,8 +62,8 @@ function findInBatch(
     return undefined;
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
-    // The batch is malformed or no codec is available, so use its header. The consumer starts at most one
-    // batch early.
+    // The batch is malformed or no codec is available, so return the offset and timestamp from its header.
+    // The consumer then starts at most one batch too early.
     return {
       offset: Math.max(readBaseOffset(batch, 0), logStartOffset),
       timestamp: readMaxTimestamp(batch, 0),

@@ -21,7 +21,7 @@ import { type BatchMetadata, ProducerEntry } from './producerEntry.ts';
 import type { Segment } from './segment.ts';
 import type { AppendOrigin, AppendRejection } from './validateRecords.ts';
 
-/** The reason not to append a batch. */
+/** The reason why a batch must not be appended. */
 type ProducerCheckResult =
   | { readonly kind: 'duplicate'; readonly original: BatchMetadata }
   | { readonly kind: 'reject'; readonly rejection: AppendRejection };
@@ -36,7 +36,10 @@ interface ActiveProducer {
   readonly currentTransactionFirstOffset: number;
 }
 
-/** The limit per partition. Beyond it, the least recently active producer is evicted as if it had expired. */
+/**
+ * The maximum number of producers per partition. If there are more, the least recently active producer is
+ * removed as if it had expired.
+ */
 const maxProducers = 10_000;
 const maxSequence = 0x7fffffff;
 
@@ -144,7 +147,8 @@ export class ProducerState {
 
   /**
    * Removes the aborted transactions that ended in [from, to), except for `retained`. Compaction has removed
-   * their records and possibly their markers, so a consumer would never see them end.
+   * their records and possibly their abort markers. If a Fetch response still listed them, a consumer could
+   * wait for a marker that never arrives.
    */
   retainAborted(from: number, to: number, retained: ReadonlySet<AbortedTransaction>): void {
     this.#aborted.retain(from, to, retained);
@@ -152,7 +156,8 @@ export class ProducerState {
 
   /**
    * Returns true if the batch at `position` holds the producer's last sequence or epoch before `offset`.
-   * Kafka retains only the very last batch, and can lose the producer's state if that batch is truncated.
+   * Compaction retains such a batch. Kafka retains only the producer's last batch in the whole log, so it can
+   * lose the producer's state if that batch is later truncated.
    */
   isLastOfProducer(records: Buffer, position: number, offset: number): boolean {
     const entry = this.#producers.get(readProducerId(records, position));
@@ -162,8 +167,8 @@ export class ProducerState {
   }
 
   /**
-   * Returns true if this producer epoch has an open transaction here. If not, the coordinator must verify the
-   * write (KIP-890).
+   * Returns true if this producer epoch has an open transaction in this partition. If not, the transaction
+   * coordinator must verify the write (KIP-890).
    */
   hasOngoingTransaction(producerId: number, producerEpoch: number): boolean {
     const entry = this.#producers.get(producerId);
@@ -191,8 +196,8 @@ export class ProducerState {
   }
 
   /**
-   * Removes the transactions before the new log start offset. Producers stay known after their records are
-   * deleted.
+   * Removes the transactions that ended before the new log start offset. The state of a producer is retained
+   * even if all its records are deleted.
    */
   onLogStartOffset(logStartOffset: number): void {
     this.#aborted.removeBefore(logStartOffset);

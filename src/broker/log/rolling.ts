@@ -22,7 +22,7 @@ export function shouldRoll(
 }
 
 /**
- * Returns the random time by which a new segment is rolled early.
+ * Returns the random time that is subtracted from `segment.ms` for a new segment.
  * @param random returns a number in [0, 1)
  */
 export function rollJitterMs({ segmentJitterMs, segmentMs }: LogConfig, random: () => number): number {

@@ -1,7 +1,7 @@
 /**
- * A sequence of batches in offset order, and the unit of retention. It consists of extents (byte ranges in
- * buffers that replicas share) and a sparse index. The bytes belong to the leader that wrote them, so a
- * segment must not validate or modify batches.
+ * A log segment: a sequence of batches in offset order. Retention deletes whole segments. A segment consists
+ * of a sparse index and of extents, which are byte ranges in buffers. All replicas use the same buffers, and
+ * the leader that wrote them owns them. A segment must therefore not validate or modify batches.
  */
 import {
   readBaseOffset,
@@ -36,7 +36,7 @@ interface SegmentReadResult {
 
 export class Segment {
   readonly baseOffset: number;
-  /** One past the last offset written, or the offset it was truncated to. */
+  /** The offset after the last record, or the offset to which the segment was truncated. */
   nextOffset: number;
   sizeBytes = 0;
   /** The largest timestamp of all batches, or -Infinity if the segment is empty. */
@@ -74,12 +74,15 @@ export class Segment {
     return this.#index.byteLength;
   }
 
-  /** The buffers that this segment keeps alive. */
+  /** The buffers that this segment references. */
   get buffers(): Iterable<ArrayBufferLike> {
     return new Set(this.#extents.map((extent) => extent.bytes.buffer));
   }
 
-  /** Appends the batch at `position` in `view` without copying it. Its offsets must be assigned. */
+  /**
+   * Appends the batch at `position` in `view` without copying it. The batch must already have its final
+   * offsets.
+   */
   append(view: Buffer, position: number): void {
     const size = readBatchSize(view, position);
     const baseOffset = readBaseOffset(view, position);

@@ -24,8 +24,8 @@ interface BatchStamp {
 }
 
 /**
- * Modifies `batch` in place, so it must be the log's own copy. The CRC covers neither offset nor epoch, and
- * is recomputed only if the timestamp or its type changes.
+ * Modifies `batch` in place, so it must be the log's own copy. The CRC does not cover the base offset and the
+ * leader epoch. It is therefore recomputed only if the timestamp or the timestamp type changes.
  */
 export function stampBatch(batch: Buffer, { baseOffset, leaderEpoch, now, timestampType }: BatchStamp): void {
   writeBaseOffset(batch, 0, baseOffset);

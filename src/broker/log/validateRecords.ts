@@ -106,8 +106,8 @@ function validateBatch(
       message: `Record batch has CRC ${expected}, but the computed CRC is ${actual}`,
     };
   }
-  // A Raft batch is atomic and can be neither split nor rejected. If it is too large, it gets its own
-  // segment.
+  // A Raft batch is atomic and can be neither split nor rejected. If it is larger than `segment.bytes`, it
+  // gets its own segment.
   if (origin !== 'raft' && size > config.segmentBytes) {
     const message = `Record batch of ${size} bytes exceeds segment.bytes, ${config.segmentBytes}`;
     return { error: errorCodes.RECORD_LIST_TOO_LARGE, message };
@@ -146,8 +146,9 @@ function validateOffsets(records: Buffer, position: number): AppendRejection | u
 }
 
 /**
- * Checks `message.timestamp.before.max.ms` and `after.max.ms` against the first and the largest timestamp in
- * the header. Unlike Kafka, which decodes every batch, this misses an older record in the middle.
+ * Checks the first and the largest timestamp in the batch header against `message.timestamp.before.max.ms`
+ * and `message.timestamp.after.max.ms`. A record in the middle of the batch that is too old is not detected.
+ * Kafka detects it, because it decodes every batch.
  */
 function validateTimestamps(
   records: Buffer,
@@ -176,7 +177,8 @@ function validateKeys(
   { config, compression }: ValidationContext,
 ): AppendRejection | undefined {
   if (!config.cleanupPolicy.includes('compact') || isControl(records, position)) return undefined;
-  // Without codecs, a compressed batch is accepted unchecked, as on other topics.
+  // If no codecs are available, a compressed batch is accepted without checking its keys, as on topics that
+  // are not compacted.
   if (readCompressionCodec(records, position) !== 0 && compression === undefined) return undefined;
   const recordErrors: BatchRecordError[] = [];
   let batchIndex = 0;

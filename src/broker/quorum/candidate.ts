@@ -32,8 +32,8 @@ export class Candidate {
   }
 
   /**
-   * Waits a random time before the next attempt. Without network latency, two candidates could otherwise
-   * reject each other forever.
+   * Waits a random time before the next election. The network has no latency, so without this wait two
+   * candidates could reject each other forever.
    */
   #backOff(): void {
     const { random, timeouts } = this.#state.environment;

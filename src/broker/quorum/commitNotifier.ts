@@ -1,7 +1,7 @@
 /**
- * Reports the progress of the high watermark. It first delivers committed batches to the listener, once and
- * in order. It then completes the callers that wait for an offset, and finally notifies a new leader of its
- * leadership.
+ * Notifies other components when the high watermark of the metadata log advances. First, it delivers the
+ * committed batches to the listener, once and in order. Next, it calls the callbacks that wait for those
+ * offsets. Finally, if this node has become the leader, it reports that to the listener.
  */
 import type { LeaderAndEpoch } from './messages.ts';
 import type { CommittedBatch, MetadataLog } from './metadataLog.ts';
@@ -19,9 +19,9 @@ export interface QuorumListener {
    */
   handleLoadSnapshot(snapshot: Snapshot): void;
   /**
-   * Reports a new leader or epoch; `leaderId` is -1 if there is no leader. A node is notified of its own
-   * leadership only after the first record of its epoch is committed and delivered, so its image is up to
-   * date.
+   * Reports a new leader or epoch. `leaderId` is -1 if there is no leader. If this node is the new leader,
+   * the call comes only after the first record of its epoch is committed and delivered. The node's metadata
+   * image is then up to date.
    */
   handleLeaderChange(leaderId: number, epoch: number): void;
 }
@@ -41,7 +41,10 @@ export class CommitNotifier {
   #delivering = false;
   #closed = false;
   #lastAnnouncedLeader: LeaderAndEpoch = { leaderId: -1, epoch: 0 };
-  /** This node's own leadership, which is announced after all earlier records are delivered. */
+  /**
+   * Set while this node is the leader but the listener has not been notified yet. The listener is notified
+   * after all earlier records are delivered.
+   */
   #pendingLeadership: (LeaderAndEpoch & { readonly epochStartOffset: number }) | undefined;
 
   constructor(nodeId: number, log: MetadataLog, listener: QuorumListener) {
@@ -81,7 +84,10 @@ export class CommitNotifier {
     else this.#waiters.push({ offset, callback });
   }
 
-  /** Fails all waiters, because a former leader cannot know whether their records will be committed. */
+  /**
+   * Calls all waiting callbacks with false, because a former leader cannot know whether their records will be
+   * committed.
+   */
   leadershipLost(): void {
     const waiters = this.#waiters;
     this.#waiters = [];
@@ -107,8 +113,8 @@ export class CommitNotifier {
   }
 
   /**
-   * Delivers all pending records. The listener may append from its callback; the outermost call then delivers
-   * those records too.
+   * Delivers all pending records. The listener may append records in its callback. The resulting nested call
+   * returns immediately, and the outer call delivers the new records too.
    */
   #deliver(): void {
     if (this.#delivering) return;

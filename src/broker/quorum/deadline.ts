@@ -1,4 +1,7 @@
-/** A resettable timer, such as an election timeout. The role that owns it must cancel it when it ends. */
+/**
+ * A resettable timer, such as an election timeout. The Raft role that owns the timer must cancel it when the
+ * node leaves that role.
+ */
 import type { Timer, Timers } from '../timers.ts';
 
 export class Deadline {

@@ -24,8 +24,8 @@ export function handleVote(state: QuorumState, request: VoteRequest): VoteRespon
   if (partition === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
   const toResponse = (errorCode: number, granted: boolean): VoteResponse =>
     voteResponse(state.leaderAndEpoch, errorCode, granted);
-  // A pre-vote uses the current epoch, which may already have records. A vote starts a new epoch, which has
-  // none.
+  // A pre-vote uses the current epoch, so the candidate's log may have records of that epoch. A real vote
+  // uses a new epoch, so the log can only have records of earlier epochs.
   const maxLogEpoch = partition.preVote ? partition.replicaEpoch : partition.replicaEpoch - 1;
   if (partition.lastOffset < 0 || partition.lastOffsetEpoch < 0 || partition.lastOffsetEpoch > maxLogEpoch) {
     return toResponse(errorCodes.INVALID_REQUEST, false);
@@ -107,8 +107,8 @@ function isUpToDate(candidate: OffsetAndEpoch, local: OffsetAndEpoch): boolean {
 }
 
 /**
- * Returns the delay before this node starts an election. The first successor starts immediately and the
- * others back off exponentially, to avoid a split vote.
+ * Returns the delay before this node starts an election. The first of the resigned leader's preferred
+ * successors starts immediately. The others wait exponentially longer, to avoid a split vote.
  */
 function electionBackoffMs(state: QuorumState, successors: readonly number[]): number {
   const { nodeId, timeouts } = state.environment;
@@ -129,7 +129,8 @@ function voterRequestError(state: QuorumState, epoch: number, senderId: number):
 function leaderRequestError(state: QuorumState, epoch: number, leaderId: number): number {
   const error = voterRequestError(state, epoch, leaderId);
   if (error !== errorCodes.NONE) return error;
-  // An epoch cannot have two leaders. No voter would send such a request, so it is rejected.
+  // Reject a request that names a second leader for the current epoch. An epoch has only one leader, so no
+  // real voter sends such a request.
   const isConflictingLeader = epoch === state.epoch && !state.isConsistentLeader(leaderId);
   return isConflictingLeader ? errorCodes.INVALID_REQUEST : errorCodes.NONE;
 }

@@ -31,16 +31,16 @@ export class Follower {
     this.#state = state;
     this.leaderId = leaderId;
     const { random, timeouts } = state.environment;
-    // Add jitter. Followers in one process lose their leader in the same millisecond and would always split
-    // the vote.
+    // Add jitter. Followers in one process detect a leader failure in the same millisecond. Without jitter,
+    // they would always start elections together and split the vote.
     this.#fetchTimeoutMs = timeouts.fetchTimeoutMs + Math.floor(random() * timeouts.fetchMaxWaitMs);
     this.#fetchTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());
   }
 
   /**
-   * True if the last fetch succeeded, in which case pre-votes are rejected (KIP-996). Kafka's followers keep
-   * rejecting them until the fetch timeout even if the connection breaks, which can cost a whole election
-   * round.
+   * True if the last fetch succeeded. While this is true, the follower rejects pre-votes (KIP-996). Kafka's
+   * followers keep rejecting pre-votes until the fetch timeout, even if the connection has broken. That can
+   * delay the election by a whole round.
    */
   get hasFetchedFromLeader(): boolean {
     return this.#hasFetchedFromLeader;
@@ -107,7 +107,8 @@ export class Follower {
     )
       return;
     if (chunk === undefined || chunk.errorCode !== errorCodes.NONE) {
-      // The leader may have deleted the snapshot. The next fetch returns a newer one.
+      // The leader may have deleted the snapshot, so abandon the download. The next Fetch response then names
+      // a newer snapshot.
       if (chunk !== undefined) this.#download = undefined;
       this.#handleFailure(response);
       return;
@@ -134,9 +135,10 @@ export class Follower {
   }
 
   /**
-   * Retries after a backoff. If a previously reachable leader does not respond at all, the first follower
-   * starts an election immediately and the others follow in turn. Kafka waits for the fetch timeout, but the
-   * pre-vote (KIP-996) already protects the leader if only this connection broke.
+   * Retries the fetch after a backoff. If the leader was reachable before and now sends no response, this
+   * also schedules an election. The first follower starts it immediately, and each further follower a little
+   * later. Kafka waits for the fetch timeout instead. Waiting is not needed: if only this connection broke,
+   * the pre-vote (KIP-996) fails and the leader stays.
    */
   #handleFailure(response: FetchResponse | FetchSnapshotResponse | undefined): void {
     const { nodeId, requests, timeouts, voters } = this.#state.environment;

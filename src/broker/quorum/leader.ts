@@ -34,8 +34,9 @@ export class Leader {
   }
 
   /**
-   * -1 until a record of this epoch is committed. The previous leader may have been ahead, so reporting an
-   * earlier value could make it move backwards for a client.
+   * The high watermark, or -1 until a record of this epoch is committed. Before that, the previous leader may
+   * have reported a higher value than this node knows. A client would then see the high watermark move
+   * backwards.
    */
   get highWatermark(): number {
     return this.#highWatermark;
@@ -78,7 +79,10 @@ export class Leader {
     if (this.progress.recordContact(replicaId)) this.#restartCheckQuorum();
   }
 
-  /** Records of older epochs are committed only together with one of this epoch (Raft §5.4.2; KIP-595). */
+  /**
+   * Advances the high watermark to the offset that a majority has reached. Records of older epochs are
+   * committed only together with a record of this epoch (Raft §5.4.2; KIP-595).
+   */
   #advanceHighWatermark(): void {
     const { onChange, commits, log } = this.#state.environment;
     const majorityOffset = this.progress.majorityEndOffset(log.endOffset);
@@ -92,7 +96,10 @@ export class Leader {
     this.#checkQuorumTimer.reset(this.#state.environment.timeouts.fetchTimeoutMs * checkQuorumFactor);
   }
 
-  /** Sends BeginQuorumEpoch to the voters that are not fetching. Repeats every half fetch timeout. */
+  /**
+   * Sends BeginQuorumEpoch to the voters that are not fetching. Repeats at an interval of half the fetch
+   * timeout.
+   */
   #announceEpoch(): void {
     const { now, timeouts } = this.#state.environment;
     const intervalMs = Math.floor(timeouts.fetchTimeoutMs / 2);

@@ -13,7 +13,7 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 
 /** The topic of the metadata log. It does not appear in the metadata image. */
 export const metadataTopic = '__cluster_metadata';
-/** The topic id that Kafka reserves for it (Uuid.METADATA_TOPIC_ID). */
+/** The topic ID that Kafka reserves for the metadata topic (Uuid.METADATA_TOPIC_ID). */
 export const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
 
 /** A node's view of the current leader, which every response carries. `leaderId` is -1 if unknown. */

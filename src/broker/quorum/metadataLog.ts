@@ -1,6 +1,7 @@
 /**
- * The quorum's view of the metadata log: offsets and epochs, divergence checks, committed batches, and the
- * snapshots that replace its deleted prefix (KIP-630). It contains no election logic.
+ * The quorum's view of the metadata log. It provides offsets and epochs, divergence checks, committed
+ * batches, and the snapshots that replace the deleted start of the log (KIP-630). It contains no election
+ * logic.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import {
@@ -23,7 +24,7 @@ import type { SnapshotStore } from './snapshotStore.ts';
 export interface CommittedBatch {
   readonly baseOffset: number;
   readonly epoch: number;
-  /** When the leader appended it, in milliseconds. */
+  /** The time at which the leader appended the batch, in milliseconds. */
   readonly timestamp: number;
   readonly sizeInBytes: number;
   /** The record values. The keys are always null. */
@@ -34,8 +35,8 @@ export interface CommittedBatch {
 export type FetchValidation =
   | { readonly kind: 'valid' }
   /**
-   * The logs have diverged. Contains the leader's end offset of the follower's epoch, or of the closest
-   * earlier epoch.
+   * The logs have diverged. The result contains the offset at which the follower's last epoch ends in the
+   * leader's log. If the leader does not have that epoch, the closest earlier epoch is used.
    */
   | ({ readonly kind: 'diverging' } & OffsetAndEpoch)
   /** The leader has deleted the records that the follower needs. Contains the ID of the snapshot to fetch. */
@@ -126,7 +127,10 @@ export class MetadataLog {
       : { kind: 'diverging', ...local };
   }
 
-  /** Truncates the log to the diverging epoch that the leader returned. Returns the new end offset. */
+  /**
+   * Truncates the log to the point where it diverges from the leader's log, using the epoch and end offset
+   * that the leader returned. Returns the new end offset.
+   */
   truncateTo(leader: OffsetAndEpoch): number {
     const local = this.#endOffsetFor(leader.epoch);
     const commonEnd = local.epoch === leader.epoch ? Math.min(local.offset, leader.offset) : local.offset;
@@ -136,7 +140,8 @@ export class MetadataLog {
 
   /**
    * Stores a snapshot that this node created, unless one with the same ID exists.
-   * @param highWatermark the limit for the snapshot, because later records could still be truncated
+   * @param highWatermark the snapshot must not extend past this offset, because later records could still be
+   * truncated
    */
   addSnapshot(snapshot: Snapshot, highWatermark: number): void {
     const { offset, epoch } = snapshot;
@@ -152,8 +157,9 @@ export class MetadataLog {
   }
 
   /**
-   * Deletes snapshots that exceed the size or age limit, and the log before the oldest remaining one. The
-   * latest snapshot is always retained. A follower that falls behind must fetch a snapshot (KIP-630).
+   * Deletes the snapshots that exceed the size or age limit, and the records before the oldest remaining
+   * snapshot. The latest snapshot is always retained. A follower that still needs the deleted records must
+   * fetch a snapshot (KIP-630).
    * @param now the current time in milliseconds
    */
   clean(retention: SnapshotRetention, now: number): void {
@@ -215,8 +221,8 @@ export class MetadataLog {
   }
 
   /**
-   * Completes a snapshot installation that a crash interrupted after the snapshot was stored but before the
-   * log was reset.
+   * Completes the installation of a snapshot after a crash. The crash may have happened after the snapshot
+   * was stored, but before the log was reset.
    */
   #recoverSnapshotInstall(): void {
     const { latest } = this.snapshots;

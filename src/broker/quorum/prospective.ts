@@ -1,6 +1,6 @@
 /**
- * The Raft role that requests pre-votes without changing any epoch (KIP-996). This prevents a node that was
- * partitioned from disrupting a healthy leader when it reconnects.
+ * The Raft role that requests pre-votes without changing any epoch (KIP-996). Because of the pre-vote, a node
+ * that reconnects after a network partition does not disrupt a healthy leader.
  */
 import { Deadline } from './deadline.ts';
 import type { QuorumState } from './quorumState.ts';

@@ -114,8 +114,8 @@ export class QuorumNode {
   }
 
   /**
-   * Stops immediately without notifying other nodes, like a crash. The log and the store remain for the next
-   * start.
+   * Stops immediately without notifying other nodes, like a crash. The log and the saved election state
+   * remain for the next start.
    */
   close(): void {
     this.#running = false;
@@ -124,7 +124,10 @@ export class QuorumNode {
     this.#state.stop();
   }
 
-  /** Stops gracefully. A leader first sends EndQuorumEpoch, preferring the successor with the longest log. */
+  /**
+   * Stops gracefully. A leader first sends EndQuorumEpoch, and names the follower with the longest log as its
+   * preferred successor.
+   */
   shutdown(): void {
     const { leader, leaderAndEpoch } = this.#state;
     if (leader !== undefined) {
@@ -174,9 +177,9 @@ export class QuorumNode {
   }
 
   /**
-   * Waits for an offset that `append` has just returned. Calls back with true once it is committed and
-   * delivered, or with false if leadership is lost first and the outcome is unknown. A closed node does not
-   * call back.
+   * Waits until the record at `offset` is committed. The offset must be one that `append` has just returned.
+   * The callback receives true when the record is committed and delivered. It receives false if this node
+   * loses the leadership first, in which case the outcome is unknown. A closed node never calls the callback.
    */
   whenCommitted(offset: number, callback: (ok: boolean) => void): void {
     if (!this.#running) return;
@@ -208,7 +211,7 @@ export class QuorumNode {
     if (this.#running) respond(handleEndQuorumEpoch(this.#state, request));
   }
 
-  /** Long-polls: see `FetchHandler.handle`. */
+  /** Handles a Fetch request. The response is delayed if there is nothing new (see `FetchHandler.handle`). */
   handleFetch(request: FetchRequest, respond: (response: FetchResponse) => void): void {
     if (this.#running) this.#fetchHandler.handle(request, respond);
   }

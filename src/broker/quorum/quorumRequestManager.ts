@@ -1,6 +1,7 @@
 /**
- * Sends requests to other voters. Each callback runs once, with the response or with undefined after a loss
- * or timeout. A role change cancels all requests, so a response never reaches another role.
+ * Sends requests to other voters. Each callback runs once. It receives the response, or undefined if the
+ * request was lost or timed out. A change of this node's Raft role cancels all requests, so a role never
+ * receives a response to an earlier role's request.
  */
 import type { Timer, Timers } from '../timers.ts';
 import type { QuorumApi, QuorumRequest, QuorumResponse } from './messages.ts';

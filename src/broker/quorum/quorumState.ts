@@ -122,8 +122,8 @@ export class QuorumState {
   }
 
   /**
-   * Applies the leader and epoch from a message. Returns true if the caller should ignore the rest of the
-   * message, because the role changed or the epoch is stale.
+   * Updates this node's role from the leader and epoch in a received message. Returns true if the caller
+   * should ignore the rest of the message, because the role changed or the message's epoch is stale.
    */
   maybeTransition(epoch: number, leaderId: number): boolean {
     const newLeaderId = this.#leaderToFollow(leaderId);
@@ -160,7 +160,8 @@ export class QuorumState {
       `epoch ${epoch} is not after ${this.epoch}`,
     );
     const votedId = epoch === this.epoch ? this.votedId : -1;
-    // Keep a running election timeout. Otherwise, rising epochs could postpone this node's election forever.
+    // Do not restart an election timeout that is already running. Otherwise, other nodes that keep increasing
+    // the epoch could postpone this node's election forever.
     const remainingMs = this.#role?.electionTimeLeft ?? 0;
     const timeoutMs = remainingMs > 0 && epoch > this.epoch ? remainingMs : this.randomElectionTimeout();
     this.#enter(new Unattached(this, timeoutMs), { epoch, votedId, leaderId: -1 });
@@ -205,7 +206,8 @@ export class QuorumState {
   }
 
   /**
-   * Returns one to two election timeouts, as in Kafka, so that two nodes rarely start an election together.
+   * Returns a random time between one and two times the election timeout, as in Kafka, so that two nodes
+   * rarely start an election together.
    */
   randomElectionTimeout(): number {
     const { random, timeouts } = this.environment;

@@ -20,7 +20,10 @@ interface FollowerProgress {
   lastCaughtUpTimestamp: number;
   /** The leader's log end offset at the time of the last fetch. */
   leaderEndOffset: number;
-  /** True if the follower has fetched since the leader last counted a majority. */
+  /**
+   * True if the follower has fetched since these flags were last reset. They are reset each time a majority
+   * has fetched.
+   */
   hasFetched: boolean;
 }
 
@@ -43,8 +46,8 @@ export class ReplicaProgress {
   }
 
   /**
-   * Records a fetch, which acknowledges all records before `fetchOffset`. Returns true once a majority of
-   * voters has fetched, and then starts counting again.
+   * Records a fetch, which acknowledges all records before `fetchOffset`. Returns true if a majority of
+   * voters has fetched since the last time it returned true.
    */
   recordFetch(replicaId: number, fetchOffset: number, leaderEndOffset: number, now: number): boolean {
     const follower = this.#followers.get(replicaId);

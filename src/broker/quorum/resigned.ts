@@ -1,6 +1,6 @@
 /**
- * The Raft role of a leader that resigned or restarted in its own epoch. It can neither lead nor vote in this
- * epoch, and sends EndQuorumEpoch to trigger an election (KIP-595).
+ * The Raft role of a leader that has resigned, or that has restarted while its epoch is still current. The
+ * node can neither lead nor vote in this epoch. It sends EndQuorumEpoch to trigger an election (KIP-595).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Deadline } from './deadline.ts';

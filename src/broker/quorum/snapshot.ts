@@ -20,8 +20,8 @@ import { decodeMessage, encodeMessage } from '../../protocol/schema.ts';
 import type { OffsetAndEpoch } from './messages.ts';
 
 /**
- * A snapshot and its ID. `offset` follows the last included record and `epoch` is that record's epoch, so an
- * ID identifies the same committed prefix on every node.
+ * A snapshot and its ID. The ID consists of the offset after the last included record and the epoch of that
+ * record. The same ID therefore refers to the same committed records on every node.
  */
 export interface Snapshot extends OffsetAndEpoch {
   readonly bytes: Buffer;
@@ -40,8 +40,9 @@ const writtenVersion = 0;
 const recordsPerBatch = 1024;
 
 /**
- * Encodes a snapshot. All timestamps are that of the last included record, whereas Kafka uses the current
- * time. Snapshots with the same ID are therefore identical on every node, which the simulation checks.
+ * Encodes a snapshot. Kafka writes the current time as the timestamps, but Eddy writes the time of the last
+ * included record. Snapshots with the same ID are therefore identical on every node. The simulation tests
+ * check this.
  */
 export function encodeSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): Snapshot {
   const { lastContainedLogTimestamp: timestamp, records } = contents;

@@ -44,7 +44,10 @@ export class SnapshotStore {
     return this.#snapshots.find((snapshot) => snapshot.offset === offset && snapshot.epoch === epoch);
   }
 
-  /** Adds a complete snapshot. Does nothing if the ID exists, because equal IDs have equal contents. */
+  /**
+   * Adds a complete snapshot. Does nothing if a snapshot with this ID exists, because snapshots with the same
+   * ID have the same contents.
+   */
   add(snapshot: Snapshot): void {
     if (this.find(snapshot) !== undefined) return;
     this.#snapshots = sortSnapshots([...this.#snapshots, snapshot]);

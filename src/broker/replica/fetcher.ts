@@ -1,7 +1,8 @@
 /**
- * The follower's side of replication: a loop of Fetch requests to one leader, for all partitions that this
- * broker follows there. It uses a fetch session (KIP-227), so each request lists only the partitions that
- * changed. Their fetch offsets acknowledge the appended records.
+ * The follower's side of replication: a loop of Fetch requests to one leader broker. The loop covers all
+ * partitions that this broker replicates from that leader. It uses a fetch session (KIP-227), so each request
+ * lists only the partitions that changed. The fetch offsets in a request acknowledge the records that the
+ * follower has appended.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -48,8 +49,8 @@ interface FetcherSession {
   /** The epoch of the next fetch. Epoch 0 creates the session and lists every partition. */
   epoch: number;
   /**
-   * The broker epoch when the session was created. The leader ignores the session once it knows a newer
-   * epoch.
+   * This broker's epoch when the session was created. The leader ignores the session after it has seen a
+   * newer epoch of this broker.
    */
   readonly brokerEpoch: number;
 }
@@ -115,7 +116,8 @@ export class ReplicaFetcher {
     this.#retryTimer?.cancel();
     this.#retryTimer = undefined;
     this.#generation += 1;
-    // The first response, which has the session ID, has not arrived. Create a new session instead of waiting.
+    // The session ID is still unknown, because the first response has not arrived. Create a new session
+    // instead of waiting for it.
     if (this.#session.id === 0) this.#session = this.#newSession();
     this.#fetch(this.#generation);
   }
@@ -135,7 +137,8 @@ export class ReplicaFetcher {
         if (session.id === 0) session.id = response.sessionId ?? 0;
         this.#apply(fetchId, response);
       } else if (session === this.#session) {
-        // The leader assumes that this follower received the lost response, so the session is out of sync.
+        // The request failed, but the leader may assume that this follower received the response. The session
+        // is then out of sync, so create a new one.
         this.#session = this.#newSession();
       }
       if (generation !== this.#generation) return;
@@ -198,8 +201,8 @@ export class ReplicaFetcher {
       for (const fetched of partitions) {
         const followed = this.#followed.get(partitionKey(topicId, fetched.partitionIndex));
         if (followed === undefined || this.#delayed.has(followed)) continue;
-        // The leader sends a partition's data again when a later fetch lists it, so a stale response can be
-        // skipped.
+        // Skip the data if a newer fetch lists the partition, or the next fetch will list it. The leader
+        // sends the data again in its response to that fetch.
         const isStale = followed.lastListedFetchId > fetchId || this.#changed.has(followed);
         if (isStale) continue;
         this.#changed.add(followed);
@@ -208,7 +211,10 @@ export class ReplicaFetcher {
     }
   }
 
-  /** Backs off a failed partition. An immediate retry would fail in a busy loop. */
+  /**
+   * Pauses fetching for a partition after an error. An immediate retry would fail again and cause a busy
+   * loop.
+   */
   #delayPartition(followed: FollowedPartition): void {
     const { timers } = this.#host;
     if (this.#delayed.size === 0) timers.schedule(timers.now + retryBackoffMs, () => this.#resumeDelayed());
@@ -240,8 +246,9 @@ export class ReplicaFetcher {
     const batches = toBuffers(fetched.records);
     const [first] = batches;
     if (first !== undefined && !canAppend(partition, first)) {
-      // The logs have diverged, and the leader has deleted the records that show where. None of the local
-      // records are still on the leader.
+      // The logs have diverged, but the leader has deleted the records that would show at which offset. If
+      // the leader's log starts at or after the local log end, the leader has none of the local records, so
+      // discard them.
       const leaderLogStart = fetched.logStartOffset ?? -1;
       if (leaderLogStart < partition.log.logEndOffset) return true;
       partition.truncateFullyAndStartAt(leaderLogStart);
@@ -252,7 +259,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Truncates to the common part of the diverging epoch (KIP-101, 279, 595). Returns true if the log changed.
+   * Truncates the local log to the point where it diverges from the leader's log (KIP-101, 279, 595). Returns
+   * true if the log changed.
    */
   #truncate(partition: Partition, leaderEpoch: number, leaderEndOffset: number): boolean {
     const before = { end: partition.log.logEndOffset, epoch: partition.log.epochs.latestEpoch };
@@ -262,14 +270,15 @@ export class ReplicaFetcher {
       localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;
     const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : commonEndOffset;
     partition.truncateTo(Math.min(targetOffset, partition.log.logEndOffset));
-    // Without progress, an immediate retry would be a busy loop.
+    // If the log did not change, the caller backs off, because an immediate retry would be a busy loop.
     return partition.log.logEndOffset < before.end || partition.log.epochs.latestEpoch !== before.epoch;
   }
 
   /**
-   * Resets the log to the leader's start offset if no local record can be kept. Either the local log ends
-   * before the leader's starts, or it has no epoch to detect divergence (it was emptied before an unclean
-   * election).
+   * Resets the log to the leader's log start offset if no local record can be kept. There are two such cases:
+   * - The local log ends before the leader's log starts.
+   * - The local log has no leader epoch with which to detect divergence, because it was emptied before an
+   *   unclean election.
    */
   #resolveOutOfRange(partition: Partition, leaderLogStart: number): void {
     const end = partition.log.logEndOffset;

@@ -11,8 +11,8 @@ export class FollowerState {
   /** The broker epoch of the follower's last fetch. */
   brokerEpoch = -1;
   /**
-   * -1 means never, here and in `#lastFetchMs`. V8 would box a value that is not a small integer, such as
-   * -Infinity.
+   * This field and `#lastFetchMs` use -1 for "never". With -Infinity, V8 would allocate a heap object for the
+   * value, because it is not a small integer.
    */
   #lastCaughtUpMs: number;
   #lastFetchMs: number;
@@ -26,9 +26,9 @@ export class FollowerState {
   }
 
   /**
-   * Records a fetch, which acknowledges all records before `offset`. If the follower has reached the leader's
-   * log end, it is caught up now. If it has only reached the log end as of its previous fetch, it was caught
-   * up at that time.
+   * Records a fetch, which acknowledges all records before `offset`. If `offset` has reached the leader's log
+   * end, the follower is caught up now. If it has only reached the log end that the leader had at the
+   * previous fetch, the follower counts as caught up at the time of that fetch.
    */
   recordFetch(offset: number, logStartOffset: number, leaderEnd: number, now: number): void {
     if (offset >= leaderEnd) this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, now);
@@ -42,8 +42,8 @@ export class FollowerState {
   }
 
   /**
-   * Records that the follower was caught up at its last fetch. An incremental fetch omits unchanged
-   * partitions.
+   * Records that the follower was caught up at its last fetch. This is needed because an incremental fetch
+   * omits unchanged partitions, so `recordFetch` is not called for them.
    */
   markCaughtUpAt(lastFetchMs: number): void {
     this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, lastFetchMs);

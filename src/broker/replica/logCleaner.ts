@@ -52,7 +52,7 @@ export class LogCleaner {
       this.#schedule(stepPauseMs, () => this.#runStep(partition, range, round));
       return;
     }
-    // Back off after a round without progress, which would otherwise be selected again in a busy loop.
+    // Back off if the round made no progress. Otherwise the same log would be selected again in a busy loop.
     const madeProgress = partition.log.firstDirtyOffset > range.firstDirtyOffset;
     if (madeProgress) this.#schedule(stepPauseMs, () => this.#cleanDirtiest());
     else this.start();

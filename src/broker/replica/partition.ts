@@ -23,8 +23,8 @@ export interface PartitionHost {
   /** Returns the epoch of the broker's latest known registration, or -1. */
   getBrokerEpoch(brokerId: number): number;
   /**
-   * Returns `activeMs` at the broker's last fetch from this one, or -1. It applies to all partitions on
-   * which that broker is caught up.
+   * Returns the time (`activeMs`) of the given broker's last fetch from this broker, or -1. The fetch counts
+   * for all partitions on which the given broker is caught up.
    */
   getLastFetchMs(brokerId: number): number;
   /** Frees memory for the records, or returns the reason why they do not fit. */
@@ -69,7 +69,8 @@ export class Partition {
   /** The other replicas. Empty unless this replica is the leader. */
   #followers: readonly FollowerState[] = noFollowers;
   /**
-   * The ISR proposed to the controller. It counts for the high watermark, but not for min.insync.replicas.
+   * The ISR proposed to the controller. The high watermark waits for its members too, but they do not count
+   * toward min.insync.replicas.
    */
   #pendingIsr: readonly number[] | undefined;
   #epochStartOffset = 0;
@@ -113,8 +114,8 @@ export class Partition {
   }
 
   /**
-   * True on a new leader until the high watermark reaches the start of its epoch. Until then, it may be lower
-   * than the value that the previous leader reported (KIP-207).
+   * True on a new leader until the high watermark reaches the start of the leader's epoch. Until then, the
+   * high watermark may be lower than the value that the previous leader reported (KIP-207).
    */
   get isHighWatermarkStale(): boolean {
     return this.role === 'leader' && this.#highWatermark < this.#epochStartOffset;
@@ -162,7 +163,7 @@ export class Partition {
 
   /** Appends records from a client or a local coordinator. Leader only. */
   append(records: Buffer, origin: 'client' | 'coordinator'): AppendResult {
-    // The log rejects larger batches, so do not free memory for them.
+    // The log rejects batches above max.message.bytes, so never free more memory than that.
     const bytes = Math.min(records.length, this.log.configs.maxMessageBytes);
     const rejection = this.#host.admit(bytes, origin);
     if (rejection !== undefined) return rejectedAppend(rejection);
@@ -192,8 +193,8 @@ export class Partition {
 
   /**
    * Records a follower's fetch, which acknowledges all records before `fetchOffset`. Leader only.
-   * @param brokerEpoch the follower's epoch; fetches from before a restart are ignored, because their data
-   * may be lost
+   * @param brokerEpoch the follower's broker epoch. Fetches that it sent before a restart are ignored,
+   * because it may have lost the acknowledged records.
    */
   recordFollowerFetch(
     replica: number,
@@ -209,21 +210,21 @@ export class Partition {
     follower.recordFetch(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.activeMs());
     this.#maybeExpandIsr(replica);
     this.#advanceHighWatermark();
-    // A DeleteRecords request may be waiting for this.
+    // A DeleteRecords request may be waiting for the follower's log start offset to advance.
     if (logStartOffset > previousLogStart) this.#host.onChange(this);
   }
 
   /**
-   * Returns true if this leader has not yet recorded the follower's offset. The follower may have sent it
-   * earlier in its session.
+   * Returns true if this leader has not yet recorded the follower's fetch offset. The follower may already
+   * have sent the offset earlier in its fetch session.
    */
   awaitsFirstFetch(replica: number): boolean {
     return this.#follower(replica)?.logEndOffset === -1;
   }
 
   /**
-   * Recomputes the ISR and high watermark without a new fetch, after a change of brokers or ISR, or as time
-   * passes. Leader only.
+   * Recomputes the ISR and high watermark without a new fetch. It is called periodically, and after the
+   * brokers or the ISR have changed. Leader only.
    */
   reevaluateFollowers(): void {
     if (this.role !== 'leader') return;
@@ -363,8 +364,9 @@ export class Partition {
   }
 
   /**
-   * @param fetchingReplica the replica that has just fetched; any other replica may have stopped, so it must
-   * not be lagging
+   * Proposes to add a follower that has caught up to the ISR.
+   * @param fetchingReplica the replica that has just fetched. Any other replica may have stopped since its
+   * last fetch, so it is added only if it is not lagging.
    */
   #maybeExpandIsr(fetchingReplica?: number): void {
     if (this.#pendingIsr !== undefined || this.isr.length === this.replicas.length) return;
@@ -373,7 +375,7 @@ export class Partition {
       const caughtUp =
         follower.logEndOffset >= this.#highWatermark && follower.logEndOffset >= this.#epochStartOffset;
       if (this.isr.includes(replica) || !caughtUp || !this.#host.isEligible(replica)) continue;
-      // Progress from before the broker's restart does not count (KIP-903).
+      // Ignore progress that the follower made before its broker restarted (KIP-903).
       if (follower.brokerEpoch !== this.#host.getBrokerEpoch(replica)) continue;
       if (replica !== fetchingReplica && this.#isLagging(replica)) continue;
       this.#proposeIsr([...this.isr, replica]);

@@ -1,7 +1,7 @@
 /**
- * Manages all replicas of a broker. It creates, removes and changes the role of replicas as the metadata log
- * specifies. It also owns the fetchers and periodic checks, and sends ISR changes to the controller. The
- * request handlers do the reading and writing.
+ * Manages all replicas of a broker. It creates and removes replicas and changes their roles, as the metadata
+ * log specifies. It also owns the fetchers and periodic checks, and sends ISR changes to the controller.
+ * Reading and writing records is left to the request handlers.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionApi } from '../../protocol/messages/alterPartition.ts';
@@ -45,7 +45,7 @@ export class ReplicaManager {
   readonly #byTopic = new Map<string, Map<number, Partition>>();
   readonly #fetchers = new Map<number, ReplicaFetcher>();
   readonly #fetchersToRestart = new Set<ReplicaFetcher>();
-  /** The time of each broker's last fetch from this one. */
+  /** The time of the last fetch that each other broker sent to this broker. */
   readonly #lastFetchMsByBroker = new Map<number, number>();
   readonly #partitionHost: PartitionHost;
   /**
@@ -155,8 +155,9 @@ export class ReplicaManager {
   }
 
   /**
-   * Reevaluates all led partitions after brokers join or leave. This affects ISR eligibility and
-   * DeleteRecords, which waits only for live brokers.
+   * Reevaluates all partitions that this broker leads, after brokers have joined or left. Such a change
+   * affects which replicas may join the ISR. It also affects DeleteRecords, which waits only for live
+   * brokers.
    */
   brokersChanged(): void {
     for (const partition of this.all()) {
@@ -225,7 +226,7 @@ export class ReplicaManager {
     this.#byTopic.get(topic.id)?.delete(index);
     this.#compacted.delete(partition);
     this.#notCheckpointed.delete(partition);
-    // A new topic with the same name must not inherit the old high watermark.
+    // Rewrite the checkpoint, so that a new topic with the same name does not inherit the old high watermark.
     this.#isCheckpointDue = true;
     partition.role = 'none';
     this.#host.roleChanged(partition, true);
@@ -249,7 +250,8 @@ export class ReplicaManager {
 
   #alterIsr(partition: Partition, isr: readonly number[]): void {
     const { getBrokerEpoch } = this.#partitionHost;
-    // Retries reuse these epochs, so a broker that restarts in the meantime must catch up again.
+    // Retries send the same broker epochs. The controller therefore rejects a broker that has restarted in
+    // the meantime, and that broker must catch up again.
     const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: getBrokerEpoch(brokerId) }));
     this.#sendAlterPartition(partition, members);
   }
@@ -268,7 +270,7 @@ export class ReplicaManager {
     const topics = [{ topicId: partition.topic.id, partitions: [change] }];
     const body = { brokerId: nodeId, brokerEpoch: brokerEpoch(), topics };
     this.#host.sendToController(alterPartitionApi, alterPartitionApi.maxVersion, body, (response) => {
-      // The metadata log has already delivered the result, or a new leader.
+      // Ignore the response if the result, or a leader change, has already arrived through the metadata log.
       if (partition.partitionEpoch !== requestEpoch || !partition.isrChangePending) return;
       switch (classifyIsrResponse(response)) {
         case 'rejected':
@@ -324,9 +326,10 @@ type IsrMembers = Decoded<
 type AlterPartitionResponse = Encodable<typeof alterPartitionApi.response>;
 
 /**
- * Classifies an AlterPartition response, as in Kafka's Partition. A change may have been applied even if its
- * response was lost, so only a rejection cancels it. If the controller has newer state, the metadata log
- * delivers it.
+ * Classifies an AlterPartition response, as in Kafka's Partition.
+ * - `rejected`: the controller did not apply the change. Only this result cancels the proposed ISR.
+ * - `unknown`: the change may have been applied, for example if the response was lost.
+ * - `decided`: the controller has newer state, which will arrive through the metadata log.
  */
 function classifyIsrResponse(
   response: AlterPartitionResponse | undefined,

@@ -1,6 +1,7 @@
 /**
  * Finds the valid batches in a segment's bytes, skipping damaged ranges. The CRC does not cover a batch's
- * base offset and leader epoch, so these are trusted unless the neighboring batches contradict them.
+ * base offset and leader epoch. These two fields are assumed to be correct unless the neighboring batches
+ * contradict them.
  */
 import { crc32c } from '../../protocol/crc32c.ts';
 import {
@@ -57,8 +58,9 @@ export function findBatchEnd(bytes: Buffer, position: number): number | undefine
 }
 
 /**
- * Repairs the length and magic of a batch, which the CRC does not cover.
- * @returns the batch if it is intact, a repaired copy, or undefined if the content is damaged too
+ * Repairs the length and magic fields of a batch. The CRC does not cover these fields.
+ * @returns the same batch if it is intact, a repaired copy if only these fields are damaged, or undefined if
+ * the content is damaged too
  */
 export function repairBatchFraming(batch: Buffer): Buffer | undefined {
   if (findBatchEnd(batch, 0) === batch.length) return batch;
@@ -70,9 +72,9 @@ export function repairBatchFraming(batch: Buffer): Buffer | undefined {
 }
 
 /**
- * Returns true if the offset and epoch of a valid batch continue the log. A batch that leaves a gap or starts
- * an epoch is compared with the next batch. It is rejected if the two conflict and the next batch continues
- * the log.
+ * Returns true if the offset and epoch of a valid batch fit after the previous batch. If the batch leaves a
+ * gap or starts a new epoch, it is also compared with the next batch. If the two conflict and the next batch
+ * fits after the previous one, this batch is treated as damaged.
  * @param laterPosition a position that is known to come after this batch
  */
 export function isInSequence(
@@ -99,8 +101,9 @@ export function readLogPosition(bytes: Buffer, position: number): LogPosition | 
 }
 
 /**
- * Returns the position of the next valid batch after damage, or undefined. A record's value can itself
- * contain a batch, so a match must be followed by another header or the end of the file.
+ * Returns the position of the next valid batch after a damaged range, or undefined. A record's value can
+ * itself contain a batch. To skip such values, a batch is accepted only if another batch header or the end of
+ * the file follows it.
  */
 export function findNextValidBatch(bytes: Buffer, from: number, minOffset: number): number | undefined {
   let magicIndex = bytes.indexOf(magic, from + magicPosition);
@@ -115,8 +118,8 @@ export function findNextValidBatch(bytes: Buffer, from: number, minOffset: numbe
 }
 
 /**
- * Counts the records in the complete but damaged batches from `position` on. An incomplete batch is a torn
- * write, which was never acknowledged and is not counted.
+ * Counts the records in the complete but damaged batches from `position` on. An incomplete batch is not
+ * counted, because it comes from an interrupted write that was never acknowledged.
  */
 export function countDamagedRecords(bytes: Buffer, position: number): number {
   let count = 0;

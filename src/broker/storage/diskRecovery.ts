@@ -1,7 +1,7 @@
 /**
  * Recovers the disks of brokers that start together, from the files of the previous process. It completes or
  * rolls back interrupted operations, and repairs damaged logs from other replicas. No log is deleted because
- * of a damaged file: unreadable data is derived from other files or moved aside.
+ * of a damaged file. Unreadable data is reconstructed from other files, or its directory is renamed.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
@@ -91,8 +91,8 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
 }
 
 /**
- * Clears the clean shutdown marker if a log ends before its checkpointed high watermark. Otherwise the
- * controller could elect this broker although another replica has more data.
+ * Clears the clean shutdown marker if a log ends before its checkpointed high watermark. With the marker, the
+ * controller could elect this broker as leader although another replica has more data.
  */
 function verifyCleanShutdown(node: StoredNode, disk: Disk | undefined, image: MetadataImage): void {
   if (node.cleanShutdownEpoch === undefined || disk === undefined) return;

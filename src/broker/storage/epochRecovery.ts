@@ -1,15 +1,15 @@
 /**
- * Rebuilds the leader epoch cache of a recovered log from its batches. The checkpoint adds the epochs that
- * have no records or whose first records were deleted. Checkpoint entries that contradict the batches are
- * ignored.
+ * Rebuilds the leader epoch cache of a recovered log from its batches. The checkpoint file supplies the
+ * epochs that the batches do not fully show: epochs without records, and epochs whose first records were
+ * deleted. Checkpoint entries that contradict the batches are ignored.
  */
 import { readBaseOffset, readLastOffset, readLeaderEpoch } from '../../protocol/recordBatch.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
 import type { Segment } from '../log/segment.ts';
 
 /**
- * The possible start offsets of an epoch: after the last record of the previous epoch, and not after its own
- * first batch.
+ * The range of offsets at which an epoch can have started. It extends from the end of the previous epoch's
+ * last record to the epoch's first batch.
  */
 interface EpochStartRange {
   readonly epoch: number;

@@ -1,6 +1,6 @@
 /**
- * Represents an in-memory disk as Kafka's files, from which a broker can start as after a clean shutdown.
- * Records are not copied. Indexes are omitted, because recovery rebuilds them.
+ * Converts an in-memory disk to files in Kafka's format. A broker can start from these files as if it had
+ * shut down cleanly. Records are not copied in memory. Indexes are omitted, because recovery rebuilds them.
  */
 import type { Disk } from '../disk.ts';
 import { isInternalTopic } from '../internalTopics.ts';
@@ -39,7 +39,7 @@ export function exportDisk(disk: Disk, properties: MetaProperties, voters: reado
   const logs = [
     { directory: metadataDirectory, topic: '__cluster_metadata', isInternal: true, log: disk.metadataLog },
   ];
-  // Skip empty partitions, which can number in the thousands. They are recreated on first use.
+  // Skip empty partitions, because there can be thousands of them. They are recreated on first use.
   const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
   for (const stored of nonEmpty) {
     const { topic, log } = stored;

@@ -41,7 +41,10 @@ export class LogCopies {
     });
   }
 
-  /** Returns the offset and epoch of each batch with the same content, at or after `from`. */
+  /**
+   * Searches the other brokers' copies for batches that have the same content as `batch` and start at or
+   * after `from`. Returns their offsets and epochs.
+   */
   findPositions(batch: Buffer, from: number): readonly LogPosition[] {
     const content = batch.subarray(crcStart);
     return this.#copies

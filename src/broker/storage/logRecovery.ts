@@ -1,7 +1,8 @@
 /**
- * Recovers a log from its files and repairs them. Every batch is verified. A torn write at the end is
- * truncated. Earlier damage is repaired from other brokers' copies, or becomes a gap, and later batches are
- * retained. (Kafka's LogLoader truncates at the damage and fetches the rest from the leader.)
+ * Recovers a log from its files and repairs them. Every batch is verified, and an incomplete batch at the end
+ * is truncated. A damaged range earlier in the log is repaired from other brokers' copies. If no copy has the
+ * range, it becomes a gap. The batches after it are always retained. (Kafka's LogLoader instead truncates at
+ * the damage and fetches the rest from the leader.)
  */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
@@ -23,7 +24,9 @@ export interface LogRecoveryResult extends RecoveredLog {
   readonly emptySegment: number | undefined;
   /** The number of bytes truncated from the end. */
   readonly tornBytes: number;
-  /** The end offset before the last records were damaged or lost, or 0 if they are intact. */
+  /**
+   * If the last records are damaged or lost, the end offset that the log had before. 0 if they are intact.
+   */
   readonly formerEndOffset: number;
   readonly repairs: RepairSummary;
 }
@@ -55,16 +58,16 @@ export function recoverLog(
   const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
   const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint);
   const firstEpochOffset = checkpoint[0]?.startOffset ?? Number.POSITIVE_INFINITY;
-  // DeleteRecords updates both checkpoints. If they disagree, one is damaged, so use the lower offset and
-  // hide no records.
+  // DeleteRecords updates both the log start offset checkpoint and the leader epoch checkpoint. If they
+  // disagree, one is damaged. Use the lower offset, so that no records are hidden.
   const checkpointedStart = Math.min(context.checkpointedStart ?? 0, firstEpochOffset);
   const recovery = new SegmentRecovery(files, memory, repair, firstEpochOffset, isCompacted);
   recovery.writeRepairs(path, storage);
   const { segments, emptySegment, tornBytes } = recovery;
   const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
   const endOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
-  // The start can be past the end after a power failure lost the last records. The deleted records then
-  // reappear.
+  // The checkpointed start offset can be past the log end if the last records were lost in a power failure.
+  // The checkpoint is then ignored, so records that DeleteRecords removed become readable again.
   const isStartPastEnd = checkpointedStart > endOffset && segments.length > 0;
   const logStartOffset = isStartPastEnd ? firstOffset : Math.max(firstOffset, checkpointedStart);
   const logEndOffset = Math.max(endOffset, logStartOffset);
@@ -86,8 +89,9 @@ export function recoverLog(
 }
 
 /**
- * Removes truncated epochs from the checkpoint. Otherwise, records of an older epoch could reuse their
- * offsets. The log would then appear to diverge at the next start, and lose committed records.
+ * Removes truncated epochs from the checkpoint file. Otherwise, records of an older epoch could be appended
+ * at offsets that the file assigns to a truncated epoch. At the next start, the log would appear to diverge
+ * and would lose committed records.
  */
 function rewriteEpochCheckpoint(
   path: string,

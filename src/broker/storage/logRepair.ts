@@ -63,12 +63,13 @@ export class LogRepair {
   }
 
   /**
-   * Repairs the base offset and leader epoch of a batch, which its CRC does not cover. A flipped bit can make
-   * them too high or too low.
+   * Repairs the base offset and leader epoch of a batch. The CRC does not cover these fields, and a flipped
+   * bit can make them too high or too low.
    *
-   * The valid range comes from the neighboring batches. The last batch of a log has no successor, so its
-   * values come from other copies, or else from the epoch checkpoint, which is written before the batch.
-   * @returns the batch or a repaired copy; undefined if it does not fit between its neighbors
+   * The neighboring batches define the valid range of both values. The last batch of a log has no next batch,
+   * so its values are taken from other brokers' copies. If there are no copies, the epoch checkpoint is used,
+   * because it is written before the batch.
+   * @returns the batch or a repaired copy, or undefined if the batch does not fit between its neighbors
    */
   repairPosition(batch: Buffer, before: LogPosition, after: LogPosition): Buffer | undefined {
     const headerPosition = { nextOffset: Number(batch.readBigInt64BE(0)), epoch: readLeaderEpoch(batch, 0) };
@@ -79,14 +80,15 @@ export class LogRepair {
     const copyPositions = this.#copies.findPositions(batch, before.nextOffset);
     const offsets = [headerPosition, ...copyPositions].map((position) => position.nextOffset);
     const nextOffset = minInRange(before.nextOffset, maxBaseOffset, offsets);
-    // Use the last offset. If the log starts inside the batch, the checkpoint has no entry for its base
-    // offset.
+    // Look up the epoch by the batch's last offset. If the log starts inside the batch, the checkpoint has no
+    // entry for its base offset.
     const checkpointEpoch = this.#epochs.epochForOffset(nextOffset + readLastOffsetDelta(batch, 0));
     const epochs =
       copyPositions.length > 0
         ? copyPositions.map((position) => position.epoch)
         : [checkpointEpoch ?? headerPosition.epoch];
-    // If the checkpoint confirms this epoch, the following batch is the damaged one.
+    // If the checkpoint confirms this batch's epoch, keep it. A conflict with the next batch then means that
+    // the next batch is damaged.
     const isConfirmed = headerPosition.epoch === checkpointEpoch && checkpointEpoch >= before.epoch;
     const epoch = isConfirmed
       ? headerPosition.epoch
@@ -111,7 +113,10 @@ export class LogRepair {
     return batches;
   }
 
-  /** Excludes batches that another replica wrote in a diverging epoch, which this log never had. */
+  /**
+   * Returns false for a batch from another replica if this log's checkpoint has a different epoch at that
+   * offset. The other replica has diverged there, so this log never had the batch.
+   */
   #matchesEpoch(offset: number, epoch: number): boolean {
     return (this.#epochs.epochForOffset(offset) ?? epoch) === epoch;
   }

@@ -1,7 +1,7 @@
 /**
- * Recovers the metadata log of brokers that start together. The log cannot have gaps, so each copy is
- * truncated at its first damage and then catches up with the most up-to-date copy. This prevents a majority
- * of damaged copies from electing a leader that lacks records.
+ * Recovers the metadata log of brokers that start together. The metadata log must not have gaps, so each copy
+ * is truncated at its first damaged record. The missing records are then copied from the most up-to-date
+ * copy. Without this step, a majority of nodes with damaged copies could elect a leader that lacks records.
  */
 import { RecordError, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { MetadataImage } from '../controller/metadataImage.ts';
@@ -24,8 +24,8 @@ export interface RecoveredMetadata {
 }
 
 /**
- * Returns a broker's valid snapshots. A damaged one is copied from another broker, because equal IDs have
- * equal bytes.
+ * Returns a broker's valid snapshots. A damaged snapshot is copied from another broker, because snapshots
+ * with the same ID have the same bytes.
  */
 export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]): readonly Snapshot[] {
   const { storage, report } = node.recovery;
@@ -48,8 +48,8 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
 }
 
 /**
- * Brings every copy up to date. A broker that lost its quorum state gets a new epoch, in which it cannot have
- * voted.
+ * Brings every copy of the metadata log up to date. A broker that has lost its quorum state may have voted in
+ * the current epoch, so it is moved to a new epoch.
  * @param formerEndOffset the highest end offset that any copy had before its last records were damaged
  */
 export function syncMetadataLogs(disks: readonly Disk[], formerEndOffset: number): RecoveredMetadata {
@@ -72,8 +72,8 @@ export function syncMetadataLogs(disks: readonly Disk[], formerEndOffset: number
 }
 
 /**
- * Truncates the log at its first gap or missing prefix, because replay cannot continue there. Returns true if
- * records were removed.
+ * Truncates the log at its first gap, because replay cannot continue past a gap. If the start of the log is
+ * missing and no snapshot replaces it, the whole log is removed. Returns true if records were removed.
  */
 function truncateAtGap({ metadataLog: log, metadataSnapshots: snapshots }: Disk): boolean {
   const start = log.logStartOffset;
@@ -93,7 +93,10 @@ function isMoreUpToDate({ end: a }: MetadataLog, { end: b }: MetadataLog): boole
   return a.epoch > b.epoch || (a.epoch === b.epoch && a.offset > b.offset);
 }
 
-/** Appends the records that a follower would fetch. Diverging logs are left to the quorum. */
+/**
+ * Appends the records that a follower would fetch from `bestLog`. A log that has diverged is not changed,
+ * because the quorum repairs it after the start.
+ */
 function catchUp(log: MetadataLog, bestLog: MetadataLog): void {
   const validation = bestLog.validate(log.end);
   if (validation.kind === 'diverging') return;

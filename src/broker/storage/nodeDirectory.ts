@@ -44,10 +44,11 @@ export class NodeDirectory implements SnapshotFiles {
   readonly #storage: Storage;
   readonly #voters: readonly number[];
   /**
-   * Only the logs that start inside a segment. For the others, the first segment's name is the start offset.
+   * The entries of the log start offset checkpoint. It lists only logs that start inside a segment. For other
+   * logs, the file name of the first segment gives the start offset.
    */
   readonly #logStarts = new Map<string, OffsetCheckpointEntry>();
-  /** The directory names that existed at startup, and the stray directories created since. */
+  /** The directory names that existed at startup, and the names that `moveToStray` has created since. */
   readonly #usedNames: Set<string>;
   #highWatermarks: Buffer | undefined;
 
@@ -89,7 +90,10 @@ export class NodeDirectory implements SnapshotFiles {
     if (this.#logStarts.delete(directory)) this.#writeLogStarts();
   }
 
-  /** Renames a partition's directory to a stray name, and returns that name. */
+  /**
+   * Renames the directory of a partition that is not assigned to this broker. The new name ends in `-stray`,
+   * as in Kafka. Returns the new name.
+   */
   moveToStray(name: Pick<PartitionName, 'topic' | 'partition'>): string {
     const directory = directoryName(name);
     const strayName = unusedStrayName(directory, this.#usedNames);
@@ -105,9 +109,9 @@ export class NodeDirectory implements SnapshotFiles {
   }
 
   /**
-   * Writes or removes the clean shutdown marker. It is written after all logs are synced, and its removal is
-   * synced before any log changes.
-   * @param brokerEpoch undefined removes the marker, at startup
+   * Writes or removes the clean shutdown marker. The marker is written only after all logs are flushed to
+   * disk. Its removal is flushed to disk before any log changes.
+   * @param brokerEpoch the epoch to write, or undefined to remove the marker at startup
    */
   saveCleanShutdown(brokerEpoch: number | undefined): void {
     if (brokerEpoch === undefined) {
@@ -170,7 +174,10 @@ function deletedName(directory: string, topicId: string): string {
   return withSuffix(directory, `.${Buffer.from(topicId, 'base64url').toString('hex')}${deletedSuffix}`);
 }
 
-/** Matches the name of a stray directory. Captures the original name and the number. */
+/**
+ * Matches the name of a stray directory, such as `orders-0.1-stray`. Captures the original name and the
+ * number.
+ */
 export const strayPattern = /^(.+-\d+)\.(\d+)-stray$/;
 
 /** Returns Kafka's name for a directory that belongs to no topic, with the first unused number. */

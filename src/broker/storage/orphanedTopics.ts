@@ -1,7 +1,7 @@
 /**
  * Recreates topics whose metadata is lost, using the name, ID and partitions from their directories. Their
- * configs cannot be recovered, so retention is set to unlimited. Every broker's metadata log then restarts
- * from a snapshot that includes them.
+ * configs cannot be recovered, so retention is set to unlimited. The metadata log of every broker is then
+ * replaced with a snapshot that includes these topics.
  */
 import { bootstrapFeatures } from '../controller/features.ts';
 import { imageRecords } from '../controller/imageRecords.ts';
@@ -33,8 +33,8 @@ export function restoreOrphanedTopics(
   const orphans = findOrphanedTopics(disks, image);
   if (orphans.length === 0) return [];
   const offset = image.offset + 1;
-  // Add the bootstrap records here. If the controller bootstrapped later, it would clear the eligible
-  // leaders.
+  // Add the initial feature levels here, so that the controller does not bootstrap the cluster later.
+  // Bootstrapping would clear the eligible leaders of the restored partitions.
   for (const [name, featureLevel] of bootstrapFeatures)
     if (!image.featureLevels.has(name))
       image.replay({ type: 'FeatureLevel', value: { name, featureLevel } }, offset);
@@ -42,7 +42,8 @@ export function restoreOrphanedTopics(
   const producerIds = [...disks.values()].flatMap((disk) =>
     [...disk.logs()].flatMap((log) => log.producers.activeProducers().map(({ producerId }) => producerId)),
   );
-  // With a reused producer ID, the first records would be dropped as duplicates.
+  // Do not reuse producer IDs that appear in the logs. The first records of a new producer with such an ID
+  // would be dropped as duplicates.
   const nextProducerId = producerIds.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
   const ids = { brokerId: -1, brokerEpoch: -1, nextProducerId };
   image.replay({ type: 'ProducerIds', value: ids }, offset);
@@ -72,8 +73,8 @@ function findOrphanedTopics(
       partition.leaderEpoch = Math.max(partition.leaderEpoch, log.epochs.latestEpoch ?? 0);
     }
   }
-  // Two topics can share a name if the older was deleted while a broker was down. The newer one has more
-  // replicas.
+  // Two topics can have the same name if the older one was deleted while a broker was down. Restore the topic
+  // with more replicas, which is the newer one.
   const byReplicaCount = [...topics.values()].sort((a, b) => countReplicas(b) - countReplicas(a));
   const names = new Set(image.topicsByName.keys());
   return byReplicaCount.filter(({ name }) => !names.has(name) && names.add(name));

@@ -1,6 +1,6 @@
 /**
  * Recovers the partition directories of one broker. A directory whose topic cannot be identified is renamed
- * to a stray directory.
+ * with the suffix `-stray`.
  */
 import { type MetadataImage, topicResource } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
@@ -35,8 +35,8 @@ export function restoreLogs(
     const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
     const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
     const checkpointedHighWatermark = node.checkpointedHighWatermark(directory);
-    // A log that ends before its high watermark has lost data. Its last records may be ones that were
-    // truncated earlier, so treat none as committed.
+    // A log that ends before its checkpointed high watermark has lost data. It may end with records that had
+    // been truncated, so treat none of its records as committed.
     const highWatermark =
       checkpointedHighWatermark > log.logEndOffset ? log.logStartOffset : checkpointedHighWatermark;
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
@@ -58,7 +58,10 @@ function resolveTopicId(
   return storedId === undefined || isCorruptedId(storedId, topicImage.id) ? topicImage.id : storedId;
 }
 
-/** Topic IDs are random, so an ID that shares most characters with another is a corrupted copy of it. */
+/**
+ * Returns true if `storedId` is a corrupted copy of `id`. Topic IDs are random, so two different IDs would
+ * not match in more than half of their characters.
+ */
 function isCorruptedId(storedId: string, id: string): boolean {
   return [...id].filter((character, index) => character === storedId[index]).length > id.length / 2;
 }
@@ -91,7 +94,8 @@ export function recoverDirectory(
     );
   if (repairedCount > 0)
     report(`${directory}: ${formatMessagesWere(repairedCount)} damaged and restored from other brokers`);
-  // The metadata log is truncated at a gap, which is reported separately.
+  // Do not report gaps in the metadata log here. That log is truncated at its first gap, and the truncation
+  // is reported separately.
   for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
     const description = `${formatMessagesWere(to - from)} damaged on all brokers, starting at offset ${from}`;
     report(`${directory}: ${description}. All other messages are readable`, 'lost');

@@ -39,8 +39,8 @@ export function readSegment(
   let epoch = previousEpoch;
   while (position < bytes.length) {
     const before = { nextOffset: segment.nextOffset, epoch };
-    // Another replica's verified bytes can extend past the end of this torn file, which may end inside a
-    // header.
+    // Another replica may have verified more bytes than this file has, if the last write to this file was
+    // interrupted. The file can even end inside a batch header, so check that the header is complete first.
     const isVerified =
       position + batchHeaderSize <= verifiedEnd && position + readBatchSize(bytes, position) <= verifiedEnd;
     const isValid =

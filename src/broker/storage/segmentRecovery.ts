@@ -1,6 +1,6 @@
 /**
- * Recovers the segments of a log from their files. It verifies every batch, repairs damage and truncates a
- * torn write at the end. Valid batches are always retained, even after a damaged range.
+ * Recovers the segments of a log from their files. It verifies every batch, repairs damage, and truncates an
+ * incomplete batch at the end (a torn write). Valid batches are always retained, even after a damaged range.
  */
 import { readBaseOffset } from '../../protocol/recordBatch.ts';
 import type { LogMemory } from '../log/logMemory.ts';
@@ -17,7 +17,9 @@ export class SegmentRecovery {
   emptySegment: number | undefined;
   /** The number of bytes after the last valid batch. */
   tornBytes = 0;
-  /** The end offset before the last records were damaged or lost, or 0 if they are intact. */
+  /**
+   * If the last records are damaged or lost, the end offset that the log had before. 0 if they are intact.
+   */
   formerEndOffset = 0;
   readonly #files: StoredFiles;
   readonly #memory: LogMemory;
@@ -70,7 +72,7 @@ export class SegmentRecovery {
     const obsolete = [...this.#obsoleteBaseOffsets, ...this.#indexedRanges.map(([base]) => base)].filter(
       (base) => !retained.has(base),
     );
-    // Remove the newest first, because a log with a gap would look intact.
+    // Remove the newest segment first. Otherwise, a crash could leave a log that has a gap but looks intact.
     for (const base of new Set(obsolete.sort((a, b) => b - a))) remove(base, 'index', 'timeindex', 'log');
     const last = this.segments.at(-1);
     const tornBaseOffset = this.emptySegment ?? last?.baseOffset;
@@ -109,7 +111,10 @@ export class SegmentRecovery {
     else this.emptySegment = base;
   }
 
-  /** In a compacted log, a gap is damage only if an index refers to an offset in it. */
+  /**
+   * Returns true if a gap in the offsets was caused by damage. Gaps are normal in a compacted log, so there a
+   * gap counts as damage only if an index file refers to an offset in it.
+   */
   #isGapFromDamage(from: number, to: number): boolean {
     return !this.#isCompacted || this.#indexedRanges.some(([, last]) => last >= from && last < to);
   }
@@ -138,8 +143,8 @@ export class SegmentRecovery {
   }
 
   /**
-   * Returns the start of the next segment. For a compacted log it uses the newest segment, because those in
-   * between may already be merged into this one.
+   * Returns the offset and epoch at which the next segment starts. For a compacted log, it returns the start
+   * of the newest segment, because compaction may already have merged the segments in between into this one.
    */
   #findNextSegmentStart(base: number): LogPosition {
     const laterBaseOffsets = this.#baseOffsets.filter((other) => other > base && this.#fileSize(other) > 0);

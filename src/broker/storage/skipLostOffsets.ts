@@ -1,6 +1,7 @@
 /**
- * Handles logs whose last records were lost on every replica, through damage or a power failure. Their
- * offsets must not be reused, or a group that had already consumed them would skip new records.
+ * Handles logs whose last records were lost on every replica, through damage or a power failure. The offsets
+ * of the lost records must not be reused. A consumer group that has already consumed those offsets would skip
+ * the new records.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import { encodeBatch } from '../../protocol/records.ts';
@@ -13,7 +14,7 @@ import type { StoredNode } from './storedNode.ts';
 import { findMostUpToDateLog, recoveredLogConfig } from './syncReplicaLogs.ts';
 
 /**
- * Advances each such log to its former end offset.
+ * Advances each log that lost its last records to the end offset that it had before.
  * @param onLost called for each partition that lost records, with one of its replicas and the number of
  * records
  */
@@ -50,8 +51,8 @@ export function skipLostOffsets(
 }
 
 /**
- * Returns the highest offset that two brokers confirm, because one checkpoint may have a corrupt digit. A
- * single value is accepted.
+ * Returns the highest offset that at least two brokers have reached, because a single checkpoint may have a
+ * corrupt digit. If only one broker has an offset, that offset is returned.
  */
 function confirmedOffset(ends: readonly number[]): number {
   const [highest = 0, secondHighest = highest] = ends.filter((end) => end > 0).sort((a, b) => b - a);
@@ -59,8 +60,9 @@ function confirmedOffset(ends: readonly number[]): number {
 }
 
 /**
- * Fills the offsets with a commit marker that has no producer. All clients skip it, and it is replicated and
- * persisted. An empty batch would be enough for Kafka, but KafkaJS would fetch it forever.
+ * Advances the log to `end` by appending a commit marker that covers the missing offsets and has no producer.
+ * All clients skip this marker, and it is replicated and persisted like any batch. An empty batch would be
+ * valid in Kafka, but KafkaJS would fetch it forever.
  */
 function skipTo(log: Log, end: number): void {
   const baseOffset = log.logEndOffset;

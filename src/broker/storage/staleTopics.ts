@@ -1,11 +1,11 @@
 /**
- * Handles a topic that was deleted and recreated while a broker was down. The old topic's directories have
- * the names that the new one needs.
+ * Handles a topic that was deleted and recreated while a broker was down. On that broker, the old topic's
+ * directories still use the names that the new topic needs.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 
-/** Renames such directories to stray names. Returns the new names by node ID. */
+/** Renames the old topic's directories with the suffix `-stray`. Returns the new names by node ID. */
 export function moveStaleTopicDirectories(
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,

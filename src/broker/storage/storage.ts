@@ -1,7 +1,7 @@
 /**
- * An ordered stream of operations on a broker's files. The broker only issues them, and the server performs
- * them later. After a crash, the operations up to some point have been applied, and none after it. There are
- * no reads, because files are read only at startup.
+ * An ordered stream of operations on a broker's files. The broker only queues the operations, and the server
+ * performs them later. After a crash, all operations up to some point in the stream have been applied, and no
+ * later ones. There are no read operations, because files are read only at startup.
  */
 
 export interface Storage {
@@ -32,7 +32,10 @@ export interface StoredFile {
 /** Files by path. The separator is `/` on every platform. */
 export type StoredFiles = ReadonlyMap<string, StoredFile>;
 
-/** The stored data is inconsistent, and starting would destroy it. The message is shown to the user. */
+/**
+ * Thrown if the stored data is inconsistent and starting the cluster would destroy it. The message is shown
+ * to the user.
+ */
 export class RecoveryError extends Error {
   override readonly name = 'RecoveryError';
 }

@@ -1,10 +1,12 @@
 /**
  * The pending file operations of all brokers, as an ordered list of steps.
  *
- * Consecutive operations on user topics form one step, with one sequence of operations per directory. The
- * sequences can run concurrently, because those logs are independent and none of the writes has been
- * acknowledged. Every other operation is its own step, because the metadata log and the coordinator logs
- * determine how the other logs are interpreted.
+ * Consecutive operations on user topics form one step, with one sequence of operations per directory. These
+ * sequences can run concurrently, because the logs are independent and none of the writes has been
+ * acknowledged.
+ *
+ * Every other operation is a separate step. The metadata log and the coordinator logs determine how the other
+ * logs are interpreted, so writes to them must stay in global order.
  */
 import type { Storage } from './storage.ts';
 

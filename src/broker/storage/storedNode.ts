@@ -34,7 +34,10 @@ export interface NodeRecoveryOptions {
   readonly storage: Storage;
   /** The options that all disks in the process share. */
   readonly options: Omit<DiskOptions, 'files'>;
-  /** Restores stray directories, and recreates their topics if the metadata does not have them. */
+  /**
+   * If true, directories with the suffix `-stray` get their original names back. Their topics are recreated
+   * if the metadata does not have them.
+   */
   readonly restoresStrays?: boolean;
   /**
    * Logs one line about a repair.
@@ -50,7 +53,9 @@ export interface StoredPartition {
   readonly partition: number;
 }
 
-/** The offsets that a broker's files record for a log, even if the log itself is missing. */
+/**
+ * The offsets of a log according to the broker's files. They can be known even if the log itself is missing.
+ */
 export interface RecordedOffsets {
   /** The offset up to which records were written. */
   readonly writtenUpTo: number;
@@ -125,8 +130,8 @@ function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, O
 }
 
 /**
- * Renames stray directories back to their original names, unless the name is taken. Of several with the same
- * name, the latest wins.
+ * Renames stray directories back to their original names, unless the name is taken. If several have the same
+ * original name, only the latest one is restored.
  */
 function restoreStrays(
   stored: ReadonlyMap<string, StoredFiles>,

@@ -1,6 +1,6 @@
 /**
- * Brings all replicas up to date before the brokers start, as if every follower had fetched once more. Any
- * replica may be elected after a crash, so none may be behind.
+ * Brings all replicas up to date before the brokers start, as if every follower had fetched once more. After
+ * a crash, any replica can be elected as leader, so all replicas must have all records.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
@@ -60,8 +60,9 @@ function catchUp(log: Log, bestLog: Log): void {
 }
 
 /**
- * Two logs with the same epoch at the same offset are identical up to there. Diverging logs are left to
- * normal replication.
+ * Returns true if `bestLog` starts with the records of the first log. Two logs with the same epoch at the
+ * same offset are identical up to that offset. Logs that have diverged are repaired later by normal
+ * replication.
  */
 function isPrefixOf({ epochs, logStartOffset, logEndOffset }: Log, bestLog: Log): boolean {
   const last = logEndOffset - 1;

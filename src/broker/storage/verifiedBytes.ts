@@ -1,6 +1,6 @@
 /**
- * Caches how much of a file's bytes has been verified. Replicas in one process share equal buffers, so their
- * checksums are computed only once.
+ * Caches how many bytes of a file have been verified. Replicas with identical files use the same buffer, so
+ * the checksums are computed only once.
  */
 
 const verifiedEnds = new WeakMap<ArrayBufferLike, Map<number, number>>();
