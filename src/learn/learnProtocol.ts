@@ -29,7 +29,7 @@ export interface LearnButton {
   readonly request: LearnRequest;
 }
 
-/** A message about a problem, with an optional button that fixes the problem. */
+/** A text for the user, such as a problem, a hint or an explanation, with an optional button. */
 export interface LearnNotice {
   readonly text: string;
   readonly button: LearnButton | null;

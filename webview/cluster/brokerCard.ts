@@ -116,8 +116,8 @@ function renderTopicRow(topic: TopicChips, strings: DashboardStrings): TemplateR
 }
 
 /**
- * Formats the replica counts of a topic that has too many partitions to show one chip (a small badge) for
- * each.
+ * Formats the replica counts of a topic. They replace the chips (small badges) if the topic is internal or
+ * has too many replicas on the broker.
  */
 function formatReplicaCounts(
   { counts: { leads, follows, out } }: TopicChips,

@@ -67,7 +67,7 @@ function renderToolbar(view: ClusterView, strings: DashboardStrings): TemplateRe
     }`;
 }
 
-/** Formats the quorum leader as "Broker 1", or as "node 1" if it is a dedicated controller. */
+/** Formats the quorum leader as "broker 1", or as "node 1" if it is a dedicated controller. */
 function formatQuorumLeader(
   { leader, isLeaderForbidden, brokers }: ClusterView,
   strings: DashboardStrings,

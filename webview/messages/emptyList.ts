@@ -1,6 +1,6 @@
 /**
- * Renders the Messages view when the list is empty. It explains why, and offers a button that fixes the
- * cause, such as one that clears the filter.
+ * Renders the Messages view when the list is empty. It explains why and, in most cases, offers a button that
+ * helps, such as one that clears the filter.
  */
 import type { TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

@@ -49,8 +49,9 @@ export function getPracticeCount(target: WatchTarget): number {
 }
 
 /**
- * Returns the group and topic for practice consumers that are started from the Publish view. Uses the watched
- * group if that group reads the topic.
+ * Returns the group and topic for practice consumers that are started from the Publish view. If practice
+ * consumers already read the topic, uses their group. Otherwise, uses the watched group if it reads the
+ * topic, or else `practiceGroup`.
  */
 export function getPracticeTarget(topic: string): WatchTarget {
   const practice = state.practice.value;

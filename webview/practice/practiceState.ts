@@ -13,6 +13,7 @@ export const protocol = signal<PracticeProtocol>('classic');
 /** Whether the cluster supports the new consumer group protocol. */
 export const support = signal<ProtocolSupport | undefined>(undefined);
 /**
- * The number of practice consumers that the user requested. It is set until the host confirms that number.
+ * The number of practice consumers that the user requested. It is set until the host confirms that number or
+ * rejects the request.
  */
 export const pendingRequest = signal<{ readonly watch: WatchTarget; readonly count: number } | null>(null);

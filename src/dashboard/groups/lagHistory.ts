@@ -5,8 +5,8 @@
 import { type ConsumerProgress, computeLag, nextOffset } from '../../client/groups/lag.ts';
 
 /**
- * `historySpanMs` is how long samples are retained. If two samples are more than `maxSampleGapMs` apart, the
- * chart draws no line between them.
+ * `historySpanMs` is how long samples are retained. If two samples are more than `maxSampleGapMs` apart, no
+ * rate is computed across the gap. The chart breaks its lines at gaps of the same length.
  */
 export const historySpanMs = 15 * 60_000;
 export const maxSampleGapMs = 3_000;

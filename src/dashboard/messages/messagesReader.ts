@@ -2,9 +2,9 @@
  * Reads a topic from the requested start to its current end, then follows new records unless the query has an
  * end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
  *
- * The reader always uses read_committed up to the last stable offset, because Kafka reports aborted
- * transactions only at that isolation level. If the query includes uncommitted records, the reader then reads
- * the remaining offsets with read_uncommitted.
+ * Existing records are read with read_committed up to the last stable offset, because Kafka reports aborted
+ * transactions only at that isolation level. A partition normally ends at that offset. If the query includes
+ * uncommitted records, the remaining offsets and all new records are read with read_uncommitted.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';

@@ -48,7 +48,8 @@ export interface SchemaStatus {
 /** A problem that prevents the form from being published. */
 export interface DraftProblem {
   /**
-   * The form field with the problem. null if the problem appears only when the record is built from the form.
+   * The form field with the problem. null if the problem is not tied to a field, for example if a schema
+   * cannot be loaded or a record cannot be built.
    */
   readonly field: ProducerField | null;
   /** The localized message. */

@@ -64,7 +64,10 @@ const field = z.object({
   topic: resourceName,
   format,
   schema: format,
-  /** null if the field has no text, or if the text is too long to validate while the user types. */
+  /**
+   * null if the text is not validated: the format uses no schema, the key or value is null, or the text is
+   * too long to validate while the user types.
+   */
   text: z.nullable(value),
 });
 
