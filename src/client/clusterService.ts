@@ -161,8 +161,8 @@ export interface ReadHandlers {
   /** Called after the last records of a partition, when it has reached its `until`. */
   onEnd?(partition: TopicPartition): void;
   /**
-   * Receives all errors. Reading continues after a retriable error and after `OFFSET_OUT_OF_RANGE`. Any other
-   * error ends the reading of one partition or of all partitions.
+   * Reading continues after a retriable error, `OFFSET_OUT_OF_RANGE` or an unreadable batch. Any other
+   * broker error ends the reading of one partition or of all partitions.
    */
   onError(error: KafkaError): void;
   /** Called when all partitions are being fetched again after errors, even if there are no new records. */

@@ -1,6 +1,6 @@
 /**
  * Creates self-signed X.509 certificates for tests (RFC 5280). These certificates cannot sign other
- * certificates, so it is safe for a client to trust them.
+ * certificates, so a client that trusts one of them does not trust any other certificate as a result.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 

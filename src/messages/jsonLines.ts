@@ -8,7 +8,7 @@ import { base64Json, type JsonLineRecord, toJsonString, writeJsonLine } from './
 
 /** The number of bytes to process between capacity checks. */
 const chunkBytes = 16 * 1024;
-/** The longest escape, such as `\u0000`, has 6 bytes. */
+/** The maximum number of output bytes for one input byte, as in the escape `\u0000`. */
 const maxEscapeBytes = 6;
 const maxCachedNames = 200;
 const backslash = 0x5c;

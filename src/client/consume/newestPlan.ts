@@ -42,8 +42,9 @@ interface PartitionProgress {
 }
 
 /**
- * A range is at most this many times longer than the previous range. Older offsets may have fewer gaps, so a
- * much longer range could contain far too many records.
+ * A range is at most this many times longer than the previous range, unless the number of records needed from
+ * the partition is higher. Older offsets may have fewer gaps, so a much longer range could contain far too
+ * many records.
  */
 const maxGrowthFactor = 8;
 /**
