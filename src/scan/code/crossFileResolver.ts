@@ -195,8 +195,8 @@ function exportValue(file: OpenFile, value: Expression, source: Expression): rea
 }
 
 /**
- * Returns true if the call creates an object: `new Bus()`, Python's `Bus()`, Ruby's `Bus.new`, or a builder's
- * `build()`. For any other call, the members of the result cannot be resolved.
+ * Returns true if the call creates an object: `new Bus()`, Python's `Bus()`, Go's `NewBus()`, Ruby's
+ * `Bus.new`, or a builder's `build()`. For any other call, the members of the result cannot be resolved.
  */
 function createsObject(value: Expression, { importContext }: OpenFile): boolean {
   if (value.kind !== 'call') return false;

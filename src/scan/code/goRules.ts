@@ -66,7 +66,7 @@ const kafkaGoRules: readonly LibraryRule[] = [
     topicAt: ['Topic', 'GroupTopics', 'Name'],
     library: kafkaGo,
   },
-  // A `Message` literal indicates a producer.
+  // A program creates a `Message` only to write it.
   { form: 'struct', name: /^Message$/, topicAt: ['Topic'], library: kafkaGo, role: 'writes' },
   { form: 'struct', name: /^ConsumerGroupConfig$/, topicAt: ['Topics'], library: kafkaGo },
   {

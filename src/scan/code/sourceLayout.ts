@@ -32,7 +32,7 @@ export interface SourceLayout {
   /** The fields that methods can assign or add topic names to. */
   readonly stringFields: readonly string[];
   /**
-   * The names of the Java records, classes and functions that have a string parameter and are not listed in
+   * The names of the records, classes and functions that have a string parameter and are not listed in
    * `methods`. Excerpts always keep their code.
    */
   readonly otherCallables: readonly string[];

@@ -40,8 +40,8 @@ import { findArgument, type SymbolTable } from './symbolTable.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 /**
- * The maximum number of nested calls that are inlined to resolve one call. Without a limit, the work grows
- * exponentially if each function calls the next one twice.
+ * The maximum total number of calls that are inlined to resolve one outermost call. Without a limit, the work
+ * grows exponentially if each function calls the next one twice.
  */
 const maxInlinedCalls = 1_000;
 

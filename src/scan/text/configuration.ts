@@ -99,8 +99,8 @@ function findInConfig(
     TopicKeyIndex.of(topicProperties).mayBeSetIn(text);
   if (!mayContainNames || translationFile.test(path)) return { names: [] };
   const trees = [parse(text)].flat();
-  // The YAML documents in a Spring file are profiles of the same configuration. If one document has Kafka
-  // broker addresses, all documents are treated as Kafka configuration.
+  // The YAML documents in a Spring file are profiles of the same configuration. Evidence for Kafka in one
+  // document, such as a broker address, counts for all of them, unless one uses another messaging system.
   const hasKafkaProfile =
     trees.length > 1 && springFile.test(path) && isAboutKafka(trees.map(flattenWithoutProse).join('\n'));
   const context = { isKafkaFile: isKafkaFile || hasKafkaProfile };

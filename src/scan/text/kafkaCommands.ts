@@ -121,8 +121,8 @@ function withoutEscapedQuotes(script: string): string {
 /** Shell keywords and prefixes that can precede a command. */
 const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
 /**
- * Programs that run other programs. If a line starts with any other plain word, it is treated as a sentence
- * or a search command that only mentions a Kafka tool.
+ * Programs that run other programs. If a command starts with any other word that consists only of letters, it
+ * is treated as a sentence or a search command that only mentions a Kafka tool.
  */
 const launcher = equalsAny({
   privileges: /sudo|doas|su|gosu/,

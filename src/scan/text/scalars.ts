@@ -10,8 +10,8 @@ import { parseNames } from './names.ts';
 export type QuoteStyle = 'double' | 'single' | 'plain';
 
 /**
- * Matches line breaks with their surrounding whitespace. YAML folds the first line break into a space, and
- * preserves any further ones.
+ * Matches line breaks with their surrounding whitespace. YAML folds a single line break into a space. If
+ * there are several, it drops the first and preserves the others.
  */
 const fold = '[ \\t]*(?:\\r?\\n[ \\t]*)+';
 const specialSequences: Readonly<Record<QuoteStyle, RegExp>> = {

@@ -1,6 +1,6 @@
 /**
  * Finds topic resources in Terraform and OpenTofu. Names are resolved through the locals, variable defaults
- * and literal sets of the same file. The patterns in this file end a string at the end of the line, so an
+ * and literal sets of the same file. A string ends at its closing quote or at the end of the line, so an
  * unterminated string is not scanned to the end of the file.
  */
 import { equalsAny } from '../patterns.ts';
