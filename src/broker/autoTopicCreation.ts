@@ -46,8 +46,8 @@ export class AutoTopicCreation {
   readonly #host: AutoTopicCreationHost;
   readonly #inFlight = new Set<string>();
   /**
-   * Recent creation failures, by topic name. A failed topic is not retried before `retryAtMs`, even if
-   * clients request it repeatedly.
+   * Recent failures of `createWithSettings`, by topic name. That method does not retry a failed topic before
+   * `retryAtMs`, even if clients request it repeatedly.
    */
   readonly #failures = new Map<string, CreationFailure>();
 

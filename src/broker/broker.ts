@@ -339,8 +339,8 @@ export class Broker {
   #joinIfRegistered(): void {
     if (this.image.brokers.get(this.nodeId)?.incarnationId !== this.#lifecycle.incarnationId) return;
     this.#joined = true;
-    // Remove the clean shutdown marker only now. The node has not modified its data so far, so the marker is
-    // still valid after an earlier crash.
+    // Remove the clean shutdown marker only now. The node does not modify its data before this point, so the
+    // marker stays valid if the node crashes before it has joined.
     this.#options.disk.saveCleanShutdown(undefined);
     const strayDirectories = this.replicas.moveStrayLogs();
     if (strayDirectories.length > 0) this.observer.strayLogsMoved?.(this.nodeId, strayDirectories);

@@ -42,7 +42,7 @@ export class FaultInjectingNetwork implements Network {
   injectFault(nodeId: number, fault: NetworkFault): void {
     this.#faults.set(nodeId, fault);
     const inFlight = this.#removeDelayed(nodeId);
-    // Deliver the messages that are already delayed now. Otherwise, if the new delay is shorter, later
+    // Release the messages that the previous fault delayed. Otherwise, if the new delay is shorter, later
     // messages would overtake them.
     if (fault.kind === 'slow') this.#release(inFlight);
   }

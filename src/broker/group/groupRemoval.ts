@@ -93,9 +93,10 @@ function commitRemovals(
 }
 
 /**
- * Returns true if the retention period of an offset has passed (KIP-211). Normally, the period starts when
- * the group becomes empty. It starts at the time of the commit in two cases: the group never had members, or
- * the group is stable and no longer subscribes to the topic.
+ * Returns true if the retention period of an offset has passed (KIP-211). For a classic group, the period
+ * normally starts when the group becomes empty. It starts at the time of the commit if the group never had
+ * members, or if it is stable and no longer subscribes to the topic. For other group types, it always starts
+ * at the time of the commit.
  */
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);

@@ -36,7 +36,10 @@ interface SegmentReadResult {
 
 export class Segment {
   readonly baseOffset: number;
-  /** The offset after the last record, or the offset to which the segment was truncated. */
+  /**
+   * The offset after the last record that was written, even if compaction has removed that record. After a
+   * truncation, it is the offset to which the segment was truncated.
+   */
   nextOffset: number;
   sizeBytes = 0;
   /** The largest timestamp of all batches, or -Infinity if the segment is empty. */

@@ -364,7 +364,7 @@ export class Partition {
   }
 
   /**
-   * Proposes to add a follower that has caught up to the ISR.
+   * Proposes to expand the ISR with a follower that has caught up.
    * @param fetchingReplica the replica that has just fetched. Any other replica may have stopped since its
    * last fetch, so it is added only if it is not lagging.
    */

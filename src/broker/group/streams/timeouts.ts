@@ -44,8 +44,8 @@ export function removeStreamsMember(group: StreamsGroup, memberId: string): Stre
   writeMemberTombstones(change, memberId);
   const epoch = group.epoch + 1;
   change.write({ type: 'group', metadata: { ...group.metadata, epoch } });
-  // The group is now empty. Reset the assignment timestamp, so that the next member to join does not have to
-  // wait for `streams.assignment.interval.ms`.
+  // If the group is now empty, reset the assignment timestamp, so that the next member to join does not have
+  // to wait for `streams.assignment.interval.ms`.
   if (change.group.members.size === 0) change.write({ type: 'targets', epoch, at: 0 });
   group.inMemoryState.taskOffsets.delete(memberId);
   return change;

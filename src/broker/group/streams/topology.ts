@@ -78,8 +78,8 @@ export function topologyTopicNames({
 }
 
 /**
- * Returns the client tags for rack-aware assignment. Standby tasks are spread across the values of these
- * tags.
+ * Returns the client tags that are configured for rack-aware assignment of standby tasks. Eddy reports
+ * members that lack one of these tags, but its assignor does not use them.
  */
 export function getRackAwareTags(configs: GroupConfigs, groupId: string): readonly string[] {
   const tags = getGroupConfig(configs, groupId, 'streams.rack.aware.assignment.tags').split(',');
