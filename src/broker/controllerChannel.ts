@@ -9,7 +9,7 @@ export interface ControllerChannelOptions {
   readonly timers: Timers;
   /** Returns -1 if no controller is known. */
   leaderId(): number;
-  /** The timeout of each attempt. A node that does not respond may no longer be the controller. */
+  /** The timeout of each attempt. A node that does not respond might not be the controller any more. */
   readonly requestTimeoutMs: number;
 }
 

@@ -17,7 +17,7 @@ export interface LogCleanerHost {
   hasPartition(partition: Partition): boolean;
 }
 
-/** The pause between two steps, which lets other work run. */
+/** The pause between compaction steps, which lets other work run. */
 const stepPauseMs = 5;
 
 export class LogCleaner {

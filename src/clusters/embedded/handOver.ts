@@ -11,7 +11,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**
- * The window that requests the cluster creates this file empty. If the owner of the cluster does not hand it
+ * The window that requests the cluster creates an empty file with this name. If the owner of the cluster does not hand it
  * over, the owner writes the bootstrap servers into the file.
  */
 const requestFile = '.wanted';
