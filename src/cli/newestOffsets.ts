@@ -3,7 +3,7 @@
  * transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
-import { NewestPlan, type RecordStamp } from '../client/consume/newestPlan.ts';
+import { type RecordStamp, TailReadPlanner } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';
@@ -18,7 +18,7 @@ export async function findNewestOffsets(
   count: number,
 ): Promise<ReadonlyMap<number, number>> {
   const topic = offsets[0]?.topic ?? '';
-  const plan = new NewestPlan(
+  const plan = new TailReadPlanner(
     count,
     offsets.map(({ partition, low, high }) => ({ partition, low, end: high, lastStableOffset: high })),
   );

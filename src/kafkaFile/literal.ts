@@ -12,12 +12,12 @@ const maxLiteralLength = 300;
  * Matches a call without its opening braces, such as `string.uuid}}`. The pattern matches `}}` first and then
  * checks the name with a lookbehind. This order is fast for nested JSON.
  */
-export const unopenedCall =
+export const callWithoutOpeningBraces =
   /\}\}(?<=(?<![\w.$-])([a-z]\w{0,99}\.[a-z]\w{0,99}(?:\([^{}]{0,500}\))?|\$timestamp|\$date\.(?:now|iso|unix))\}\})/g;
 
 /** Matches a whole call if possible, or else only its braces. */
 const braces = new RegExp(
-  String.raw`\{\{(?:(?:[^{}'\r\n]|'(?!\}\})){0,200}\}\})?|${unopenedCall.source}`,
+  String.raw`\{\{(?:(?:[^{}'\r\n]|'(?!\}\})){0,200}\}\})?|${callWithoutOpeningBraces.source}`,
   'g',
 );
 

@@ -6,7 +6,7 @@
 import { errorMessage } from '../base/errors.ts';
 import { readArguments } from './arguments.ts';
 import { findReplacement, legacyCallProblem, removedFunctionHints } from './legacyFunctions.ts';
-import { literalAt, unopenedCall } from './literal.ts';
+import { callWithoutOpeningBraces, literalAt } from './literal.ts';
 import { createProblem, type KafkaFileProblem, type Span, type ValueOrProblem } from './syntax.ts';
 import { referenceAt, type VariableReference } from './variables/reference.ts';
 import { clockVariables } from './vocabulary.ts';
@@ -239,7 +239,7 @@ function unopenedCallProblems(text: string, from: number, to: number): readonly 
   const fragment = text.slice(from, to);
   if (!fragment.includes('}}')) return [];
   const problems: KafkaFileProblem[] = [];
-  for (const { index, 1: call = '' } of fragment.matchAll(unopenedCall)) {
+  for (const { index, 1: call = '' } of fragment.matchAll(callWithoutOpeningBraces)) {
     const span = { start: from + index - call.length, end: from + index + 2 };
     problems.push(createProblem('template', 'error', span, 'Template "{0}" must start with {{.', call));
   }

@@ -23,8 +23,8 @@ export function formatAsyncApi(title: string, topics: readonly ServiceTopic[]): 
     `  title: ${yamlString(title)}`,
     '  version: 1.0.0',
     '  description: Kafka topics, and the services that send to them and receive from them.',
-    ...section('channels', channels),
-    ...section('operations', operations),
+    ...formatSection('channels', channels),
+    ...formatSection('operations', operations),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -57,7 +57,7 @@ function operationLines(service: string, action: 'send' | 'receive', topic: stri
   ];
 }
 
-function section(name: string, lines: readonly string[]): readonly string[] {
+function formatSection(name: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [`${name}: {}`] : [`${name}:`, ...lines];
 }
 

@@ -125,9 +125,9 @@ function renderRow(
 function renderCells(
   row: RecordRow,
   showsDate: boolean,
-  { strings, numbers }: RecordTableInput,
+  { strings, numbers: numberFormatter }: RecordTableInput,
 ): TemplateResult {
-  const bytes = formatSize(row.size, numbers);
+  const bytes = formatSize(row.size, numberFormatter);
   return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${renderRowTime(row.timestamp, showsDate, strings)}</span
     ><span role="gridcell" class="num">${row.partition}</span
     ><span role="gridcell" class="num mono">${row.offset}</span

@@ -43,41 +43,44 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
     ${renderResult(input)}`;
 }
 
-function renderCounts({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult {
+function renderCounts(
+  { strings, numbers: numberFormatter }: StatusInput,
+  records: MessagesState,
+): TemplateResult {
   const { phase, read, total, shown, filtering, unsearched } = records;
   if (phase === 'loading' && total > 0) {
-    return html`<span>${renderWithBoldValues(strings.loadingRecords, numbers.count(read), numbers.count(total))}
+    return html`<span>${renderWithBoldValues(strings.loadingRecords, numberFormatter.count(read), numberFormatter.count(total))}
       <button type="button" class="mini" @click=${cancelReading}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
   if (phase === 'searching') {
-    return html`<span>${renderWithBoldValues(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
-      <span>${icon('loading')}${renderWithBoldValues(strings.searchingLate, numbers.count(unsearched))}
+    return html`<span>${renderWithBoldValues(strings.shownOfRead, numberFormatter.count(shown), numberFormatter.count(read))}</span>
+      <span>${icon('loading')}${renderWithBoldValues(strings.searchingLate, numberFormatter.count(unsearched))}
       <button type="button" class="mini" @click=${cancelReading}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
-  return html`<span>${renderWithBoldValues(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
+  return html`<span>${renderWithBoldValues(strings.shownOfRead, numberFormatter.count(shown), numberFormatter.count(read))}</span>
     ${filtering ? html`<span>${icon('loading')}${strings.filteringNow}</span>` : nothing}
     ${phase === 'cancelled' ? html`<span>${strings.cancelled}</span>` : nothing}`;
 }
 
 /** Renders the retention limit when it is relevant. */
 function renderLimit(
-  { strings, numbers }: StatusInput,
+  { strings, numbers: numberFormatter }: StatusInput,
   records: MessagesState,
 ): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
-  const formattedLimit = numbers.count(limit);
+  const formattedLimit = numberFormatter.count(limit);
   if (phase === 'full') {
-    return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numbers.count(read))}</span>`;
+    return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numberFormatter.count(read))}</span>`;
   }
   if (unsearched > 0 && phase !== 'searching') {
-    const text = fillPlaceholders(strings.unsearched, numbers.count(unsearched));
+    const text = fillPlaceholders(strings.unsearched, numberFormatter.count(unsearched));
     return html`<span class="warn" title=${strings.unsearchedWhy}>${icon('warning')}<span class="cut">${text}</span></span>`;
   }
   if (phase === 'ended') {
     return html`<span class="spare">${strings.readAll}</span>`;
   }
   if (isLimitedByBytes) {
-    return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, formatSize(limitBytes, numbers))}</span>`;
+    return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, formatSize(limitBytes, numberFormatter))}</span>`;
   }
   const isTail = query.from.kind === 'tail' || query.from.kind === 'latest';
   return isTail || read > limit
@@ -86,7 +89,7 @@ function renderLimit(
 }
 
 function renderPaused(
-  { strings, numbers, reason }: StatusInput,
+  { strings, numbers: numberFormatter, reason }: StatusInput,
   records: MessagesState,
 ): TemplateResult | typeof nothing {
   if (!records.isPaused) {
@@ -102,7 +105,7 @@ function renderPaused(
     resumeFollowing();
     scrollToRow(0);
   };
-  return html`<span>${icon('debug-pause')}<span class="spare">${reasonText}, </span>${renderWithBoldValues(strings.newerCount, numbers.count(records.newer))}
+  return html`<span>${icon('debug-pause')}<span class="spare">${reasonText}, </span>${renderWithBoldValues(strings.newerCount, numberFormatter.count(records.newer))}
     <button type="button" class="mini" @click=${resume}>${strings.follow} <kbd aria-hidden="true">End</kbd></button></span>`;
 }
 
@@ -133,16 +136,16 @@ function describeStartInputError(error: 'offset' | 'time', strings: DashboardStr
   return error === 'offset' ? strings.badOffset : strings.badTime;
 }
 
-function renderResult({ result, strings, numbers }: StatusInput): TemplateResult {
+function renderResult({ result, strings, numbers: numberFormatter }: StatusInput): TemplateResult {
   return result === null
     ? html`<span class="spare">${strings.noGroupJoined}</span>`
-    : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, strings, numbers)}</span>`;
+    : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, strings, numberFormatter)}</span>`;
 }
 
 export function describeActionResult(
   result: MessagesActionResult,
   strings: DashboardStrings,
-  numbers: NumberFormatter,
+  numberFormatter: NumberFormatter,
 ): string {
   switch (result.kind) {
     case 'copied':
@@ -150,9 +153,13 @@ export function describeActionResult(
     case 'gone':
       return strings.recordEvicted;
     case 'exporting':
-      return fillPlaceholders(strings.exporting, numbers.count(result.done), numbers.count(result.total));
+      return fillPlaceholders(
+        strings.exporting,
+        numberFormatter.count(result.done),
+        numberFormatter.count(result.total),
+      );
     case 'exported':
-      return fillPlaceholders(strings.exported, numbers.count(result.count), result.file);
+      return fillPlaceholders(strings.exported, numberFormatter.count(result.count), result.file);
     case 'exportFailed':
       return fillPlaceholders(strings.exportFailed, result.message);
   }

@@ -8,7 +8,7 @@ import type { GroupCoordinatorShard } from '../group/shard.ts';
 import { type ApiAcls, aclOn } from '../security/requiredAcls.ts';
 import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
 
-interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
+interface GroupHandlerDefinition<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** Defaults to READ on the group, which is what members need. */
   readonly acls?: ApiAcls<A>;
   /**
@@ -35,7 +35,7 @@ export function groupHandler<A extends Api>({
   validate,
   handle,
   failed,
-}: GroupApi<A>): Handler {
+}: GroupHandlerDefinition<A>): Handler {
   return handler<A>({
     api,
     acls,

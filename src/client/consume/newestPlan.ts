@@ -60,7 +60,7 @@ const maxRounds = 30;
 const maxExtraRecords = 10_000;
 const maxShrinks = 4;
 
-export class NewestPlan {
+export class TailReadPlanner {
   readonly #count: number;
   readonly #partitions: readonly PartitionProgress[];
   /** The timestamps of all records found, newest first. */

@@ -35,14 +35,14 @@ export function createKafkaBlocks(
   example: string,
 ): string {
   const side = subject.endsWith('-key') ? 'key' : 'value';
-  const isNamed = isPinned || subject !== `${topic}-${side}`;
+  const needsSchemaLine = isPinned || subject !== `${topic}-${side}`;
   const origin = { type: 'subject', subject, version: isPinned ? version : 'latest' } as const;
   const { format, schema } = writeSchemaFormat({ kind, origin, message: undefined });
   return [
     `PRODUCER ${topic}`,
     `topic: ${topic}`,
     `${side}-format: ${format}`,
-    ...(isNamed ? [`${side}-schema: ${schema}`] : []),
+    ...(needsSchemaLine ? [`${side}-schema: ${schema}`] : []),
     ...(side === 'key' ? [`key: ${example.replaceAll(/\n\s*/g, ' ')}`, '{}'] : [example]),
     '',
     '###',

@@ -35,7 +35,7 @@ export interface ClusterOwner {
  * @returns the bootstrap servers if another window keeps the cluster, or an empty list if this window may
  * start it
  */
-export async function requestCluster(directory: string): Promise<readonly string[]> {
+export async function requestHandOver(directory: string): Promise<readonly string[]> {
   const path = join(directory, requestFile);
   if (!(await isLockedByOtherProcess(directory))) return [];
   try {

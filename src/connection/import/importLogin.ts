@@ -66,12 +66,12 @@ function unexpectedModuleNote(login: LoginModule | undefined): ImportNote {
 
 function suspiciousValueNotes(
   { connection, secrets }: ImportedPart,
-  isInModule: boolean,
+  isFromJaasConfig: boolean,
 ): readonly ImportNote[] {
   return Object.entries({ ...connection, ...secrets }).flatMap(([field, value]): ImportNote[] => {
-    const oddity = typeof value === 'string' ? findOddity(value) : undefined;
-    const key = isInModule ? 'sasl.jaas.config' : `sasl.${field}`;
-    return oddity === undefined ? [] : [{ kind: 'odd', field, oddity, key }];
+    const valueWarning = typeof value === 'string' ? findOddity(value) : undefined;
+    const key = isFromJaasConfig ? 'sasl.jaas.config' : `sasl.${field}`;
+    return valueWarning === undefined ? [] : [{ kind: 'odd', field, oddity: valueWarning, key }];
   });
 }
 
@@ -91,11 +91,11 @@ function importPassword(
   };
 }
 
-const loginHandler = 'sasl.login.callback.handler.class';
+const loginHandlerKey = 'sasl.login.callback.handler.class';
 
 /** Amazon MSK also accepts an IAM signature as an OAUTHBEARER token, which is equivalent to AWS_MSK_IAM. */
 function usesIamTokens(settings: ClientSettings): boolean {
-  return settings.get(loginHandler)?.endsWith('.IAMOAuthBearerLoginCallbackHandler') === true;
+  return settings.get(loginHandlerKey)?.endsWith('.IAMOAuthBearerLoginCallbackHandler') === true;
 }
 
 /**
@@ -109,7 +109,7 @@ function importIam(options: ClientSettings): ImportedPart {
     connection: { mechanism: 'AWS_MSK_IAM', ...(awsProfile === undefined ? {} : { awsProfile }) },
     secrets: {},
     notes: createUnsupportedNotes(unsupportedOptions.map(optionKey)),
-    used: ['sasl.client.callback.handler.class', loginHandler],
+    used: ['sasl.client.callback.handler.class', loginHandlerKey],
   };
 }
 
@@ -117,7 +117,7 @@ function importIam(options: ClientSettings): ImportedPart {
  * The names under which each OAuth field can be set: first the login module options (Kafka's and Strimzi's),
  * then the client settings.
  */
-const tokenNames = {
+const oauthKeysByField = {
   tokenEndpoint: [['oauth.token.endpoint.uri'], ['sasl.oauthbearer.token.endpoint.url']],
   clientId: [
     ['clientId', 'oauth.client.id'],
@@ -140,11 +140,11 @@ const extensionPrefix = 'extension_';
  * Other clients use these settings to select how tokens are fetched. Eddy ignores them, because it fetches
  * tokens itself.
  */
-const tokenHandlerKeys = [loginHandler, 'sasl.oauthbearer.method'];
+const tokenHandlerKeys = [loginHandlerKey, 'sasl.oauthbearer.method'];
 
 function importOAuth(settings: ClientSettings, options: ClientSettings): ImportedPart {
-  const find = (field: keyof typeof tokenNames): string | undefined => {
-    const [inOptions, inSettings] = tokenNames[field];
+  const find = (field: keyof typeof oauthKeysByField): string | undefined => {
+    const [inOptions, inSettings] = oauthKeysByField[field];
     const values = [
       ...inSettings.map((name) => settings.get(name)),
       ...inOptions.map((name) => options.get(name)),
@@ -159,7 +159,7 @@ function importOAuth(settings: ClientSettings, options: ClientSettings): Importe
     scope: find('scope'),
   };
   const secretFields = { clientSecret: find('clientSecret'), token: find('token') };
-  const knownOptions = new Set<string>(Object.values(tokenNames).flatMap(([inOptions]) => inOptions));
+  const knownOptions = new Set<string>(Object.values(oauthKeysByField).flatMap(([inOptions]) => inOptions));
   const unsupportedOptions = [...options.keys()].filter(
     (name) => !knownOptions.has(name) && !name.startsWith(extensionPrefix),
   );
@@ -185,7 +185,7 @@ function importOAuth(settings: ClientSettings, options: ClientSettings): Importe
     ],
     used: [
       ...[...tokenHandlerKeys, urlencodeKey, extensionsKey],
-      ...Object.values(tokenNames).flatMap(([, inSettings]) => inSettings),
+      ...Object.values(oauthKeysByField).flatMap(([, inSettings]) => inSettings),
     ],
   };
 }

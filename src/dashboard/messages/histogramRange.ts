@@ -7,7 +7,7 @@ import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { HistogramQuery } from './histogramSampler.ts';
 import type { TimeRange } from './messagesProtocol.ts';
-import { fetchOffsetsForTime, type ReaderService } from './partitionBounds.ts';
+import { fetchOffsetsForTime, type MessageReadClient } from './partitionBounds.ts';
 import type { TimedCount, TimeSamples } from './timeSamples.ts';
 
 /**
@@ -54,7 +54,7 @@ const maxRounds = 12;
 
 /** Returns the range to chart, or undefined if the partitions contain no records. */
 export async function findChartRange(
-  service: ReaderService,
+  service: MessageReadClient,
   samples: TimeSamples,
   query: HistogramQuery,
   offsets: readonly PartitionOffsets[],
@@ -96,7 +96,7 @@ export async function findChartRange(
 }
 
 async function findFutureOutliers(
-  service: ReaderService,
+  service: MessageReadClient,
   samples: TimeSamples,
   { topic, partitions, now, records }: HistogramQuery,
   offsets: readonly PartitionOffsets[],
@@ -141,7 +141,7 @@ function toTimedCount({ timestamp }: StoredRecord): TimedCount {
  * maximum timestamp.
  */
 async function estimateMaxTimestamp(
-  service: ReaderService,
+  service: MessageReadClient,
   { topic, partitions, now }: HistogramQuery,
   { offsets: future }: FutureOutliers,
   latest: number,

@@ -8,7 +8,7 @@ import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../messages
 import type { StoredRecord } from '../../messages/message.ts';
 import { type FutureOutliers, findChartRange, recentWindowMs, sumCounts } from './histogramRange.ts';
 import type { Histogram, TimeRange } from './messagesProtocol.ts';
-import type { ReaderService } from './partitionBounds.ts';
+import type { MessageReadClient } from './partitionBounds.ts';
 import { TimeSamples } from './timeSamples.ts';
 
 export interface HistogramQuery {
@@ -41,7 +41,7 @@ interface CachedHistogram {
 }
 
 export class HistogramSampler {
-  readonly #service: ReaderService;
+  readonly #service: MessageReadClient;
   /**
    * The offset of each partition at a boundary. The key consists of the time, the partitions and the topic.
    */
@@ -49,7 +49,7 @@ export class HistogramSampler {
   readonly #samples: TimeSamples;
   #last: CachedHistogram | undefined;
 
-  constructor(service: ReaderService) {
+  constructor(service: MessageReadClient) {
     this.#service = service;
     this.#samples = new TimeSamples(service);
   }

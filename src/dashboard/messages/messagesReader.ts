@@ -15,8 +15,8 @@ import type { MessagesQuery } from './messagesRequests.ts';
 import {
   fetchOffsetsForTime,
   fetchPartitionBounds,
+  type MessageReadClient,
   type PartitionBounds,
-  type ReaderService,
 } from './partitionBounds.ts';
 import { readNewest } from './readNewest.ts';
 import {
@@ -29,7 +29,7 @@ import {
 import type { RecordStore } from './recordStore.ts';
 
 export interface MessagesReaderOptions {
-  readonly service: ReaderService;
+  readonly service: MessageReadClient;
   readonly query: MessagesQuery;
   /** The partitions that the query selects. */
   readonly partitions: readonly number[];

@@ -3,7 +3,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
 
-export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
+export type MessageReadClient = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;
 };
 
@@ -15,7 +15,7 @@ export interface PartitionBounds extends PartitionOffsets {
 
 /** Returns the bounds by partition. Partitions without a leader are omitted. */
 export async function fetchPartitionBounds(
-  service: ReaderService,
+  service: MessageReadClient,
   { topic, uncommitted }: MessagesQuery,
   partitions: readonly number[],
 ): Promise<ReadonlyMap<number, PartitionBounds>> {
@@ -41,7 +41,7 @@ export async function fetchPartitionBounds(
 
 /** Returns the first offset at or after a time, for each partition that has one. */
 export async function fetchOffsetsForTime(
-  service: ReaderService,
+  service: MessageReadClient,
   topic: string,
   partitions: readonly number[],
   time: number,

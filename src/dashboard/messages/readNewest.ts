@@ -3,7 +3,7 @@
  * time, until it has enough.
  */
 import type { OpenTransactions } from '../../client/clusterService.ts';
-import { NewestPlan, type PlannedRange, type RecordStamp } from '../../client/consume/newestPlan.ts';
+import { type PlannedRange, type RecordStamp, TailReadPlanner } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import {
   type ReadPosition,
@@ -40,7 +40,7 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
   const getStart = (partition: number): number => starts.get(partition) ?? Number.POSITIVE_INFINITY;
   // Drop the records of an interrupted attempt, because they are read again.
   store.retain(({ partition, offset }) => offset < getStart(partition));
-  const plan = new NewestPlan(
+  const plan = new TailReadPlanner(
     store.bounds.records,
     positions.map((position) => ({ ...position, low: position.next })),
   );

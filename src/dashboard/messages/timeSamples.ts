@@ -4,7 +4,7 @@
  * Kafka's lookup by time cannot find the records that follow it.
  */
 import type { StoredRecord } from '../../messages/message.ts';
-import type { ReaderService } from './partitionBounds.ts';
+import type { MessageReadClient } from './partitionBounds.ts';
 
 export interface TimedCount {
   readonly timestamp: number;
@@ -24,11 +24,11 @@ const maxInterpolationPoints = 16;
 const maxCacheSize = 5_000;
 
 export class TimeSamples {
-  readonly #service: ReaderService;
+  readonly #service: MessageReadClient;
   /** Timestamps by topic, partition and offset. They never change. */
   readonly #cache = new Map<string, number | undefined>();
 
-  constructor(service: ReaderService) {
+  constructor(service: MessageReadClient) {
     this.#service = service;
   }
 

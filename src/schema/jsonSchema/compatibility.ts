@@ -65,7 +65,7 @@ class CompatibilityChecker {
     }
     const types = writer.types.filter((type) => !reader.allows(type));
     return (
-      this.#compareChoices(reader, writer, at) ??
+      this.#compareEnums(reader, writer, at) ??
       (types.length > 0
         ? [
             incompatibility(
@@ -88,7 +88,7 @@ class CompatibilityChecker {
    * Compares `enum` and `const` by validating each of the writer's values. Returns undefined if neither
    * schema lists its values.
    */
-  #compareChoices(reader: Subschema, writer: Subschema, at: SchemaLocation): Incompatibilities | undefined {
+  #compareEnums(reader: Subschema, writer: Subschema, at: SchemaLocation): Incompatibilities | undefined {
     const validator = this.#validator;
     if (writer.choices === undefined) {
       return (

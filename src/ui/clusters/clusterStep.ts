@@ -6,7 +6,7 @@ import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../connectio
 import {
   promptChoice,
   promptText,
-  type StepPosition,
+  type StepHeader,
   type StepResult,
   type WizardStep,
 } from '../common/wizard.ts';
@@ -63,7 +63,7 @@ export function secretStep(
   l10n: Localizer,
 ): ClusterStep {
   const isRequired = labels.none === undefined;
-  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
+  const run = async (draft: ClusterDraft, position: StepHeader): Promise<ClusterStepResult> => {
     const secretPrompt = chooseSecretPrompt(draft.secrets, field, draft.stored.has(field), isRequired);
     if (secretPrompt.kind === 'choice') {
       const choice = await promptForStoredSecret(labels, position, l10n);
@@ -89,7 +89,7 @@ export function secretStep(
 
 function promptForStoredSecret(
   { prompt, none }: SecretLabels,
-  position: StepPosition,
+  position: StepHeader,
   l10n: Localizer,
 ): Promise<StepResult<'keep' | 'change' | 'forget'>> {
   const choices = [

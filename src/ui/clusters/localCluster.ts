@@ -14,7 +14,7 @@ import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
-import { requestCluster } from '../../clusters/embedded/handOver.ts';
+import { requestHandOver } from '../../clusters/embedded/handOver.ts';
 import { hasRunningMajority } from '../../clusters/embedded/majority.ts';
 import {
   MemoryClusterTracker,
@@ -231,7 +231,7 @@ export class LocalCluster implements vscode.Disposable {
     const progressOptions = { location: { viewId: 'eddy.explorer' } };
     const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
       await removeExpiredMemoryFiles(memoryFile);
-      return await requestCluster(options.storage?.directory ?? dirname(memoryFile));
+      return await requestHandOver(options.storage?.directory ?? dirname(memoryFile));
     });
     if (bootstrapServers.length === 0) return await this.#startWith(options);
     const owner = vscode.l10n.t('another window or process running Eddy');

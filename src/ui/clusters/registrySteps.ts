@@ -16,7 +16,7 @@ import {
   mapStepResult,
   promptChoice,
   promptText,
-  type StepPosition,
+  type StepHeader,
   type StepResult,
 } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep } from './clusterStep.ts';
@@ -127,7 +127,7 @@ function idLengthStep(l10n: Localizer): ClusterStep {
 function fieldStep<Field extends keyof SavedRegistry>(
   field: Field,
   isNeeded: (registry: SavedRegistry) => boolean,
-  prompt: (registry: SavedRegistry, position: StepPosition) => Promise<StepResult<SavedRegistry[Field]>>,
+  prompt: (registry: SavedRegistry, position: StepHeader) => Promise<StepResult<SavedRegistry[Field]>>,
 ): ClusterStep {
   return {
     isNeeded: ({ saved }) => saved.schemaRegistry !== undefined && isNeeded(saved.schemaRegistry),

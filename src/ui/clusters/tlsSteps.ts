@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { Localizer } from '../../base/localizer.ts';
 import { type ClusterDraft, hasSecret } from '../../connection/clusterDraft.ts';
 import { usesTls } from '../../connection/savedCluster.ts';
-import { promptChoice, promptText, type StepPosition } from '../common/wizard.ts';
+import { promptChoice, promptText, type StepHeader } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep, type ClusterStepResult, secretStep } from './clusterStep.ts';
 
 export function tlsSteps(l10n: Localizer): readonly ClusterStep[] {
@@ -57,7 +57,7 @@ function serverNameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Locali
       value: 'any',
     },
   ] as const;
-  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
+  const run = async (draft: ClusterDraft, position: StepHeader): Promise<ClusterStepResult> => {
     const { serverName, anyName } = draft.saved;
     const current = anyName === true ? 'any' : serverName === undefined ? 'address' : 'other';
     const placeholder = l10n.t('Expected name in the broker certificate');
@@ -96,7 +96,7 @@ function pemStep(
   isNeeded: (draft: ClusterDraft) => boolean,
   l10n: Localizer,
 ): ClusterStep {
-  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
+  const run = async (draft: ClusterDraft, position: StepHeader): Promise<ClusterStepResult> => {
     const file = draft.saved[`${pem}File`];
     const existingLabel = file ?? (hasInlinePem(draft, pem) ? l10n.t('Use the imported one') : undefined);
     const choices = [

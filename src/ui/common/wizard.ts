@@ -16,7 +16,7 @@ export function mapStepResult<From, To>(
   return result.kind === 'next' ? { kind: 'next', value: convert(result.value) } : result;
 }
 
-export interface StepPosition {
+export interface StepHeader {
   readonly title: string;
   readonly step: number;
   readonly total: number;
@@ -26,7 +26,7 @@ export interface StepPosition {
 export interface WizardStep<State> {
   /** Returns whether the step applies to the current state. If omitted, the step always runs. */
   isNeeded?(state: State): boolean;
-  run(state: State, position: StepPosition): Promise<StepResult<Partial<State>>>;
+  run(state: State, position: StepHeader): Promise<StepResult<Partial<State>>>;
 }
 
 /** Returns the final state, or undefined if the user cancels. */
@@ -77,7 +77,7 @@ export interface TextPromptOptions {
   validateAsync?(text: string): Promise<string | undefined>;
 }
 
-export function promptText(options: TextPromptOptions, position: StepPosition): Promise<StepResult<string>> {
+export function promptText(options: TextPromptOptions, position: StepHeader): Promise<StepResult<string>> {
   const input = vscode.window.createInputBox();
   configureInput(input, position);
   input.prompt = options.prompt;
@@ -123,7 +123,7 @@ export function promptChoice<Value>(
   placeholder: string,
   choices: readonly StepChoice<Value>[],
   current: Value,
-  position: StepPosition,
+  position: StepHeader,
 ): Promise<StepResult<Value>> {
   const picker = vscode.window.createQuickPick<vscode.QuickPickItem & { readonly value: Value }>();
   configureInput(picker, position);
@@ -142,7 +142,7 @@ export function promptChoice<Value>(
 type Input = vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>;
 
 /** Sets the title, step number and Back button of an input. */
-export function configureInput(input: Input, position: StepPosition): void {
+export function configureInput(input: Input, position: StepHeader): void {
   input.title = position.title;
   input.step = position.step;
   input.totalSteps = position.total;

@@ -31,10 +31,10 @@ import type { OpenBlock } from '../common/openBlock.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 
-export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
+export type ClusterRef = Pick<ClusterProfile, 'id' | 'name'>;
 
 export interface ClusterEnvironment extends Environment, Environments {
-  readonly cluster: ClusterName;
+  readonly cluster: ClusterRef;
 }
 
 export class WorkspaceEnvironments implements vscode.Disposable {
@@ -149,7 +149,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #selectedCluster(): ClusterName {
+  #selectedCluster(): ClusterRef {
     const { current, choices } = this.#dependencies.clusters;
     const { selected, all: allClusters } = choices;
     return (

@@ -7,7 +7,7 @@ import {
   promptChoice,
   promptText,
   runWizard,
-  type StepPosition,
+  type StepHeader,
   type StepResult,
   showInput,
   type WizardStep,
@@ -133,7 +133,7 @@ const operationStep: WizardStep<NewAcl> = {
 function promptMultiple(
   labels: readonly string[],
   selected: readonly string[],
-  position: StepPosition,
+  position: StepHeader,
 ): Promise<StepResult<readonly string[]>> {
   const picker = vscode.window.createQuickPick();
   configureInput(picker, position);

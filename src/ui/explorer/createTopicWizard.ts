@@ -13,7 +13,7 @@ import {
   mapStepResult,
   promptText,
   runWizard,
-  type StepPosition,
+  type StepHeader,
   type StepResult,
   showInput,
   type WizardStep,
@@ -108,7 +108,7 @@ type ChoiceItem = vscode.QuickPickItem & { readonly choice: NameChoice };
 async function promptForName(
   initialName: string,
   options: CreateTopicOptions,
-  position: StepPosition,
+  position: StepHeader,
 ): Promise<StepResult<string>> {
   const result: StepResult<string> =
     findPlaceholder(initialName) === undefined
@@ -126,7 +126,7 @@ async function promptForName(
 function pickName(
   initialName: string,
   { rules, l10n }: CreateTopicOptions,
-  position: StepPosition,
+  position: StepHeader,
 ): Promise<StepResult<string>> {
   const picker = vscode.window.createQuickPick<ChoiceItem>();
   configureInput(picker, position);
@@ -158,7 +158,7 @@ function toItem(choice: NameChoice): ChoiceItem {
 async function promptNumber(
   { prompt, value, max }: { readonly prompt: string; readonly value: number; readonly max: number },
   l10n: FormattingLocalizer,
-  position: StepPosition,
+  position: StepHeader,
 ): Promise<StepResult<number>> {
   const validate = (text: string): string | undefined =>
     /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max

@@ -26,14 +26,14 @@ import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
 import { timeZoneOptions } from '../../common/timeZone.ts';
 import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
-import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
+import type { ClusterRef, WorkspaceEnvironments } from '../environments.ts';
 import { describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
 
 interface LookupRequest {
   readonly uri: vscode.Uri;
   readonly context: CursorContext;
   /** The cluster that the block names, or else the selected cluster. */
-  readonly cluster: ClusterName;
+  readonly cluster: ClusterRef;
   readonly isSelected: boolean;
   readonly registry: RegistryService | undefined;
 }

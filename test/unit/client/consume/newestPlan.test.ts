@@ -1,7 +1,7 @@
 /** Tests finding the newest records in partitions with offset gaps and very different timestamps. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { NewestPlan } from '../../../../src/client/consume/newestPlan.ts';
+import { TailReadPlanner } from '../../../../src/client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byAge } from '../../../../src/messages/recordList.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
@@ -35,7 +35,7 @@ function runPlan(count: number, logs: readonly Log[], stable?: number) {
     end,
     lastStableOffset: stable ?? end,
   }));
-  const plan = new NewestPlan(count, partitions);
+  const plan = new TailReadPlanner(count, partitions);
   const read: StoredRecord[] = [];
   const rounds: number[] = [];
   for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
@@ -83,16 +83,18 @@ describe('NewestPlan', () => {
   });
 
   it('reads past the last stable offset and stops after an empty result', () => {
-    const plan = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 95 }]);
+    const plan = new TailReadPlanner(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 95 }]);
     assert.deepEqual(plan.next(), [{ partition: 0, offset: 90, until: 100 }]);
-    const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 50 }]);
+    const long = new TailReadPlanner(10, [{ partition: 0, low: 0, end: 100, lastStableOffset: 50 }]);
     assert.deepEqual(long.next(), [{ partition: 0, offset: 90, until: 100 }]);
     long.addResults([]);
     assert.deepEqual(long.next(), []);
   });
 
   it('uses shorter ranges after shrink()', () => {
-    const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, lastStableOffset: 100_000 }]);
+    const plan = new TailReadPlanner(100, [
+      { partition: 0, low: 0, end: 100_000, lastStableOffset: 100_000 },
+    ]);
     plan.next();
     plan.addResults([]);
     const [long] = plan.next();

@@ -6,7 +6,7 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   type ClusterOwner,
-  requestCluster,
+  requestHandOver,
   serveClusterRequests,
 } from '../../../../src/clusters/embedded/handOver.ts';
 import { useFakeClock } from '../../fakeClock.ts';
@@ -57,7 +57,7 @@ describe('cluster handover', () => {
   it("returns the cluster's addresses if the owning window responds", async () => {
     const first = createOwner();
     const responder = serveClusterRequests(first, () => Promise.resolve());
-    assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
+    assert.deepEqual(await requestHandOver(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
     responder.dispose();
     assert.equal(first.stopped, 0);
     assert.deepEqual(await readdir(directory()), ['.lock']);
@@ -66,7 +66,7 @@ describe('cluster handover', () => {
   it('releases the cluster if the owning window does not respond', async () => {
     const first = createOwner();
     const responder = serveClusterRequests(first, () => never);
-    assert.deepEqual(await requestCluster(directory()), []);
+    assert.deepEqual(await requestHandOver(directory()), []);
     responder.dispose();
     assert.equal(first.stopped, 1);
     assert.deepEqual(await readdir(directory()), []);
@@ -78,7 +78,7 @@ describe('cluster handover', () => {
     const responder = serveClusterRequests(first, () => Promise.resolve());
     first.directory = directory();
     first.fireStatusChange();
-    assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
+    assert.deepEqual(await requestHandOver(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
     responder.dispose();
   });
 
@@ -117,8 +117,8 @@ describe('cluster handover', () => {
     it('returns no addresses without waiting', async () => {
       host.kill();
       await once(host, 'exit');
-      assert.deepEqual(await requestCluster(directory()), []);
-      assert.deepEqual(await requestCluster(join(directory(), 'none')), []);
+      assert.deepEqual(await requestHandOver(directory()), []);
+      assert.deepEqual(await requestHandOver(join(directory(), 'none')), []);
     });
   });
 });
