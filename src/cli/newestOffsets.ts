@@ -3,7 +3,7 @@
  * transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
-import { type RecordStamp, TailReadPlanner } from '../client/consume/newestPlan.ts';
+import { type RecordStamp, TailReadPlanner } from '../client/consume/tailReadPlanner.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type BoundedRange, readRanges } from './readRanges.ts';

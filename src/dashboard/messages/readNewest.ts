@@ -3,7 +3,11 @@
  * time, until it has enough.
  */
 import type { OpenTransactions } from '../../client/clusterService.ts';
-import { type PlannedRange, type RecordStamp, TailReadPlanner } from '../../client/consume/newestPlan.ts';
+import {
+  type PlannedRange,
+  type RecordStamp,
+  TailReadPlanner,
+} from '../../client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import {
   type ReadPosition,

@@ -1,7 +1,7 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
-import type { PlannedRange } from '../../client/consume/newestPlan.ts';
+import type { PlannedRange } from '../../client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 
 export interface ReadPosition {

@@ -1,7 +1,7 @@
 /** Tests finding the newest records in partitions with offset gaps and very different timestamps. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { TailReadPlanner } from '../../../../src/client/consume/newestPlan.ts';
+import { TailReadPlanner } from '../../../../src/client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byAge } from '../../../../src/messages/recordList.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
