@@ -308,7 +308,10 @@ export class Broker {
     this.#snapshots.handleCommit(batches, this.image);
   }
 
-  /** Replaces the metadata image with a snapshot, and applies the differences from the previous image. */
+  /**
+   * Loads a snapshot into the metadata image, and applies the differences from the previous state. The image
+   * is updated in place, because other parts of the broker hold references to it.
+   */
   #loadSnapshot(snapshot: Snapshot): void {
     const before = this.image.clone();
     this.image.load(decodeSnapshot(snapshot).records.map(decodeMetadataRecord), snapshot.offset - 1);

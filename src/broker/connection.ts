@@ -1,7 +1,8 @@
 /**
  * A client connection. It reads requests and writes the responses in request order. As in Kafka, a request
  * starts only after the previous one is complete, so a long poll delays the requests behind it. Consecutive
- * Produce requests are the exception: their records are appended and replicated together.
+ * Produce requests are the exception: their records are appended and replicated together. One replication
+ * round then serves all of them, and the client still sees appends and responses in request order.
  */
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';

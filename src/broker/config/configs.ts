@@ -1,7 +1,8 @@
 /**
  * Resolves effective broker and topic configs (KIP-226). In order of precedence, the sources are the topic's
  * overrides, the dynamic configs of this broker, the dynamic cluster defaults, the static broker configs, and
- * Kafka's defaults.
+ * Kafka's defaults. Values are read from the metadata image on demand, so a change needs no notification.
+ * Only logs are given their new values.
  */
 import { brokerResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';

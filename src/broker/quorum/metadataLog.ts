@@ -159,7 +159,8 @@ export class MetadataLog {
   /**
    * Deletes the snapshots that exceed the size or age limit, and the records before the oldest remaining
    * snapshot. The latest snapshot is always retained. A follower that still needs the deleted records must
-   * fetch a snapshot (KIP-630).
+   * fetch a snapshot (KIP-630). Kafka checks once a minute. Eddy checks after a new snapshot, because that is
+   * when records become unnecessary.
    * @param now the current time in milliseconds
    */
   clean(retention: SnapshotRetention, now: number): void {

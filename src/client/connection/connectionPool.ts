@@ -14,7 +14,10 @@ interface ConnectionPoolOptions {
   readonly requestTimeoutMs?: number;
 }
 
-/** Later versions of these APIs require topic IDs or batched keys, which this client does not use. */
+/**
+ * Later versions of these APIs require topic IDs or batched keys, which this client does not use. It uses
+ * topic names, because users see names and all earlier versions accept them.
+ */
 const maxVersions: Readonly<Record<string, number>> = {
   Produce: 12,
   OffsetCommit: 9,
