@@ -47,8 +47,8 @@ export class CrossFileIndex {
    */
   readonly #externalUses = new Map<string, Map<string, ExternalUse>>();
   /**
-   * The library modules that count as imported in all files of an application, by the application's source
-   * folder.
+   * The library modules that count as imported in those files of an application that have `needsBroker`. The
+   * key is the application's source folder.
    */
   readonly #modules = new Map<string, Set<string>>();
   readonly #pathsWithOtherBroker: readonly string[];

@@ -35,8 +35,8 @@ const filesPerYield = 64;
 /** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
 const minFilesToCache = 200;
 /**
- * The minimum number of analysis steps for which a scan rewrites the disk cache. This many steps take about
- * half a second.
+ * The minimum number of analysis steps for which a scan rewrites the disk cache, unless it had to read at
+ * least `minFilesToCache` files. This many steps take about half a second.
  */
 const minStepsToSave = 200_000;
 

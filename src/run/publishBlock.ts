@@ -149,8 +149,8 @@ export async function publishPrepared(
     else scope.variables.results.delete(name);
     return { sent, messages: recentMessages.map((message) => maskMessage(message, scope)), failure };
   };
-  // Each message uses the next seed after this one. Among 100,000 random seeds, two would probably be equal
-  // and produce duplicate UUIDs.
+  // The messages use consecutive seeds, starting with this one. Among 100,000 random seeds, two would
+  // probably be equal and produce duplicate UUIDs.
   const seed = randomSeed();
   try {
     while (publisher.sent < total && publisher.failure === undefined) {

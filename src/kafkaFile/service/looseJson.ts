@@ -44,7 +44,7 @@ export function tokenizeJson(json: string): readonly JsonToken[] {
 
 /**
  * Infers the fields at a path from sample messages. Samples have no type information, so `type` holds the
- * first value seen for the field. `symbols` holds all string values seen for it.
+ * first value seen for the field. `symbols` holds its string values, except those with a template.
  */
 export function inferFields(texts: readonly string[], parentPath: readonly string[]): readonly SchemaField[] {
   const values = texts

@@ -33,7 +33,7 @@ export interface ProtobufSchema extends Schema {
   forMessage(message: string): ProtobufSchema;
   /**
    * Returns the schema of the message that the indexes refer to. If the indexes can refer to several
-   * messages, it picks the one that can decode `body`.
+   * messages, it picks the first that decodes `body` without unknown fields, or else the first message.
    * @throws {SchemaError} If no message has these indexes.
    */
   forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
