@@ -100,7 +100,7 @@ ${exitCodes}`,
     summary: 'publish messages from a file or standard input',
     usage: '[options] TOPIC [FILE]',
     text: `Publishes one message for each line of FILE or of standard input. Each line is a value, unless the first line
-is JSON from eddy read. Then all lines must be, and their keys, values, headers and timestamps are preserved.
+is output of eddy read --format json. Then every line must be, and keys, headers and timestamps are preserved.
 
   --format json|text        input format; default: detected from the first line
   --keep-partition          use the partition in each JSON line; default: by key, as in the Java producer

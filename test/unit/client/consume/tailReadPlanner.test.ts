@@ -49,7 +49,7 @@ function runPlan(count: number, logs: readonly Log[], stable?: number) {
   return { read, rounds, selected: byAge(read).slice(-count) };
 }
 
-describe('NewestPlan', () => {
+describe('TailReadPlanner', () => {
   it('reads the last records of a single partition in one round', () => {
     const { selected, rounds } = runPlan(100, [log(0, sequence(1_000), 1_000, () => 7)]);
     assert.deepEqual([rounds, selected[0]?.offset, selected.length], [[100], 900, 100]);
