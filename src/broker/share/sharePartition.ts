@@ -410,10 +410,8 @@ function typesByOffset(
 /** @throws INVALID_RECORD_STATE if the group does not allow lock renewal */
 function renewLock(run: InFlightRun, { canRenew, lockDurationMs }: DeliveryLimits, now: number): InFlightRun {
   if (canRenew) return { ...run, lockExpiryMs: now + lockDurationMs };
-  throw new ApiError(
-    errorCodes.INVALID_RECORD_STATE,
-    'Renewing acquisition locks is not enabled for the group.',
-  );
+  const message = 'Renewing acquisition locks is not enabled for the group.';
+  throw new ApiError(errorCodes.INVALID_RECORD_STATE, message);
 }
 
 function stateAfter(type: number, run: InFlightRun, limits: DeliveryLimits): number {
