@@ -95,7 +95,9 @@ export async function captureTestEnd(
   test: Mocha.Test | undefined,
 ): Promise<void> {
   const name = (test?.title ?? 'unknown').replaceAll(/[^a-z0-9]+/gi, '-');
-  await workbench?.page.screenshot({ path: join(screenshotDir, `${name}.png`) });
+  // The suffix keeps a second run of the file from overwriting the picture of the failure.
+  const suffix = test?.state === 'failed' ? '-failed' : '';
+  await workbench?.page.screenshot({ path: join(screenshotDir, `${name}${suffix}.png`) });
   if (test?.state === 'failed') process.stdout.write(`${workbench?.host.log().slice(-2_000)}\n`);
 }
 
