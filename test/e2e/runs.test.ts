@@ -5,7 +5,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
-import { captureTestEnd, openEddy, openWorkbench, runCommand, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  openEddy,
+  openWorkbench,
+  repeatUntil,
+  runCommand,
+  type Workbench,
+} from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const failedCondition = 'false: value.status == "SHIPPED" (value.status is "PAID")';
@@ -53,8 +60,20 @@ describe('running a .kafka file', function () {
     await row(/the payment arrives \(Failed\)/).waitFor();
     await row(/each row arrives once \(Passed\)/).waitFor();
     await row(/no payment is negative \(Passed\)/).waitFor();
-    await page.locator('.test-error-content-widget', { hasText: 'No message matched' }).click();
-    await page.locator('.view-line:visible', { hasText: 'false: value.status' }).first().waitFor();
+    // VS Code cannot load the text of a test message until late in its startup, and gives no sign when it
+    // can. A peek view that is opened earlier stays empty.
+    await repeatUntil(
+      page,
+      async () => {
+        await page.keyboard.press('Escape');
+        await page.locator('.test-error-content-widget', { hasText: 'No message matched' }).click();
+      },
+      () =>
+        page
+          .locator('.view-line:visible', { hasText: 'false: value.status' })
+          .first()
+          .waitFor({ timeout: 5_000 }),
+    );
   });
 
   it('steps through the blocks in the debugger and shows variables and block results', async () => {
