@@ -11,8 +11,8 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**
- * The window that requests the cluster creates an empty file with this name. If the owner of the cluster does not hand it
- * over, the owner writes the bootstrap servers into the file.
+ * The window that requests the cluster creates an empty file with this name. If the owner of the cluster does
+ * not hand it over, the owner writes the bootstrap servers into the file.
  */
 const requestFile = '.wanted';
 
