@@ -64,7 +64,7 @@ function toSingleLineField(bytes: Uint8Array): Field {
   return toField(bytes, (text) => !/[\r\n]/.test(text));
 }
 
-/** A multi-line field preserves line endings only if they are all the same. */
+/** A multi-line field preserves line endings only if the text uses one kind of line ending. */
 function hasUniformLineEndings(text: string): boolean {
   return !text.includes('\r') || text.split('\r\n').every((line) => !/[\r\n]/.test(line));
 }

@@ -57,7 +57,7 @@ export interface ServiceTopic {
   readonly name: string;
   readonly writers: readonly string[];
   readonly readers: readonly string[];
-  /** The services that use the topic, but for which it is unknown whether they publish or read. */
+  /** The services that use the topic in an unknown direction. They may publish to it or read it. */
   readonly unknownDirection: readonly string[];
 }
 

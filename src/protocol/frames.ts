@@ -31,7 +31,7 @@ export class FrameReader {
 
   /**
    * Consumes a chunk and calls `onFrame` for each completed frame, without its length prefix. A frame that
-   * lies entirely in the chunk is a view of it. A frame that spans chunks is a copy.
+   * is entirely inside the chunk shares the chunk's memory. A frame that spans chunks is a copy.
    * @throws ProtocolError if a frame is too long. The stream is unusable after that.
    */
   feed(chunk: Buffer, onFrame: (frame: Buffer) => void): void {

@@ -105,7 +105,7 @@ export async function deleteRecords(
   });
 }
 
-/** A `count` of -1 stands for the cluster's default partition count. */
+/** A `count` of -1 selects the cluster's default partition count. */
 async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
   await open.waitForMetadata((cluster) => {
     const partitions = findTopicInfo(cluster, topic)?.partitions ?? [];

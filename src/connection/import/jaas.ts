@@ -48,7 +48,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** As in Java, an escape can also be up to three octal digits. */
+/** An escape sequence can also have up to three octal digits, as in Java. */
 function unquote(text: string): string {
   if (/^[“”„‘’‚]./.test(text)) return text.slice(1, -1);
   if (!/^["']/.test(text)) return text;

@@ -31,7 +31,7 @@ export function downBrokers({ nodes }: LessonSnapshot): readonly number[] {
 }
 
 /**
- * Returns the status of a step that asks the user to kill a broker, before that broker has been killed. The
+ * Returns the status of a step in which the user must kill a broker, before that broker has been killed. The
  * status is `offTrack` if a broker went down in another way.
  */
 export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: Localizer): StepStatus {

@@ -137,7 +137,7 @@ function readNameof(node: SyntaxNode): Expression | undefined {
 }
 
 /**
- * Creates an expression that stands for any instance of an attribute class. Its property values come from
+ * Creates an expression that represents any instance of an attribute class. Its property values come from
  * every use of the attribute in the program.
  */
 function toAttributeInstance(type: SyntaxNode | undefined, read: ReadExpression): Expression | undefined {

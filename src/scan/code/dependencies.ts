@@ -6,7 +6,7 @@ import type { OutlineIndex } from './imports.ts';
 import type { LanguageFamily } from './outline.ts';
 
 /**
- * The prefix of a dependency key that stands for the content of a file. The keys of symbol lookups come from
+ * The prefix of a dependency key that identifies the content of a file. The keys of symbol lookups come from
  * `outlineKey`.
  */
 export const fileKeyPrefix = '/';

@@ -84,7 +84,7 @@ export function member(owner: ChildSelector, property: ChildSelector): Expressio
   return (node, read) => createMember(read(childAt(node, owner)), textAt(node, property), node.startIndex);
 }
 
-/** Reads `topics["created"]` or `topics[0]`. An index that is not a literal stands for any element. */
+/** Reads `topics["created"]` or `topics[0]`. If the index is not a literal, any element can match. */
 export function element(list: ChildSelector, index: ChildSelector): ExpressionReader {
   return (node, read) =>
     createMember(read(childAt(node, list)), readIndexKey(childAt(node, index), read), node.startIndex);

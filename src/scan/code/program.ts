@@ -116,7 +116,7 @@ export interface Choice {
   readonly options: readonly Expression[];
 }
 
-/** Stands for the arguments that callers in any file pass to a parameter. */
+/** Represents the arguments that callers in any file pass to a parameter. */
 export interface ParameterValue {
   readonly kind: 'parameter';
   readonly declaration: Declaration;
@@ -142,8 +142,8 @@ export interface ExternalValue {
 }
 
 /**
- * Stands for any instance of a class that the project declares, such as a database row. If `access` is not
- * empty, it stands for a member of that instance.
+ * Represents any instance of a class that the project declares, such as a database row. If `access` is not
+ * empty, it represents a member of that instance.
  */
 export interface Instance {
   readonly kind: 'instance';

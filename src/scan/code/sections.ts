@@ -21,7 +21,7 @@ import type { SymbolTable } from './symbolTable.ts';
  */
 export const unknownPrefix = '*';
 
-/** A special setting key that stands for the topic of the service's `NewTopic` bean. */
+/** A special setting key that refers to the topic of the service's `NewTopic` bean. */
 export const declaredTopic = `${unknownPrefix}NewTopic`;
 
 const settingsType = /(?:Config(?:uration)?|Settings|Options|Properties|Props)(?:Data)?$/;

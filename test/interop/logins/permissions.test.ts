@@ -59,8 +59,8 @@ describe('a user with limited permissions on Apache Kafka', function () {
       eventually('an error', () => errors[0]).then((error) => Promise.reject(error)),
       `Read permission on topic "${topic}"`,
     );
-    const nobody = createClient(clean, plainLogin('nobody'));
-    await assertDenied(nobody.consume(reading, handlers), `Read permission on topic "${topic}"`);
+    const unauthorizedClient = createClient(clean, plainLogin('nobody'));
+    await assertDenied(unauthorizedClient.consume(reading, handlers), `Read permission on topic "${topic}"`);
   });
 
   it('lists every group with Describe permission on the cluster, and sees an error for groups that it cannot describe', async () => {

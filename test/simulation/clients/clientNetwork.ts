@@ -82,7 +82,7 @@ export class ClientNetwork {
   }
 
   /** Returns the arrival time of data sent now. It is never before `previous`, which preserves the order. */
-  arrivalTime(nodeId: number, previous: number): number {
+  deliveryTime(nodeId: number, previous: number): number {
     const { random, timers } = this.options;
     const delay = Math.floor(random() * (maxDelayMs + 1));
     return Math.max(previous, timers.now + delay, this.#stalledUntil.get(nodeId) ?? 0);
@@ -120,7 +120,7 @@ class Socket implements ClientSocket {
     const middle = random() < 0.1 ? Math.floor(random() * bytes.length) : bytes.length;
     for (const piece of [bytes.subarray(0, middle), bytes.subarray(middle)]) {
       if (piece.length === 0) continue;
-      this.#lastToNode = this.#arrivalTime(this.#lastToNode);
+      this.#lastToNode = this.#deliveryTime(this.#lastToNode);
       timers.schedule(this.#lastToNode, () => {
         if (!this.#open) return;
         const chunk = Buffer.from(piece);
@@ -143,17 +143,17 @@ class Socket implements ClientSocket {
     if (!this.#open) return;
     this.close();
     const { timers } = this.#network.options;
-    timers.schedule(this.#network.arrivalTime(this.nodeId, 0), () => this.#events.closed());
+    timers.schedule(this.#network.deliveryTime(this.nodeId, 0), () => this.#events.closed());
   }
 
-  #arrivalTime(previous: number): number {
-    return this.#network.arrivalTime(this.nodeId, Math.max(previous, this.stalledUntil));
+  #deliveryTime(previous: number): number {
+    return this.#network.deliveryTime(this.nodeId, Math.max(previous, this.stalledUntil));
   }
 
   /** Concatenates the parts only on arrival, to expose a broker that modifies them after the write. */
   #sendToClient(parts: readonly Buffer[]): void {
     const { timers } = this.#network.options;
-    this.#lastToClient = this.#arrivalTime(this.#lastToClient);
+    this.#lastToClient = this.#deliveryTime(this.#lastToClient);
     timers.schedule(this.#lastToClient, () => {
       if (this.#open) this.#events.received(Buffer.concat(parts));
     });

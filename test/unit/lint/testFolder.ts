@@ -33,7 +33,7 @@ export class TestFolder {
 }
 
 /** The ID of the unprivileged user `nobody`. */
-const nobodyUid = 65_534;
+const unprivilegedUid = 65_534;
 
 /**
  * Runs `work` while the path is unreadable. Root ignores file modes, so a root process switches to an
@@ -43,7 +43,7 @@ export async function whileUnreadable<T>(path: string, work: () => Promise<T>): 
   const isRoot = process.geteuid?.() === 0;
   chmodSync(dirname(path), 0o755);
   chmodSync(path, 0);
-  if (isRoot) process.seteuid?.(nobodyUid);
+  if (isRoot) process.seteuid?.(unprivilegedUid);
   try {
     return await work();
   } finally {

@@ -8,7 +8,7 @@ import { ApiError } from '../../controller/apiError.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 
-/** As in Kafka, a new topic is discovered within this interval plus one heartbeat interval. */
+/** A new topic is discovered within this interval plus one heartbeat interval, as in Kafka. */
 const refreshIntervalMs = 10_000;
 
 /** @throws INVALID_REGULAR_EXPRESSION */
