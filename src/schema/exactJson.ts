@@ -67,10 +67,25 @@ export type ParsedJson =
   | { readonly node: JsonNode; readonly problem?: undefined }
   | { readonly node?: undefined; readonly problem: SchemaProblem };
 
+/** The accepted syntax beyond standard JSON. */
+export interface JsonExtensions {
+  readonly comments?: boolean;
+  readonly trailingCommas?: boolean;
+}
+
 /** Parses one JSON value. Invalid JSON yields the first problem. */
 export function parseJson(text: string): ParsedJson {
+  return parseExtendedJson(text, {});
+}
+
+/** Parses the syntax of VS Code's own configuration files, which allows comments and trailing commas. */
+export function parseJsonWithComments(text: string): ParsedJson {
+  return parseExtendedJson(text, { comments: true, trailingCommas: true });
+}
+
+export function parseExtendedJson(text: string, extensions: JsonExtensions): ParsedJson {
   try {
-    return { node: new JsonParser(text).parse() };
+    return { node: new JsonParser(text, extensions).parse() };
   } catch (error) {
     if (error instanceof JsonSyntaxError) return { problem: error.problem };
     throw error;
@@ -203,11 +218,13 @@ const maxDigits = 1000;
 
 class JsonParser {
   readonly #text: string;
+  readonly #extensions: JsonExtensions;
   #position = 0;
   #nodeCount = 0;
 
-  constructor(text: string) {
+  constructor(text: string, extensions: JsonExtensions) {
     this.#text = text;
+    this.#extensions = extensions;
   }
 
   parse(): JsonNode {
@@ -270,7 +287,7 @@ class JsonParser {
     if (count === 0) return false;
     if (character !== ',') this.#fail(`a comma or ${bracket}`);
     this.#position++;
-    return false;
+    return this.#extensions.trailingCommas === true && this.#consumeCloseOrComma(bracket, 0);
   }
 
   #parseString(): JsonString {
@@ -333,9 +350,18 @@ class JsonParser {
   #skipSpace(): void {
     for (;;) {
       const code = this.#text.charCodeAt(this.#position);
-      if (code !== 0x20 && code !== 0x0a && code !== 0x0d && code !== 0x09) return;
-      this.#position++;
+      if (code === 0x20 || code === 0x0a || code === 0x0d || code === 0x09) this.#position++;
+      else if (code !== 0x2f || !this.#extensions.comments || !this.#skipComment()) return;
     }
+  }
+
+  #skipComment(): boolean {
+    commentPattern.lastIndex = this.#position;
+    const length = commentPattern.exec(this.#text)?.[0].length ?? 0;
+    if (length === 0 && this.#text[this.#position + 1] === '*')
+      this.#fail('*/ at the end of this comment', this.#position + 2);
+    this.#position += length;
+    return length > 0;
   }
 
   #endOfWord(): number {
@@ -355,6 +381,7 @@ class JsonParser {
   }
 }
 
+const commentPattern = /\/\/[^\r\n]*|\/\*.*?\*\//sy;
 const escapePattern = /^\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/;
 const keywordPattern = /^(?:null|true|false)(?!\w)/;
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;

@@ -5,6 +5,7 @@ import {
   getMember,
   type JsonNode,
   parseJson,
+  parseJsonWithComments,
   printJson,
   toJsonNode,
   toPlainValue,
@@ -92,6 +93,20 @@ describe('exact JSON', () => {
     assert.equal(parseProblem('[1, 2'), '4-5 Invalid JSON: expected a comma or ].');
     assert.equal(parseProblem('["ab\n"]'), '1-4 Invalid JSON: expected a double quote that ends the text.');
     assert.equal(parseProblem('').slice(0, 4), '0-0 ');
+  });
+
+  it('accepts comments and trailing commas only on request', () => {
+    const text = '// a\r{ /* b\n */ "u": "http://x/*y*/", "l": [1/**/, 2, /* c */ ], } // d';
+    const { node } = parseJsonWithComments(text);
+    assert.equal(node && printJson(node), '{"u":"http://x/*y*/","l":[1,2]}');
+    for (const strict of ['[1,]', '{"a":1,}', '[1] // a']) assert.ok(parseJson(strict).problem, strict);
+    for (const invalid of ['[,]', '[1,,]', '{,}', '[1] / 2'])
+      assert.ok(parseJsonWithComments(invalid).problem, invalid);
+    assert.deepEqual(parseJsonWithComments('[1] /* a').problem, {
+      start: 4,
+      end: 6,
+      message: 'Invalid JSON: expected */ at the end of this comment.',
+    });
   });
 
   it('limits the nesting depth and the number of digits', () => {
