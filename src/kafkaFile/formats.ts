@@ -3,8 +3,11 @@
  * as in Kafka's serializers.
  */
 
+import { errorMessage } from '../base/errors.ts';
+import { parseJson } from '../schema/exactJson.ts';
 import { formatNameByKind, parseSchemaOrigin } from '../schema/origin.ts';
 import type { Schema } from '../schema/schema.ts';
+import { decodeMessagePack, encodeMessagePack } from './messagePack.ts';
 import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
 import { formatValues } from './vocabulary.ts';
@@ -23,7 +26,7 @@ export type Encoding = (typeof encodings)[number];
 
 export type DataFormat =
   | { readonly name: 'string'; readonly encoding: Encoding }
-  | { readonly name: 'double' | 'float' | 'integer' | 'long' | 'short' }
+  | { readonly name: 'double' | 'float' | 'integer' | 'long' | 'short' | 'uuid' | 'msgpack' }
   | SchemaFormat
   /** Hides the key or value. Only consumers can use it. */
   | { readonly name: 'none' };
@@ -53,6 +56,8 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
     case 'integer':
     case 'long':
     case 'short':
+    case 'uuid':
+    case 'msgpack':
       return { value: { name } };
     case 'none':
       if (forConsumer) {
@@ -132,8 +137,30 @@ export function encodeWithFormat(
       return encodeInteger(text, 8, (bytes, value) => bytes.writeBigInt64BE(value));
     case 'short':
       return encodeInteger(text, 2, (bytes, value) => bytes.writeInt16BE(Number(value)));
+    case 'uuid':
+      return /^\s*[\da-f]{8}(?:-?[\da-f]{4}){4}[\da-f]{8}\s*$/i.test(text)
+        ? { value: Buffer.from(text.replace(/[\s-]/g, ''), 'hex') }
+        : encodingError(text, format.name);
+    case 'msgpack':
+      return convertMessagePack(text.length, () => {
+        const { node, problem } = parseJson(text);
+        if (problem !== undefined) throw new Error(problem.message);
+        return encodeMessagePack(node);
+      });
     case 'none':
       return { value: Buffer.alloc(0) };
+  }
+}
+
+/** @param end the end of the text that a problem marks */
+function convertMessagePack<Result>(end: number, convert: () => Result): ValueOrProblem<Result> {
+  try {
+    return { value: convert() };
+  } catch (error) {
+    const template = 'Cannot convert between JSON and MessagePack. {0}';
+    return {
+      problem: createProblem('value-encoding', 'error', { start: 0, end }, template, errorMessage(error)),
+    };
   }
 }
 
@@ -226,6 +253,12 @@ export function decodeWithFormat(bytes: Uint8Array, format: DataFormat): ValueOr
       return decodeFixedSize(buffer, 8, format.name, () => String(buffer.readBigInt64BE()));
     case 'short':
       return decodeFixedSize(buffer, 2, format.name, () => String(buffer.readInt16BE()));
+    case 'uuid':
+      return decodeFixedSize(buffer, 16, format.name, () =>
+        buffer.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+      );
+    case 'msgpack':
+      return convertMessagePack(0, () => decodeMessagePack(buffer));
     case 'none':
       return { value: '' };
   }

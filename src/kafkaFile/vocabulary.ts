@@ -32,6 +32,8 @@ export const formatValues: readonly TermValue[] = [
   { text: 'integer', description: '4-byte integer, big-endian.' },
   { text: 'long', description: '8-byte integer, big-endian.' },
   { text: 'short', description: '2-byte integer, big-endian.' },
+  { text: 'uuid', description: '16-byte UUID. For a UUID that is stored as text, use string.' },
+  { text: 'msgpack', description: 'MessagePack, written as JSON.' },
   { text: 'avro', description: 'Avro, written as JSON.' },
   { text: 'protobuf', description: 'Protobuf, written as JSON.' },
   { text: 'json-schema', description: 'JSON that matches a JSON Schema.' },

@@ -1,8 +1,7 @@
-/**
- * The result of decoding a message's key and value with a schema. It is stored next to the unchanged bytes.
- */
+/** The result of decoding a message with schemas or formats. It is stored next to the unchanged bytes. */
 import type { SchemaKind } from '../schema/schema.ts';
-import type { RecordSide } from '../schema/wire.ts';
+import type { RecordHeader, RecordSide } from '../schema/wire.ts';
+import { decodeUtf8 } from './bytes.ts';
 
 /**
  * Describes a schema. Most fields are optional, because a schema from a file has no ID, and some registries
@@ -19,20 +18,50 @@ export interface SchemaInfo {
   readonly file?: string | undefined;
 }
 
-export type DecodedPayload =
-  | {
-      /** Single-line JSON in which numbers keep all their digits. */
-      readonly json: string;
-      readonly schema: SchemaInfo;
-      readonly reason?: undefined;
-    }
-  | { readonly json?: undefined; readonly schema?: SchemaInfo; readonly reason: string };
+/** A windowed key can have both a format and a schema. */
+interface PayloadType {
+  readonly schema?: SchemaInfo | undefined;
+  /** The name of a format that needs no schema, such as `long`. */
+  readonly format?: string | undefined;
+  /** True if Eddy guessed the format. */
+  readonly isDetected?: boolean | undefined;
+}
+
+export type DecodedPayload = PayloadType &
+  (
+    | {
+        /** Single-line JSON in which numbers keep all their digits. */
+        readonly json: string;
+        readonly reason?: undefined;
+      }
+    | { readonly json?: undefined; readonly reason: string }
+  );
+
+/** The decoded text of each header, by its index. It is undefined for a header that was not decoded. */
+export type DecodedHeaders = readonly (string | undefined)[];
+
+/** A result is missing if no schema or format applies to that part of the message. */
+export type DecodedSides = { readonly [side in RecordSide]?: DecodedPayload | undefined } & {
+  readonly headers?: DecodedHeaders | undefined;
+};
+
+/** Returns the decoded text of a header, or else its bytes as UTF-8. Returns null for a null header. */
+export function headerText(
+  record: { readonly headers: readonly RecordHeader[]; readonly decoded?: DecodedSides | undefined },
+  index: number,
+): string | null {
+  const value = record.headers[index]?.value ?? null;
+  return record.decoded?.headers?.[index] ?? (value && decodeUtf8(value));
+}
 
 /**
- * The results for the key and the value. A result is missing if no schema applies to that part of the
- * message.
+ * Returns the text to display. A format's string, such as a UUID, has no quotes, so that it looks the way it
+ * is typed.
  */
-export type DecodedSides = { readonly [side in RecordSide]?: DecodedPayload | undefined };
+export function decodedText(decoded: DecodedPayload | undefined): string | undefined {
+  const isFormatString = decoded?.format !== undefined && decoded.json?.startsWith('"');
+  return isFormatString ? (JSON.parse(decoded.json ?? '') as string) : decoded?.json;
+}
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {
   return decoded?.key?.json !== undefined || decoded?.value?.json !== undefined;

@@ -33,7 +33,11 @@ export type JsonLineRecord = Pick<
 /** The result has no line ending. */
 export function writeJsonLine(record: JsonLineRecord): string {
   const { partition, offset, timestamp, headers } = record;
-  const headerPairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
+  // The decoded text of a binary header is a third item, so that the first two are always the exact header.
+  const headerPairs = headers.map(({ key, value }, index) => {
+    const text = record.decoded?.headers?.[index];
+    return `[${toJsonString(key)},${bytesToJson(value)}${text === undefined ? '' : `,${toJsonString(text)}`}]`;
+  });
   const position = `"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp}`;
   return `{${position},${formatSideMembers(record, 'key')},${formatSideMembers(record, 'value')},"headers":[${headerPairs.join(',')}]}`;
 }
@@ -47,8 +51,8 @@ export function formatSideMembers(record: JsonLineRecord, side: RecordSide): str
   const decoded = record.decoded?.[side];
   if (decoded?.json === undefined) return `"${side}":${exact}`;
   const [schemaName, exactName] = side === 'key' ? ['keySchema', 'exactKey'] : ['schema', 'exactValue'];
-  const schema = JSON.stringify(schemaFields(decoded.schema));
-  return `"${side}":${escapeUnsafeCharacters(decoded.json)},"${schemaName}":${escapeUnsafeCharacters(schema)},"${exactName}":${exact}`;
+  const schema = decoded.schema ? `,"${schemaName}":${JSON.stringify(schemaFields(decoded.schema))}` : '';
+  return `"${side}":${escapeUnsafeCharacters(decoded.json + schema)},"${exactName}":${exact}`;
 }
 
 export function bytesToJson(bytes: Uint8Array | null): string {

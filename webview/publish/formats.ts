@@ -18,6 +18,8 @@ export const formats: readonly string[] = [
   'short',
   'double',
   'float',
+  'uuid',
+  'msgpack',
 ];
 
 /** The schema-based formats for keys and values. Their text is JSON. */

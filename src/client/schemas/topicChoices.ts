@@ -31,6 +31,8 @@ export interface SchemaChoiceEntry {
    * schema is set, messages are not decoded.
    */
   readonly frame?: 'none' | 'confluent' | 'glue';
+  /** A format such as `long`. `messages/formats/readFormats.ts` lists them. */
+  readonly format?: string;
 }
 
 /** All paths are absolute. */
