@@ -70,7 +70,7 @@ function toEditableText(record: StoredRecord, inspected: InspectedSides): Produc
   let text = toProducerText(record);
   for (const side of ['key', 'value'] as const) {
     const { decoded, origin, messages = [] } = inspected[side] ?? {};
-    if (decoded?.json === undefined || origin === undefined) continue;
+    if (decoded?.json === undefined || decoded.schema === undefined || origin === undefined) continue;
     const { kind, name } = decoded.schema;
     const { node } = parseJson(decoded.json);
     const json = side === 'value' && node !== undefined ? printJson(node, 'lines') : decoded.json;
