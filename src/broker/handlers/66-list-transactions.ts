@@ -5,7 +5,7 @@
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../protocol/errors.ts';
 import { listTransactionsApi } from '../../protocol/messages/listTransactions.ts';
-import { transactionStates } from '../transaction/transactionMetadata.ts';
+import { transactionStates } from '../../protocol/messages/transactionLogRecord.ts';
 import { handler } from './handler.ts';
 
 export const listTransactions = handler({

@@ -3,16 +3,7 @@
  * pure and return the next state or an error code.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-
-/** Kafka's state names. The index is the value that is stored in the log. */
-export const transactionStates = [
-  'Empty',
-  'Ongoing',
-  'PrepareCommit',
-  'PrepareAbort',
-  'CompleteCommit',
-  'CompleteAbort',
-] as const;
+import type { transactionStates } from '../../protocol/messages/transactionLogRecord.ts';
 
 export type TransactionState = (typeof transactionStates)[number];
 

@@ -1,10 +1,14 @@
 /** Encodes and decodes the records of `__transaction_state` in Kafka's format. */
 import { Reader } from '../../protocol/bytes.ts';
-import { transactionLogKey, transactionLogValue } from '../../protocol/messages/transactionLogRecord.ts';
+import {
+  transactionLogKey,
+  transactionLogValue,
+  transactionStates,
+} from '../../protocol/messages/transactionLogRecord.ts';
 import { decodeVersioned, encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import { decodeMessage } from '../../protocol/schema.ts';
 import type { CoordinatorRecord } from '../group/coordinatorLog.ts';
-import { type TransactionMetadata, transactionStates } from './transactionMetadata.ts';
+import type { TransactionMetadata } from './transactionMetadata.ts';
 
 const keyVersion = 0;
 /** The version that Kafka 4.4 writes when `transaction.version` is above 0. */

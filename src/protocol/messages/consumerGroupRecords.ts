@@ -26,6 +26,32 @@ export const consumerGroupMetadataValue = message({
   struct: struct({ epoch: int32(), metadataHash: int64({ tag: 0, default: 0 }) }),
 });
 
+export const consumerGroupPartitionMetadataKey = message({
+  key: 4,
+  name: 'ConsumerGroupPartitionMetadataKey',
+  versions: [0, 0],
+  flexible: 'none',
+  struct: groupKeyStruct,
+});
+
+/** The subscribed topics. Kafka 4.1 replaced this record with `metadataHash`, and Eddy never writes it. */
+export const consumerGroupPartitionMetadataValue = message({
+  key: 4,
+  name: 'ConsumerGroupPartitionMetadataValue',
+  versions: [0, 0],
+  flexible: 0,
+  struct: struct({
+    topics: array(
+      struct({
+        topicId: uuid(),
+        topicName: string(),
+        numPartitions: int32(),
+        partitionMetadata: array(struct({ partition: int32(), racks: array(string()) })),
+      }),
+    ),
+  }),
+});
+
 export const consumerGroupMemberMetadataKey = message({
   key: 5,
   name: 'ConsumerGroupMemberMetadataKey',

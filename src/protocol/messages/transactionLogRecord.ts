@@ -4,6 +4,16 @@
  */
 import { array, int8, int16, int32, int64, message, string, struct } from '../schema.ts';
 
+/** Kafka's state names. The index is the value that is stored in the log. */
+export const transactionStates = [
+  'Empty',
+  'Ongoing',
+  'PrepareCommit',
+  'PrepareAbort',
+  'CompleteCommit',
+  'CompleteAbort',
+] as const;
+
 export const transactionLogKey = message({
   key: 0,
   name: 'TransactionLogKey',
@@ -27,7 +37,7 @@ export const transactionLogValue = message({
     producerEpoch: int16(),
     nextProducerEpoch: int16({ since: 1, tag: 3, default: -1 }),
     transactionTimeoutMs: int32(),
-    // An index into `transactionStates` in `transactionMetadata.ts`.
+    // An index into `transactionStates`.
     transactionStatus: int8(),
     transactionPartitions: array(struct({ topic: string(), partitionIds: array(int32()) }), {
       nullable: true,
