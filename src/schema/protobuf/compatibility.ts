@@ -1,13 +1,13 @@
 /**
  * Checks whether a newer `.proto` schema can read data written with an older one. Fields are matched by
- * number, because names are not encoded. Changes that registries reject are also rejected here, even if the
- * bytes would be readable.
+ * number, because names are not encoded. The verdicts are those of Confluent's registry, even where the wire
+ * format would suggest a stricter or a more lenient one.
  */
 import type { LinkedFile } from './files.ts';
 import {
-  type DescEnum,
   type DescField,
   type DescMessage,
+  Edition,
   FeatureSet_FieldPresence as Presence,
   ScalarType,
 } from './library.ts';
@@ -23,6 +23,7 @@ export interface ProtobufIncompatibility {
     | 'REQUIRED_FIELD_ADDED'
     | 'REQUIRED_FIELD_REMOVED'
     | 'ONEOF_FIELD_REMOVED'
+    | 'FIELD_MOVED_TO_EXISTING_ONEOF'
     | 'MULTIPLE_FIELDS_MOVED_TO_ONEOF';
   /** A message name and a field number or oneof name, such as `#/shop.Order/3`. */
   readonly location: string;
@@ -40,13 +41,22 @@ export function findProtobufIncompatibilities(
     const message = `The package was ${oldPackage || 'not set'} and is ${newPackage || 'not set'}.`;
     return [{ type: 'PACKAGE_CHANGED', location: '#/', message }];
   }
-  const messages = older.registry.getFile(older.file.descriptor.name)?.messages ?? [];
-  return new CompatibilityChecker().compare(
-    messages.map((message) => [newer.registry.getMessage(message.typeName), message]),
-  );
+  return new CompatibilityChecker().compare(pairByName(topLevelMessages(newer), topLevelMessages(older)));
 }
 
 type Pair = readonly [newer: DescMessage | undefined, older: DescMessage];
+
+/** Excludes imports, so a message that moved to an imported file counts as removed. */
+function topLevelMessages({ file, registry }: LinkedFile): readonly DescMessage[] {
+  return registry.getFile(file.descriptor.name)?.messages ?? [];
+}
+
+function pairByName(newer: readonly DescMessage[], older: readonly DescMessage[]): readonly Pair[] {
+  const newerByName = new Map(newer.map((message) => [message.name, message]));
+  return older
+    .filter(({ proto }) => !proto.options?.mapEntry)
+    .map((message) => [newerByName.get(message.name), message]);
+}
 
 class CompatibilityChecker {
   readonly #incompatibilities: ProtobufIncompatibility[] = [];
@@ -58,27 +68,30 @@ class CompatibilityChecker {
   compare(pairs: readonly Pair[]): readonly ProtobufIncompatibility[] {
     this.#pairs = [...pairs];
     for (const [newer, older] of this.#pairs) {
-      if (!this.#seen.has(older.typeName)) this.#compareMessage(newer, older);
+      const key = `${newer?.typeName} ${older.typeName}`;
+      if (!this.#seen.has(key)) this.#compareMessage(newer, older);
+      this.#seen.add(key);
     }
     return this.#incompatibilities;
   }
 
   #compareMessage(newer: DescMessage | undefined, older: DescMessage): void {
     const { typeName } = older;
-    this.#seen.add(typeName);
     if (newer === undefined) {
       this.#add('MESSAGE_REMOVED', typeName, '', `The message ${typeName} was removed.`);
       return;
     }
-    for (const nested of older.nestedMessages) {
-      if (nested.proto.options?.mapEntry) continue;
-      this.#pairs.push([newer.nestedMessages.find(({ name }) => name === nested.name), nested]);
-    }
+    for (const pair of pairByName(newer.nestedMessages, older.nestedMessages)) this.#pairs.push(pair);
     const fields = new Map(newer.fields.map((field) => [field.number, field]));
     const olderFields = new Map(older.fields.map((field) => [field.number, field]));
+    // A oneof may be removed as a whole. It remains if its name or one of its fields does.
+    const remainingOneofs = new Set([
+      ...newer.oneofs.map(({ name }) => name),
+      ...older.fields.flatMap(({ number, oneof }) => (oneof && fields.has(number) ? oneof.name : [])),
+    ]);
     for (const field of older.fields) {
       const newerField = fields.get(field.number);
-      if (newerField === undefined) this.#checkRemovedField(field);
+      if (newerField === undefined) this.#checkRemovedField(field, remainingOneofs);
       else this.#compareField(newerField, field);
     }
     for (const field of newer.fields) {
@@ -103,10 +116,10 @@ class CompatibilityChecker {
     );
   }
 
-  #checkRemovedField(field: DescField): void {
+  #checkRemovedField(field: DescField, remainingOneofs: ReadonlySet<string>): void {
     if (isRequired(field))
       this.#addField('REQUIRED_FIELD_REMOVED', field, 'was required and has been removed');
-    else if (field.oneof !== undefined) {
+    else if (field.oneof !== undefined && remainingOneofs.has(field.oneof.name)) {
       this.#addField('ONEOF_FIELD_REMOVED', field, `was removed from the oneof ${field.oneof.name}`);
     }
   }
@@ -118,33 +131,34 @@ class CompatibilityChecker {
       return;
     }
     const keys = newer.fieldKind === 'map' && older.fieldKind === 'map' ? [newer.mapKey, older.mapKey] : [];
-    if (!areWireCompatible(keys[0], keys[1]) || !areWireCompatible(newer.scalar, older.scalar)) {
+    if (!areWireCompatible(keys[0], keys[1]) || !areWireCompatible(scalarType(newer), scalarType(older))) {
       this.#addField('FIELD_SCALAR_KIND_CHANGED', newer, change);
-    } else if (namedType(newer)?.typeName !== namedType(older)?.typeName) {
-      this.#addField('FIELD_NAMED_TYPE_CHANGED', newer, change);
-    } else if (isNumeric(newer) && (newer.fieldKind === 'list') !== (older.fieldKind === 'list')) {
-      this.#addField('FIELD_NUMERIC_LABEL_CHANGED', newer, change);
-    } else if (isRequired(newer) && !isRequired(older)) {
-      this.#addField('REQUIRED_FIELD_ADDED', newer, 'is required: older values may not have it');
-    }
-    if (newer.message !== undefined && newer.message.typeName === older.message?.typeName) {
-      this.#pairs.push([newer.message, older.message]);
+    } else if (newer.message !== undefined && older.message !== undefined) {
+      if (nameInPackage(newer.message) === nameInPackage(older.message))
+        this.#pairs.push([newer.message, older.message]);
+      else this.#addField('FIELD_NAMED_TYPE_CHANGED', newer, change);
+    } else if (isNumeric(newer)) {
+      const [newLabel, oldLabel] = [newer, older].map(declaredLabel);
+      if (newLabel !== undefined && oldLabel !== undefined && newLabel !== oldLabel)
+        this.#addField('FIELD_NUMERIC_LABEL_CHANGED', newer, `was ${oldLabel} and is ${newLabel}`);
     }
   }
 
   /**
-   * Reports two or more existing fields that were moved into the same oneof. A message written with the older
-   * schema may set all of them, but a oneof retains only the last field.
+   * Reports a oneof whose fields did not exclude each other in the older schema. An older value may set several
+   * of them, but a oneof retains only the last field.
    */
   #checkOneofs({ typeName, oneofs }: DescMessage, olderFields: ReadonlyMap<number, DescField>): void {
     for (const { name, fields } of oneofs) {
-      const moved = fields.filter(
-        ({ number }) => olderFields.has(number) && olderFields.get(number)?.oneof === undefined,
-      );
-      if (moved.length < 2) continue;
-      const names = moved.map((field) => field.name).join(', ');
-      const message = `${names} of ${typeName} moved into the oneof ${name}: a value can have only one of them.`;
-      this.#add('MULTIPLE_FIELDS_MOVED_TO_ONEOF', typeName, `/${name}`, message);
+      const existing = fields.flatMap(({ number }) => olderFields.get(number) ?? []);
+      if (new Set(existing.map((field) => field.oneof ?? field)).size < 2) continue;
+      const type =
+        existing.filter(({ oneof }) => oneof === undefined).length > 1
+          ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF'
+          : 'FIELD_MOVED_TO_EXISTING_ONEOF';
+      const names = existing.map((field) => field.name).join(', ');
+      const message = `${names} of ${typeName} now share the oneof ${name}: older values may have more than one of them.`;
+      this.#add(type, typeName, `/${name}`, message);
     }
   }
 }
@@ -165,19 +179,34 @@ function areWireCompatible(a: ScalarType | undefined, b: ScalarType | undefined)
   );
 }
 
-/** Returns whether a field is a message, enum or scalar. A repeated field has the category of its items. */
+/** Returns whether a field is a message or a scalar. A repeated field has the category of its items. */
 function fieldCategory(field: DescField): string {
-  const category = field.message ? 'message' : field.enum ? 'enum' : 'scalar';
+  const category = field.message ? 'message' : 'scalar';
   return field.fieldKind === 'map' ? `map of ${category}` : category;
 }
 
-function namedType(field: DescField): DescMessage | DescEnum | undefined {
-  return field.message ?? field.enum;
+/** An enum is encoded as an `int32`. */
+function scalarType(field: DescField): ScalarType | undefined {
+  return field.enum ? ScalarType.INT32 : field.scalar;
+}
+
+/** Omits the package, because an imported message may move to another package. */
+function nameInPackage({ name, parent }: DescMessage): string {
+  return parent ? `${nameInPackage(parent)}.${name}` : name;
 }
 
 /**
- * Returns true for numeric types. Repeated numeric fields are packed, so a singular field cannot read them.
+ * Returns the label that is written in the `.proto` text. Confluent's registry compares labels only if both
+ * versions of the field have one.
  */
+function declaredLabel(field: DescField): 'optional' | 'required' | 'repeated' | undefined {
+  if (field.fieldKind === 'list') return 'repeated';
+  if (field.fieldKind === 'map' || field.oneof !== undefined) return undefined;
+  if (isRequired(field)) return 'required';
+  const isOptional = field.proto.proto3Optional || field.parent.file.edition === Edition.EDITION_PROTO2;
+  return isOptional ? 'optional' : undefined;
+}
+
 function isNumeric({ message, scalar }: DescField): boolean {
   return message === undefined && scalar !== ScalarType.STRING && scalar !== ScalarType.BYTES;
 }
@@ -187,7 +216,7 @@ function isRequired(field: DescField): boolean {
 }
 
 function formatType(field: DescField): string {
-  const type = namedType(field)?.typeName ?? scalarName(field.scalar);
+  const type = (field.message ?? field.enum)?.typeName ?? scalarName(field.scalar);
   if (field.fieldKind === 'map') return `map<${scalarName(field.mapKey)}, ${type}>`;
   return field.fieldKind === 'list' ? `repeated ${type}` : type;
 }

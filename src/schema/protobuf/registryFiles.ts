@@ -53,6 +53,10 @@ export const registryFiles: ReadonlyMap<string, string> = new Map([
     proto3('confluent.type', 'message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }'),
   ],
   [
+    'confluent/type/variant.proto',
+    proto3('confluent.type', 'message Variant { bytes metadata = 1; bytes value = 2; }'),
+  ],
+  [
     'confluent/meta.proto',
     proto3(
       'confluent',

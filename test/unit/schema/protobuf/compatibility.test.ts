@@ -1,7 +1,7 @@
 /** Tests which changes to a `.proto` schema a registry rejects. */
 import assert from 'node:assert/strict';
 import { findProtobufIncompatibilities } from '../../../../src/schema/protobuf/compatibility.ts';
-import { readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
+import { type LinkedFile, readLinkedFile } from '../../../../src/schema/protobuf/files.ts';
 
 function changes(older: string, newer: string, syntax = 'proto3'): string[] {
   const [now, before] = [newer, older].map((text) => readLinkedFile(`syntax = "${syntax}"; ${text}`, []));
@@ -10,7 +10,20 @@ function changes(older: string, newer: string, syntax = 'proto3'): string[] {
 }
 
 const field = (type: string): string =>
-  `enum E { X = 0; } message B {} message C {} message A { ${type} n = 1; }`;
+  `enum E { X = 0; } enum F { Y = 0; } message B {} message C {} message A { ${type} n = 1; }`;
+
+function withOneofs(outline: string): string {
+  const body = outline
+    .replaceAll(/[abc]/g, (name) => `int32 ${name} = ${'abc'.indexOf(name) + 1};`)
+    .replaceAll(/(\w)\((.*?)\)/g, 'oneof $1 { $2 }');
+  return `message A { ${body} }`;
+}
+
+function withImport(text: string, imported: string): LinkedFile {
+  return readLinkedFile(`syntax = "proto3"; import "b.proto"; ${text}`, [
+    { name: 'b.proto', text: `syntax = "proto3"; ${imported}` },
+  ]);
+}
 
 describe('findProtobufIncompatibilities', () => {
   it('accepts added, removed and renamed fields', () => {
@@ -29,6 +42,12 @@ describe('findProtobufIncompatibilities', () => {
     ['fixed64', 'sfixed64'],
     ['string', 'repeated string'],
     ['B', 'repeated B'],
+    ['int32', 'optional int32'],
+    ['int32', 'repeated int32'],
+    ['E', 'int32'],
+    ['E', 'uint64'],
+    ['E', 'F'],
+    ['map<int32, E>', 'map<int32, int32>'],
     ['map<int32, B>', 'map<int64, B>'],
     ['int32', 'sint32', 'FIELD_SCALAR_KIND_CHANGED'],
     ['int32', 'string', 'FIELD_SCALAR_KIND_CHANGED'],
@@ -36,9 +55,10 @@ describe('findProtobufIncompatibilities', () => {
     ['float', 'double', 'FIELD_SCALAR_KIND_CHANGED'],
     ['map<int32, B>', 'map<string, B>', 'FIELD_SCALAR_KIND_CHANGED'],
     ['map<int32, int32>', 'map<int32, string>', 'FIELD_SCALAR_KIND_CHANGED'],
-    ['int32', 'repeated int32', 'FIELD_NUMERIC_LABEL_CHANGED'],
-    ['E', 'repeated E', 'FIELD_NUMERIC_LABEL_CHANGED'],
-    ['E', 'int32', 'FIELD_KIND_CHANGED'],
+    ['optional int32', 'repeated int32', 'FIELD_NUMERIC_LABEL_CHANGED'],
+    ['optional E', 'repeated E', 'FIELD_NUMERIC_LABEL_CHANGED'],
+    ['E', 'sint32', 'FIELD_SCALAR_KIND_CHANGED'],
+    ['E', 'B', 'FIELD_KIND_CHANGED'],
     ['B', 'bytes', 'FIELD_KIND_CHANGED'],
     ['map<int32, B>', 'repeated B', 'FIELD_KIND_CHANGED'],
     ['B', 'C', 'FIELD_NAMED_TYPE_CHANGED'],
@@ -60,23 +80,64 @@ describe('findProtobufIncompatibilities', () => {
     assert.deepEqual(changes('message A { map<string, int32> m = 1; }', 'message A {}'), []);
   });
 
-  it('rejects removing a field from a oneof or moving several fields into one', () => {
-    const oneof = 'message A { oneof o { int32 a = 1; int32 b = 2; } }';
-    assert.deepEqual(changes(oneof, 'message A { oneof o { int32 a = 1; } }'), ['ONEOF_FIELD_REMOVED #/A/2']);
-    assert.deepEqual(changes('message A { int32 a = 1; int32 b = 2; }', oneof), [
-      'MULTIPLE_FIELDS_MOVED_TO_ONEOF #/A/o',
-    ]);
-    assert.deepEqual(changes('message A { int32 a = 1; }', oneof), []);
-  });
+  // Each letter is a field, and `o(a b)` is a oneof.
+  const oneofs: readonly (readonly [title: string, older: string, newer: string, change?: string])[] = [
+    ['moving one field into a new oneof', 'a', 'o(a b)'],
+    ['renaming a oneof', 'o(a b)', 'p(a b)'],
+    ['splitting a oneof', 'o(a b)', 'o(a) p(b)'],
+    ['moving a field out of a oneof', 'o(a b)', 'o(a) b'],
+    ['removing a whole oneof', 'o(a b) c', 'c'],
+    ['removing a field from a oneof', 'o(a b)', 'o(a)', 'ONEOF_FIELD_REMOVED #/A/2'],
+    ['removing a field from a renamed oneof', 'o(a b)', 'p(a)', 'ONEOF_FIELD_REMOVED #/A/2'],
+    ['replacing all fields of a oneof', 'o(a)', 'o(b)', 'ONEOF_FIELD_REMOVED #/A/1'],
+    ['moving two fields into a oneof', 'a b', 'o(a b)', 'MULTIPLE_FIELDS_MOVED_TO_ONEOF #/A/o'],
+    ['moving a field into an existing oneof', 'a o(b)', 'o(a b)', 'FIELD_MOVED_TO_EXISTING_ONEOF #/A/o'],
+    ['moving a field between oneofs', 'o(a b) p(c)', 'o(a) p(b c)', 'FIELD_MOVED_TO_EXISTING_ONEOF #/A/p'],
+    ['merging two oneofs', 'o(a) p(b)', 'q(a b)', 'FIELD_MOVED_TO_EXISTING_ONEOF #/A/q'],
+  ];
+  for (const [title, older, newer, change] of oneofs) {
+    it(`${change ? 'rejects' : 'accepts'} ${title}`, () => {
+      assert.deepEqual(changes(withOneofs(older), withOneofs(newer)), change ? [change] : []);
+    });
+  }
 
   it('rejects adding or removing a required field', () => {
     const [none, optional, required] = ['', 'optional int32 a = 1;', 'required int32 a = 1;'].map(
       (text) => `message A { ${text} }`,
     ) as [string, string, string];
     assert.deepEqual(changes(none, required, 'proto2'), ['REQUIRED_FIELD_ADDED #/A/1']);
-    assert.deepEqual(changes(optional, required, 'proto2'), ['REQUIRED_FIELD_ADDED #/A/1']);
+    assert.deepEqual(changes(optional, required, 'proto2'), ['FIELD_NUMERIC_LABEL_CHANGED #/A/1']);
     assert.deepEqual(changes(required, none, 'proto2'), ['REQUIRED_FIELD_REMOVED #/A/1']);
-    assert.deepEqual(changes(required, optional, 'proto2'), []);
+    assert.deepEqual(changes(required, optional, 'proto2'), ['FIELD_NUMERIC_LABEL_CHANGED #/A/1']);
+  });
+
+  it('accepts any change of the label of a string', () => {
+    assert.deepEqual(changes(field('optional string'), field('required string'), 'proto2'), []);
+  });
+
+  it('compares the fields of an imported message that moved to another package', () => {
+    const version = (name: string, type: string) =>
+      withImport(
+        `message A { ${name}.B.C c = 1; }`,
+        `package ${name}; message B { message C { ${type} n = 1; } }`,
+      );
+    const check = (type: string) =>
+      findProtobufIncompatibilities(version('v2', type), version('v1', 'int32'));
+    assert.deepEqual(check('int64'), []);
+    assert.deepEqual(
+      check('string').map(({ location }) => location),
+      ['#/v2.B.C/1'],
+    );
+  });
+
+  it('accepts moving a message out of an import, but not into one', () => {
+    const imported = withImport('message A { B b = 1; }', 'message B {}');
+    const own = withImport('message A { B b = 1; } message B {}', '');
+    assert.deepEqual(findProtobufIncompatibilities(own, imported), []);
+    assert.deepEqual(
+      findProtobufIncompatibilities(imported, own).map(({ type }) => type),
+      ['MESSAGE_REMOVED'],
+    );
   });
 
   it('compares imported messages and terminates for recursive ones', () => {

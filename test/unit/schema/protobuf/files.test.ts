@@ -68,8 +68,9 @@ describe('parsing .proto files', () => {
 
   it('provides the built-in registry files unless a reference overrides them', () => {
     const text = `${proto3}import "confluent/type/decimal.proto"; import "google/type/date.proto"; import "confluent/meta.proto";
+      import "confluent/type/variant.proto";
       message Paid { confluent.type.Decimal sum = 1 [(confluent.field_meta) = { params: [{ key: "scale", value: "2" }] }];
-        google.type.Date on = 2; }`;
+        google.type.Date on = 2; confluent.type.Variant details = 3; }`;
     assert.deepEqual(problemsIn(text), []);
     const override = { name: 'google/type/date.proto', text: `${proto3}package google.type; message Day {}` };
     assert.match(problemsIn(text, [override]).join(), /The type google\.type\.Date is not defined/);
