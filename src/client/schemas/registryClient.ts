@@ -5,6 +5,7 @@
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaIdentifier } from '../../schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
+import { loadReferences } from './loadReferences.ts';
 import {
   type Method,
   type RegistryResponse,
@@ -31,9 +32,11 @@ import {
   RegistryError,
   type SubjectVersion,
 } from './registryService.ts';
+import { contextPrefix, inheritContext } from './subjectContext.ts';
 
 const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
-const maxReferences = 1_000;
+/** The statuses with which a registry may reject the `subject` parameter of a lookup that works without it. */
+const subjectRejections = [400, 403, 404, 422];
 
 export class RegistryClient implements RegistryAdmin {
   readonly url: string;
@@ -79,14 +82,13 @@ export class RegistryClient implements RegistryAdmin {
         // The 8-byte IDs of Apicurio 2 are global IDs.
         if (name.type === 'id' && this.idBytes === 8 && apicurioPath.test(this.url))
           return await this.#fetchByGlobalId(name.id);
-        const schema = this.#readIfFound(await this.#get(`/schemas/ids/${name.id}`), readRegistered);
-        return schema && (await this.#withSubject({ ...schema, id: name.id }, subject));
+        return await this.#fetchById(name.id, subject);
       }
       case 'guid': {
         const response = await this.#get(`/schemas/guids/${name.guid}`);
         return isNotFound(response)
           ? undefined
-          : await this.#withSubject(this.#read(response, readRegistered), subject);
+          : await this.#withSubject(this.#read(response, readRegistered), subject, subject);
       }
       case 'globalId':
         return await this.#fetchByGlobalId(name.id);
@@ -96,27 +98,8 @@ export class RegistryClient implements RegistryAdmin {
     }
   }
 
-  /** Each reference is listed after its own dependencies. */
-  async loadSource(schema: NewSchema): Promise<SchemaSource> {
-    const seen = new Set<string>();
-    const references: { readonly name: string; readonly text: string }[] = [];
-    const follow = async (from: NewSchema): Promise<void> => {
-      for (const { name, subject, version } of from.references) {
-        if (seen.has(name)) continue;
-        if (seen.add(name).size > maxReferences)
-          throw new RegistryError('rejected', `The schema has more than ${maxReferences} references.`);
-        const reference = await this.version(subject, version, true);
-        if (reference === undefined)
-          throw new RegistryError(
-            'rejected',
-            `The schema refers to version ${version} of ${subject}, which is not in the registry.`,
-          );
-        await follow(reference);
-        references.push({ name, text: reference.text });
-      }
-    };
-    await follow(schema);
-    return { kind: schema.kind, text: schema.text, references };
+  loadSource(schema: RegisteredSchema): Promise<SchemaSource> {
+    return loadReferences(schema, (subject, version) => this.version(subject, version, true));
   }
 
   async lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
@@ -172,17 +155,46 @@ export class RegistryClient implements RegistryAdmin {
     await this.#change('DELETE', mode === 'permanent' ? `${path}?permanent=true` : path);
   }
 
-  /** Adds the subject and version. Decoding works without them, so a failed lookup is ignored. */
+  /**
+   * Sends the subject, as Confluent's deserializers do. The registry then finds the ID in the context that has
+   * this subject. The subject may not contain the ID, for example with `RecordNameStrategy`, and the login may
+   * have no permission for it. The lookup is then repeated with only the subject's context.
+   */
+  async #fetchById(id: number, subject = ''): Promise<RegisteredSchema | undefined> {
+    const get = (scope: string) => this.#get(`/schemas/ids/${id}${subjectQuery(scope)}`);
+    let scope = subject;
+    let response = await get(scope);
+    if (scope !== contextPrefix(subject) && subjectRejections.includes(response.status)) {
+      scope = contextPrefix(subject);
+      response = await get(scope);
+    }
+    const schema = this.#readIfFound(response, readRegistered);
+    return schema && (await this.#withSubject({ ...schema, id }, subject || undefined, scope));
+  }
+
+  /**
+   * Adds the subject and version. Decoding works without them, so a failed lookup is ignored.
+   * @param scope the subject or context that selects the context of the schema's ID
+   */
   async #withSubject(
     schema: RegisteredSchema,
     preferredSubject: string | undefined,
+    scope: string | undefined,
   ): Promise<RegisteredSchema> {
-    const hasSubject =
-      schema.subject !== undefined && schema.subject === (preferredSubject ?? schema.subject);
-    if (hasSubject || schema.id === undefined) return schema;
-    const response = await this.#get(`/schemas/ids/${schema.id}/versions`).catch(() => undefined);
+    const isPreferred = ({ subject }: Pick<RegisteredSchema, 'subject'>): boolean =>
+      subject !== undefined && subject === inheritContext(preferredSubject ?? subject, subject);
+    if (isPreferred(schema) || schema.id === undefined) return schema;
+    const query = subjectQuery(schema.subject === undefined ? scope : contextPrefix(schema.subject));
+    const response = await this.#get(`/schemas/ids/${schema.id}/versions${query}`).catch(() => undefined);
     const locations = listReader(readSubjectAndVersion)(response?.json) ?? [];
-    return { ...schema, ...(locations.find(({ subject }) => subject === preferredSubject) ?? locations[0]) };
+    const located = { ...schema, ...(locations.find(isPreferred) ?? locations[0]) };
+    if (located.subject !== undefined) return located;
+    // `loadSource` takes the context of the references from the subject, which is unknown here.
+    const references = schema.references.map((reference) => ({
+      ...reference,
+      subject: inheritContext(reference.subject, scope),
+    }));
+    return { ...schema, references };
   }
 
   /** Apicurio's Confluent-compatible API uses content IDs. Only its native API resolves global IDs. */
@@ -229,6 +241,10 @@ function isNotFound({ status }: RegistryResponse): boolean {
 
 function subjectPath(subject: string): string {
   return `/subjects/${encodeURIComponent(subject)}`;
+}
+
+function subjectQuery(subject: string | undefined): string {
+  return subject ? `?subject=${encodeURIComponent(subject)}` : '';
 }
 
 function configPath(subject: string | undefined): string {

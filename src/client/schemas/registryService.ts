@@ -17,11 +17,11 @@ export interface RegistryService {
   version(subject: string, version: number | 'latest'): Promise<SubjectVersion | undefined>;
   /**
    * Returns the schema that a frame refers to, or undefined if the registry does not have it.
-   * @param subject the subject to report if the schema is registered under several
+   * @param subject selects the context of the ID. It is also the subject to report if the schema has several.
    */
   findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined>;
   /** Returns the schema with the text of all its transitive references. */
-  loadSource(schema: NewSchema): Promise<SchemaSource>;
+  loadSource(schema: RegisteredSchema): Promise<SchemaSource>;
   /** Returns the subject's version that equals this schema, if any. */
   lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined>;
   /**

@@ -61,7 +61,7 @@ export class SchemaCache {
     this.#now = options.now ?? Date.now;
   }
 
-  /** @param subject the topic's default subject */
+  /** @param subject the topic's subject, which selects the context of the ID */
   async getByName(name: SchemaIdentifier, subject: string): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
@@ -76,6 +76,7 @@ export class SchemaCache {
         reason: l10n.t('The message refers to schema {0}, but no schema registry is configured.', id),
       };
     }
+    // An ID is unique only in its context, and the registry derives the context from the whole subject.
     const key = `${subject} ${name.type} ${id}`;
     const cached = this.#getCached(key);
     if (cached !== undefined) return await cached;

@@ -119,7 +119,7 @@ describe('RegistryClient', () => {
 
   it('returns the preferred subject of a schema that belongs to several', async () => {
     const client = await createClient({
-      'GET /schemas/ids/7': stored,
+      'GET /schemas/ids/7?subject=t': stored,
       'GET /schemas/ids/7/versions': [stored, { subject: 't', version: 5 }],
     });
     assert.deepEqual(await client.findSchema({ type: 'id', id: 7 }, 't'), {
