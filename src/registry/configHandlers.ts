@@ -1,25 +1,51 @@
-/** The handlers of `/config`. They manage the global compatibility level and the level of each subject. */
+/** The handlers of `/config`. They manage the global config and the config of each subject. */
 import { type HandlerContext, type HandlerResult, isFlagSet } from './handlerContext.ts';
-import { readFields, readLevel } from './model.ts';
-import { levelRecord } from './records.ts';
+import { hasRules, readConfig, readFields } from './model.ts';
+import { configRecord } from './records.ts';
 import { RegistryApiError } from './registryApiError.ts';
 
-export function getLevel(context: HandlerContext): HandlerResult {
-  const [subject = null] = context.parameters;
-  if (
-    subject !== null &&
-    context.store.ownLevel(subject) === undefined &&
-    !isFlagSet(context, 'defaultToGlobal')
-  )
+export function getConfig(context: HandlerContext): HandlerResult {
+  const {
+    store,
+    parameters: [subject = null],
+  } = context;
+  const ownConfig = store.ownConfig(subject);
+  const inherits = subject === null || isFlagSet(context, 'defaultToGlobal');
+  if (ownConfig === undefined && !inherits)
     throw new RegistryApiError('noLevel', `Subject '${subject}' has no subject-level compatibility setting.`);
-  return { response: { compatibilityLevel: context.store.level(subject) } };
+  return {
+    response: {
+      ...(inherits && store.ownConfig(null)),
+      ...ownConfig,
+      compatibilityLevel: store.level(subject),
+    },
+  };
 }
 
-export function setLevel({ parameters: [subject], body }: HandlerContext): HandlerResult {
-  const compatibility = readLevel(readFields(body).compatibility);
-  return { response: { compatibility }, records: [levelRecord(subject ?? null, compatibility)] };
+/** Changes the settings that the request contains. An explicit null removes a setting. */
+export function updateConfig({ store, parameters: [subject = null], body }: HandlerContext): HandlerResult {
+  const { compatibility, ...settings } = readFields(body);
+  if (hasRules(settings.defaultRuleSet) || hasRules(settings.overrideRuleSet))
+    throw new RegistryApiError(
+      'notPermitted',
+      'This registry does not support rules. Remove "defaultRuleSet" and "overrideRuleSet".',
+    );
+  // Responses use this name for the level. Ignoring it in a request would look like a successful update.
+  if (compatibility === undefined && settings.compatibilityLevel !== undefined)
+    throw new RegistryApiError('invalidLevel', 'Rename "compatibilityLevel" to "compatibility".');
+  const previous = store.ownConfig(subject);
+  const config = readConfig({
+    ...previous,
+    ...settings,
+    compatibilityLevel: compatibility === undefined ? previous?.compatibilityLevel : compatibility,
+  });
+  const { compatibilityLevel, ...otherSettings } = config;
+  return {
+    response: { ...otherSettings, ...(compatibilityLevel && { compatibility: compatibilityLevel }) },
+    records: [configRecord(subject, Object.keys(config).length > 0 ? config : undefined)],
+  };
 }
 
-export function deleteLevel(context: HandlerContext): HandlerResult {
-  return { ...getLevel(context), records: [levelRecord(context.parameters[0] ?? null, undefined)] };
+export function deleteConfig(context: HandlerContext): HandlerResult {
+  return { ...getConfig(context), records: [configRecord(context.parameters[0] ?? null, undefined)] };
 }

@@ -11,8 +11,8 @@ import {
 } from './handlerContext.ts';
 import type { SchemaVersion } from './model.ts';
 import {
+  configRecord,
   highestIdRecord,
-  levelRecord,
   type RegistryRecord,
   subjectDeletionRecord,
   versionRecord,
@@ -37,7 +37,7 @@ export function deleteSubject(context: HandlerContext): HandlerResult {
   const records = [
     ...(isPermanent ? hardDeleteRecords(context, versions) : []),
     subjectDeletionRecord(subject, liveVersions.at(-1)?.version),
-    levelRecord(subject, undefined),
+    configRecord(subject, undefined),
   ];
   return { response: versions.map(({ version }) => version), records };
 }

@@ -5,12 +5,18 @@ import { RegistryApiError } from './registryApiError.ts';
 import type { RegistryStore } from './registryStore.ts';
 import type { SchemaInspector } from './schemaInspector.ts';
 
+/** The query parameters. Iteration returns every value of a repeated parameter. */
+export interface RegistryQuery extends Iterable<readonly [name: string, value: string]> {
+  get(name: string): string | null | undefined;
+  has(name: string): boolean;
+}
+
 export interface HandlerContext {
   readonly store: RegistryStore;
   readonly schemas: SchemaInspector;
   /** The decoded path segments that match the route's `*` wildcards. */
   readonly parameters: readonly string[];
-  readonly query: ReadonlyMap<string, string>;
+  readonly query: RegistryQuery;
   readonly body: string;
 }
 

@@ -7,6 +7,7 @@ import { errorMessage } from '../base/errors.ts';
 import { isObject } from '../base/isObject.ts';
 import type { SchemaKind } from '../schema/schema.ts';
 import { RegistryApiError } from './registryApiError.ts';
+import { readMetadata, type SchemaMetadata } from './schemaMetadata.ts';
 
 export const schemaTypes: readonly SchemaKind[] = ['JSON', 'PROTOBUF', 'AVRO'];
 
@@ -22,6 +23,24 @@ const levels = [
 
 export type CompatibilityLevel = (typeof levels)[number];
 
+/** The settings that are stored and returned, but have no effect in this registry. */
+const storedSettings = [
+  'alias',
+  'normalize',
+  'validateFields',
+  'validateNewSchemas',
+  'validateRules',
+  'compatibilityGroup',
+  'compatibilityPolicy',
+  'defaultMetadata',
+  'overrideMetadata',
+];
+
+/** The config of a subject or of the whole registry. */
+export interface RegistryConfig extends JsonFields {
+  readonly compatibilityLevel?: CompatibilityLevel;
+}
+
 export interface SchemaReference {
   readonly name: string;
   readonly subject: string;
@@ -32,6 +51,7 @@ export interface SchemaDefinition {
   readonly schemaType: SchemaKind;
   readonly schema: string;
   readonly references: readonly SchemaReference[];
+  readonly metadata?: SchemaMetadata;
 }
 
 export interface SchemaVersion extends SchemaDefinition {
@@ -74,11 +94,40 @@ export function readDefinition(fields: JsonFields): SchemaDefinition {
     throw new RegistryApiError('invalidSchema', `"schemaType" must be one of ${schemaTypes.join(', ')}.`);
   const references = fields.references ?? [];
   if (!Array.isArray(references)) throw new RegistryApiError('invalidSchema', '"references" must be a list.');
-  return { schemaType, schema, references: references.map(readReference) };
+  return {
+    schemaType,
+    schema,
+    references: references.map(readReference),
+    ...(isSet(fields.metadata) && { metadata: readMetadata(fields.metadata) }),
+  };
+}
+
+/**
+ * Parses a config. Unknown settings are ignored.
+ * @throws {RegistryApiError} if the level is invalid
+ */
+export function readConfig(fields: JsonFields): RegistryConfig {
+  const settings = storedSettings.filter((name) => isSet(fields[name])).map((name) => [name, fields[name]]);
+  return {
+    ...Object.fromEntries(settings),
+    ...(isSet(fields.compatibilityLevel) && { compatibilityLevel: readLevel(fields.compatibilityLevel) }),
+  };
+}
+
+/**
+ * Returns true if a rule set has data contract rules. Rules can encrypt fields. If the registry ignored the
+ * rules, clients would publish those fields in plain text.
+ */
+export function hasRules(ruleSet: unknown): boolean {
+  return Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0);
+}
+
+function isSet(value: unknown): boolean {
+  return value !== undefined && value !== null;
 }
 
 /** @throws {RegistryApiError} if the value is not a compatibility level */
-export function readLevel(value: unknown): CompatibilityLevel {
+function readLevel(value: unknown): CompatibilityLevel {
   const level = levels.find((candidate) => typeof value === 'string' && candidate === value.toUpperCase());
   if (level !== undefined) return level;
   throw new RegistryApiError('invalidLevel', `"compatibility" must be one of ${levels.join(', ')}.`);
@@ -92,6 +141,7 @@ export function toJsonFields({
   guid,
   schemaType,
   references,
+  metadata,
   schema,
 }: SchemaVersion): JsonFields {
   return {
@@ -101,6 +151,7 @@ export function toJsonFields({
     guid,
     ...(schemaType !== 'AVRO' && { schemaType }),
     ...(references.length > 0 && { references }),
+    ...(metadata && { metadata }),
     schema,
   };
 }

@@ -7,18 +7,30 @@ import {
   isFlagSet,
 } from './handlerContext.ts';
 import { type SchemaVersion, toJsonFields } from './model.ts';
+import { paginate } from './paginate.ts';
 import { RegistryApiError } from './registryApiError.ts';
 
 type VersionFinder = (context: HandlerContext) => SchemaVersion;
 
+/** The page size of `GET /schemas` in Confluent's registry. */
+const maxListedSchemas = 1000;
+
+export function listContexts(context: HandlerContext): HandlerResult {
+  return { response: paginate(context, ['.']) };
+}
+
 export function listSubjects(context: HandlerContext): HandlerResult {
-  // `:*:` selects all contexts, and this registry has only one.
-  const prefix = (context.query.get('subjectPrefix') ?? '').replace(/^:\*:/, '');
-  return {
-    response: distinctSubjects(filterByDeletedFlags(context, context.store.all)).filter((name) =>
-      name.startsWith(prefix),
+  return { response: paginate(context, findSubjectsByPrefix(context)) };
+}
+
+/** Lists the versions of all subjects, ordered by subject and version. */
+export function listSchemas(context: HandlerContext): HandlerResult {
+  const versions = findSubjectsByPrefix(context).flatMap((subject) =>
+    filterByDeletedFlags(context, context.store.versions(subject, true)).slice(
+      isFlagSet(context, 'latestOnly') ? -1 : 0,
     ),
-  };
+  );
+  return { response: paginate(context, versions, maxListedSchemas).map(toJsonFields) };
 }
 
 export function listVersions(context: HandlerContext): HandlerResult {
@@ -27,20 +39,26 @@ export function listVersions(context: HandlerContext): HandlerResult {
     context,
     context.store.existingVersions(getSubjectParam(context), withDeleted),
   );
-  return { response: versions.map(({ version }) => version) };
+  return { response: paginate(context, versions).map(({ version }) => version) };
 }
 
 export function listReferrers(context: HandlerContext): HandlerResult {
   const referrers = filterByDeletedFlags(context, context.store.referrers(findByVersion(context)));
-  return { response: [...new Set(referrers.map(({ id }) => id))] };
+  return {
+    response: paginate(
+      context,
+      [...new Set(referrers.map(({ id }) => id))].sort((a, b) => a - b),
+    ),
+  };
 }
 
 export function listSubjectsOfId(context: HandlerContext): HandlerResult {
-  return { response: distinctSubjects(findVersionsWithId(context)) };
+  return { response: paginate(context, distinctSubjects(findVersionsWithId(context))) };
 }
 
 export function listVersionsOfId(context: HandlerContext): HandlerResult {
-  return { response: findVersionsWithId(context).map(({ subject, version }) => ({ subject, version })) };
+  const versions = paginate(context, findVersionsWithId(context));
+  return { response: versions.map(({ subject, version }) => ({ subject, version })) };
 }
 
 /** Creates a handler that responds with the version that `find` returns. */
@@ -73,6 +91,32 @@ export function findById({ store, query, parameters: [name = ''] }: HandlerConte
     matches[0];
   if (match === undefined) throw new RegistryApiError('noSchema', `Schema ${name} not found.`);
   return match;
+}
+
+/** Finds the latest version whose metadata has the properties of all `key` and `value` parameters. */
+export function findByMetadata(context: HandlerContext): SchemaVersion {
+  const subject = getSubjectParam(context);
+  const [keys, values] = [getRepeatedParam(context, 'key'), getRepeatedParam(context, 'value')];
+  const match = context.store
+    .existingVersions(subject, isFlagSet(context, 'deleted'))
+    .findLast(
+      ({ metadata }) =>
+        metadata &&
+        keys.slice(0, values.length).every((key, index) => metadata.properties?.[key] === values[index]),
+    );
+  if (match !== undefined) return match;
+  throw new RegistryApiError('noSchema', `No version of subject '${subject}' has this metadata.`);
+}
+
+function getRepeatedParam({ query }: HandlerContext, name: string): readonly string[] {
+  return [...query].filter(([candidate]) => candidate === name).map(([, value]) => value);
+}
+
+function findSubjectsByPrefix(context: HandlerContext): readonly string[] {
+  // `:*:` selects all contexts, and this registry has only one.
+  const prefix = (context.query.get('subjectPrefix') ?? '').replace(/^:\*:/, '');
+  const subjects = distinctSubjects(filterByDeletedFlags(context, context.store.all));
+  return subjects.filter((subject) => subject.startsWith(prefix));
 }
 
 function findVersionsWithId(context: HandlerContext): readonly SchemaVersion[] {

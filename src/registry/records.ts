@@ -2,7 +2,7 @@
  * Builds the records of `_schemas`, with the same keys as Confluent's registry. Each record sets or removes
  * one key, so writes are idempotent.
  */
-import { type CompatibilityLevel, type SchemaVersion, toJsonFields } from './model.ts';
+import { type RegistryConfig, type SchemaVersion, toJsonFields } from './model.ts';
 
 export interface RegistryRecord {
   readonly key: string;
@@ -19,13 +19,13 @@ export function versionTombstone({ subject, version }: SchemaVersion): RegistryR
 }
 
 /**
- * @param subject null for the global level
- * @param level undefined removes the level
+ * @param subject null for the global config
+ * @param config undefined removes the config
  */
-export function levelRecord(subject: string | null, level: CompatibilityLevel | undefined): RegistryRecord {
+export function configRecord(subject: string | null, config: RegistryConfig | undefined): RegistryRecord {
   return {
     key: JSON.stringify({ keytype: 'CONFIG', subject, magic: 0 }),
-    value: level === undefined ? null : JSON.stringify({ compatibilityLevel: level }),
+    value: config === undefined ? null : JSON.stringify(config),
   };
 }
 

@@ -3,9 +3,10 @@ import {
   type CompatibilityLevel,
   isPositiveInt32,
   type JsonFields,
+  type RegistryConfig,
+  readConfig,
   readDefinition,
   readFields,
-  readLevel,
   type SchemaVersion,
 } from './model.ts';
 import type { RegistryRecord } from './records.ts';
@@ -14,8 +15,8 @@ import { RegistryApiError } from './registryApiError.ts';
 export class RegistryStore {
   /** The versions of each subject, oldest first. */
   readonly #subjects = new Map<string, readonly SchemaVersion[]>();
-  /** The levels by subject. The global level has the key null. */
-  readonly #levels = new Map<string | null, CompatibilityLevel>();
+  /** The configs by subject. The global config has the key null. */
+  readonly #configs = new Map<string | null, RegistryConfig>();
   #highestId = 0;
 
   get highestId(): number {
@@ -57,8 +58,8 @@ export class RegistryStore {
     );
   }
 
-  ownLevel(subject: string | null): CompatibilityLevel | undefined {
-    return this.#levels.get(subject);
+  ownConfig(subject: string | null): RegistryConfig | undefined {
+    return this.#configs.get(subject);
   }
 
   /**
@@ -66,7 +67,9 @@ export class RegistryStore {
    * to BACKWARD.
    */
   level(subject: string | null): CompatibilityLevel {
-    return this.ownLevel(subject) ?? this.ownLevel(null) ?? 'BACKWARD';
+    return (
+      this.ownConfig(subject)?.compatibilityLevel ?? this.ownConfig(null)?.compatibilityLevel ?? 'BACKWARD'
+    );
   }
 
   /**
@@ -88,8 +91,8 @@ export class RegistryStore {
       case 'SCHEMA':
         return name !== null && isPositiveInt32(version) && this.#setVersion(name, version, value);
       case 'CONFIG':
-        if (value === undefined) this.#levels.delete(name);
-        else this.#levels.set(name, readLevel(value.compatibilityLevel));
+        if (value === undefined) this.#configs.delete(name);
+        else this.#configs.set(name, readConfig(value));
         return true;
       case 'DELETE_SUBJECT':
         if (name !== null && isPositiveInt32(value?.version)) this.#softDelete(name, value.version);

@@ -3,14 +3,17 @@
  * records for `_schemas`.
  */
 import { SchemaError } from '../schema/schema.ts';
-import { deleteLevel, getLevel, setLevel } from './configHandlers.ts';
+import { deleteConfig, getConfig, updateConfig } from './configHandlers.ts';
 import { deleteSubject, deleteVersion } from './deleteHandlers.ts';
-import type { HandlerContext, HandlerResult } from './handlerContext.ts';
+import type { HandlerContext, HandlerResult, RegistryQuery } from './handlerContext.ts';
 import { schemaTypes } from './model.ts';
 import {
   findById,
+  findByMetadata,
   findByVersion,
+  listContexts,
   listReferrers,
+  listSchemas,
   listSubjects,
   listSubjectsOfId,
   listVersions,
@@ -27,7 +30,7 @@ export interface RegistryRequest {
   readonly method: string;
   /** Not yet URL-decoded, because a subject may contain `%2F`. */
   readonly path: string;
-  readonly query: ReadonlyMap<string, string>;
+  readonly query: RegistryQuery;
   readonly body: string;
 }
 
@@ -39,17 +42,19 @@ const respondWith =
 
 const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   '/': { GET: respondWith({}) },
-  '/contexts': { GET: respondWith(['.']) },
+  '/contexts': { GET: listContexts },
   '/mode': { GET: respondWith({ mode: 'READWRITE' }) },
   '/mode/*': { GET: respondWith({ mode: 'READWRITE' }) },
-  '/config': { GET: getLevel, PUT: setLevel, DELETE: deleteLevel },
-  '/config/*': { GET: getLevel, PUT: setLevel, DELETE: deleteLevel },
+  '/config': { GET: getConfig, PUT: updateConfig, DELETE: deleteConfig },
+  '/config/*': { GET: getConfig, PUT: updateConfig, DELETE: deleteConfig },
   '/subjects': { GET: listSubjects },
   '/subjects/*': { POST: respondWithVersion(findBySchemaText), DELETE: deleteSubject },
+  '/subjects/*/metadata': { GET: respondWithVersion(findByMetadata) },
   '/subjects/*/versions': { GET: listVersions, POST: register },
   '/subjects/*/versions/*': { GET: respondWithVersion(findByVersion), DELETE: deleteVersion },
   '/subjects/*/versions/*/schema': { GET: respondWithSchemaText(findByVersion) },
   '/subjects/*/versions/*/referencedby': { GET: listReferrers },
+  '/schemas': { GET: listSchemas },
   '/schemas/types': { GET: respondWith(schemaTypes) },
   '/schemas/guids/*': { GET: respondWithVersion(findById) },
   '/schemas/ids/*': { GET: respondWithVersion(findById) },

@@ -118,7 +118,7 @@ async function readRequest(message: IncomingMessage): Promise<RegistryRequest> {
     throw new RegistryApiError('tooLarge', `The request is larger than ${maxBodyBytes} bytes.`);
   const { method = 'GET', url = '/' } = message;
   const [path = ''] = url.split('?');
-  const query = new Map(new URLSearchParams(url.slice(path.length)));
+  const query = new URLSearchParams(url.slice(path.length));
   return { method: method === 'HEAD' ? 'GET' : method, path, query, body: Buffer.concat(chunks).toString() };
 }
 

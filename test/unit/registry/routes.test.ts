@@ -24,7 +24,7 @@ function reset(): void {
 /** @param line The method and path, such as `GET /subjects`. */
 function send(line: string, body: unknown = {}): JsonFields {
   const [method = '', path = '', query] = line.split(/[ ?]/);
-  const request = { method, path, query: new Map(new URLSearchParams(query)), body: JSON.stringify(body) };
+  const request = { method, path, query: new URLSearchParams(query), body: JSON.stringify(body) };
   const { response, records = [] } = handleRegistryRequest(
     request,
     store,
@@ -246,5 +246,94 @@ describe('deleting schemas', () => {
       assert.deepEqual([compacted.all, compacted.highestId], [store.all, store.highestId]);
     });
     fc.assert(property, { seed: 1, numRuns: 100 });
+  });
+});
+
+describe('listing schemas', () => {
+  before(() => {
+    reset();
+    register('b', order());
+    register('b', order(optionalNote));
+    register('b', order(optionalNote, { ...optionalNote, name: 'tag' }));
+    register('ab', order());
+    register('a', proto('message A {}'));
+    for (const name of ['c', 'd'])
+      register(name, {
+        ...proto(`import "a"; message ${name} { A a = 1; }`),
+        references: [{ name: 'a', subject: 'a', version: 1 }],
+      });
+    send('DELETE /subjects/b/versions/3');
+  });
+
+  it('returns each schema in the same form as the route of its version', () => {
+    assert.deepEqual(send('GET /schemas?subjectPrefix=c'), [send('GET /subjects/c/versions/1')]);
+  });
+
+  for (const [query, expected] of [
+    ['', 'a1 ab1 b1 b2 c1 d1'],
+    ['subjectPrefix=a', 'a1 ab1'],
+    ['subjectPrefix=:*:b&deleted=true', 'b1 b2 b3'],
+    ['subjectPrefix=b&latestOnly=true', 'b2'],
+    ['subjectPrefix=b&latestOnly=true&deleted=true', 'b3'],
+    ['offset=1&limit=2', 'ab1 b1'],
+    ['offset=4&limit=-1', 'c1 d1'],
+    ['offset=9', ''],
+  ]) {
+    it(`responds to GET /schemas?${query}`, () => {
+      const versions = Object.values(send(`GET /schemas?${query}`)) as readonly JsonFields[];
+      assert.equal(versions.map(({ subject, version }) => `${subject}${version}`).join(' '), expected);
+    });
+  }
+
+  for (const [path, second] of [
+    ['/subjects', ['ab']],
+    ['/subjects/b/versions', [2]],
+    ['/subjects/a/versions/1/referencedby', [6]],
+    ['/schemas/ids/1/subjects', ['b']],
+    ['/schemas/ids/1/versions', [{ subject: 'ab', version: 1 }]],
+    ['/contexts', []],
+  ] as const) {
+    it(`applies offset and limit to ${path}`, () => {
+      assert.deepEqual(send(`GET ${path}?offset=1&limit=1`), second);
+      assert.equal(send(`GET ${path}?limit=1`).length, 1);
+      assert.deepEqual(
+        [sendForCode(`GET ${path}?offset=-1`), sendForCode(`GET ${path}?limit=x`)],
+        [400, 400],
+      );
+    });
+  }
+});
+
+describe('updating a config', () => {
+  beforeEach(reset);
+
+  it('changes only the settings in the request', () => {
+    send('PUT /config/a', { compatibility: 'FULL' });
+    assert.deepEqual(send('PUT /config/a', { normalize: true }), { compatibility: 'FULL', normalize: true });
+    send('PUT /config/a', { compatibility: 'NONE' });
+    assert.deepEqual(send('GET /config/a'), { compatibilityLevel: 'NONE', normalize: true });
+    assert.deepEqual(send('PUT /config/a', { normalize: null }), { compatibility: 'NONE' });
+  });
+
+  it('uses the global level for a subject whose config has no level', () => {
+    assert.deepEqual(send('PUT /config/a', { normalize: true }), { normalize: true });
+    send('PUT /config', { compatibility: 'NONE' });
+    assert.deepEqual(send('GET /config/a'), { compatibilityLevel: 'NONE', normalize: true });
+    register('a', order());
+    assert.equal(register('a', order(note)).version, 2);
+  });
+
+  it('rejects rules and a level with the wrong name', () => {
+    assert.equal(
+      sendForCode('PUT /config', { defaultRuleSet: { domainRules: [{ name: 'encrypt' }] } }),
+      42205,
+    );
+    assert.equal(sendForCode('PUT /config', { compatibilityLevel: 'NONE' }), 42203);
+  });
+
+  it('reads a stored config that has only a level', () => {
+    const key = '{"keytype":"CONFIG","subject":"a","magic":0}';
+    assert.ok(store.replay({ key, value: '{"compatibilityLevel":"FORWARD"}' }));
+    assert.deepEqual(send('GET /config/a'), { compatibilityLevel: 'FORWARD' });
   });
 });
