@@ -9,7 +9,13 @@ import { lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { invalidNameMessage } from '../kafkaFile/variables/definitions.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
-import { getMember, type JsonNode, type JsonRange, parseJson, printJson } from '../schema/exactJson.ts';
+import {
+  getMember,
+  type JsonNode,
+  type JsonRange,
+  parseJsonWithComments,
+  printJson,
+} from '../schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
 
 export const environmentsPath = '.eddy/environments.json';
@@ -83,7 +89,7 @@ export function parseEnvironments(text: string, path: string, l10n: Localizer): 
         l10n.t('Set "{0}" to a string, a number, a boolean or {1}.', name.value, '{ "secret": true }'),
       );
     });
-  const { node, problem } = parseJson(text.trim() === '' ? '{}' : text);
+  const { node, problem } = parseJsonWithComments(text.trim() === '' ? '{}' : text);
   const sets = (problem === undefined ? objectMembers(node) : reportProblem(problem, problem.message))
     .filter(({ name }) => name.value !== '$schema')
     .map(({ name, value }) => [name.value, new Map(readVariables(value))] as const);

@@ -22,6 +22,11 @@ describe('environments', () => {
     assert.deepEqual([name, values.get('token'), environments.problems], [undefined, 'test', []]);
   });
 
+  it('accepts comments and trailing commas', () => {
+    const parsed = parse('// Staging\n{ "a": { /* the gateway */ "url": "http://x", }, }');
+    assert.deepEqual([parsed.problems, selectEnvironment(parsed, 'a').values.get('url')], [[], 'http://x']);
+  });
+
   for (const invalidEntry of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
     it(`reports the line of ${invalidEntry}`, () =>
       assert.match(parse(`{\n${invalidEntry}}`).problems.join(), /^e.json:2: /));

@@ -8,6 +8,11 @@ describe('topic names in .eddy/schemas.json', () => {
       '.eddy/schemas.json',
       '{"topics": [{"topic": "«letters»", "value": "letter.avsc"},\n{"topic": "parcels-*"}]}',
     ],
+    [
+      'with comments and trailing commas',
+      '.eddy/schemas.json',
+      '{"topics": [\n// {"topic": "old"},\n{"topic": "«letters»", /* "topic": "new" */},],}',
+    ],
     ['not in another file of that name', 'schemas.json', '{"topics": [{"topic": "letters"}]}'],
   ]);
 });
