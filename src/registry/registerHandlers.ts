@@ -32,7 +32,7 @@ export function register(context: HandlerContext): HandlerResult {
     );
   const fields = readFields(context.body);
   rejectRuleSet(fields);
-  const definition = schemas.normalize(readDefinition(fields));
+  const definition = schemas.normalize(readDefinition(fields), store.versions(subject));
   const existing = schemas.find(definition, store.versions(subject));
   if (existing !== undefined) return { response: toJsonFields(existing) };
   if (isPositiveInt32(fields.id))
@@ -53,7 +53,7 @@ export function register(context: HandlerContext): HandlerResult {
 
 export function findBySchemaText(context: HandlerContext): SchemaVersion {
   const versions = context.store.existingVersions(getSubjectParam(context), isFlagSet(context, 'deleted'));
-  const definition = readRequestDefinition(context);
+  const definition = context.schemas.normalize(readDefinition(readFields(context.body)));
   const match =
     context.schemas.find(definition, versions) ?? context.schemas.findEquivalent(definition, versions);
   if (match === undefined)
@@ -84,8 +84,10 @@ export function checkAgainstVersion(context: HandlerContext): HandlerResult {
   );
 }
 
-function readRequestDefinition({ schemas, body }: HandlerContext): SchemaDefinition {
-  return schemas.normalize(readDefinition(readFields(body)));
+/** Validates the schema as `register` does. */
+function readRequestDefinition(context: HandlerContext): SchemaDefinition {
+  const { schemas, store, body } = context;
+  return schemas.normalize(readDefinition(readFields(body)), store.versions(getSubjectParam(context)));
 }
 
 /**

@@ -24,24 +24,29 @@ export class SchemaInspector {
   }
 
   /**
-   * Returns the schema in its stored form, with resolved reference versions and Protobuf as text.
+   * Returns the schema in its stored form, with resolved reference versions, Protobuf as text and Avro
+   * without comments.
+   * @param storedVersions If given, the schema must either equal one of them or be valid as a new schema.
    * @throws {RegistryApiError} if the schema is invalid
    */
-  normalize(definition: SchemaDefinition): SchemaDefinition {
+  normalize(definition: SchemaDefinition, storedVersions?: readonly SchemaVersion[]): SchemaDefinition {
     const { kinds } = this.#tools;
     const references = definition.references.map((reference) => ({
       ...reference,
       version: this.#resolve(reference, false).version,
     }));
     const source = this.#toSource({ ...definition, references });
-    const [problem] = kinds.findSchemaProblems(source);
+    const isNew = (): boolean =>
+      storedVersions !== undefined && this.find({ ...definition, references }, storedVersions) === undefined;
+    const problems = kinds.findSchemaProblems(source);
+    const problem =
+      problems.length > 0 && isNew() ? problems[0] : problems.find(({ onlyIfNew }) => !onlyIfNew);
     if (problem !== undefined)
       throw new RegistryApiError('invalidSchema', `Invalid schema: ${problem.message}`);
-    return {
-      ...definition,
-      references,
-      schema: source.kind === 'PROTOBUF' ? kinds.protobufText(source) : definition.schema,
-    };
+    if (source.kind === 'JSON') return { ...definition, references };
+    const schema =
+      source.kind === 'AVRO' ? kinds.withoutAvroComments(source.text) : kinds.protobufText(source);
+    return { ...definition, references, schema };
   }
 
   /** Returns the newest candidate that is the same schema and can share its ID. */

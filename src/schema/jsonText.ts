@@ -1,12 +1,30 @@
 /** JSON helpers that Avro and JSON Schema share: parsing, path lookup and sorting by name. */
-import { arrayNode, getMember, type JsonNode, objectNode, parseJson, printJson } from './exactJson.ts';
-import { SchemaError, type SchemaSource } from './schema.ts';
+import { lineNumberAt } from '../base/lineIndex.ts';
+import {
+  arrayNode,
+  getMember,
+  type JsonNode,
+  objectNode,
+  type ParsedJson,
+  parseJson,
+  printJson,
+} from './exactJson.ts';
+import { SchemaError, type SchemaProblem, type SchemaSource } from './schema.ts';
 
 /** @throws {SchemaError} If the text is not valid JSON. */
 export function parseJsonOrThrow(text: string): JsonNode {
-  const { node, problem } = parseJson(text);
-  if (problem !== undefined) throw new SchemaError(problem.message, problem);
+  return nodeOrThrow(parseJson(text), text);
+}
+
+/** @throws {SchemaError} If parsing the text failed. */
+export function nodeOrThrow({ node, problem }: ParsedJson, text: string): JsonNode {
+  if (problem !== undefined) throw new SchemaError(withLineNumber(problem, text), problem);
   return node;
+}
+
+/** Returns the problem's message. It starts with the line number, unless the text has no line break. */
+export function withLineNumber({ start, message }: SchemaProblem, text: string): string {
+  return text.includes('\n') ? `Line ${lineNumberAt(text, start)}: ${message}` : message;
 }
 
 export function readableJson({ text }: SchemaSource): string {

@@ -17,6 +17,7 @@ import {
   schemaLimits,
 } from './schema.ts';
 
+export { withoutAvroComments } from './avro/schemaJson.ts';
 export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
 
 /** The type of this module, for code that receives it as a dependency. */

@@ -32,7 +32,8 @@ export const formatNameByKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'jso
  * version, as in `money.proto latest`.
  */
 export function parseSchemaOrigin(text: string): SchemaOrigin {
-  if (/\.(?:avsc|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };
+  // Avro IDL and protocols count as files, so that the error explains how to convert them.
+  if (/\.(?:avsc|avdl|avpr|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };
   const version = /\s(\d{1,9}|latest)$/.exec(text);
   return {
     type: 'subject',

@@ -21,6 +21,8 @@ export interface Schema {
    */
   decode(bytes: Uint8Array): string;
   encode(json: string): EncodeResult;
+  /** The schema to use inside Confluent's frame, if Confluent's serializers encode the body differently. */
+  readonly inConfluentFrame?: Schema;
   /** Returns a minimal valid value as formatted JSON. */
   example(): string;
   /** Returns the fields of the object at a JSON path. The path does not include array indexes. */
@@ -60,6 +62,8 @@ export interface Incompatibility {
 export interface SchemaProblem extends TextRange {
   /** Describes what the schema expects at this position. */
   readonly message: string;
+  /** Set if the schema is usable, and a registry rejects it only as a new version. */
+  readonly onlyIfNew?: true;
 }
 
 /** Thrown for an unusable schema, or for bytes that do not match it. The message is meant for the user. */

@@ -190,8 +190,10 @@ async function createEncoder(
   const { readSchema } = await import('../../schema/kinds.ts');
   const schema = readSchema(source, message);
   const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
+  const isConfluent = id !== undefined && registry?.idBytes !== 8;
+  const bodySchema = (isConfluent && schema.inConfluentFrame) || schema;
   const encode = (json: string): EncodeResult => {
-    const encoded = schema.encode(json);
+    const encoded = bodySchema.encode(json);
     if (id === undefined || encoded.problems !== undefined) return encoded;
     const bytes = confluentFrame(id, encoded.bytes, indexes);
     // The frame starts with a zero byte, so four more zeros in front extend the ID to 8 bytes.

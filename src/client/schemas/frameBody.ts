@@ -32,10 +32,15 @@ export function extractFrameBody(
   const bytes = frame?.compressed
     ? inflateSync(frame.body, { maxOutputLength: maxInflatedBytes })
     : (frame?.body ?? keyOrValue);
-  if (!isProtobuf(schema)) return { schema, bytes };
+  if (!isProtobuf(schema)) {
+    // Only Apicurio writes a schema ID of 8 bytes.
+    const hasLongId = frame?.body.length === keyOrValue.length - 9;
+    const isConfluent = frame !== undefined && isConfluentFrame(frame) && !hasLongId;
+    return { schema: (isConfluent && schema.inConfluentFrame) || schema, bytes };
+  }
   const namedBody = frame && (readGlueMessage(schema, frame, bytes) ?? readApicurioMessage(schema, bytes));
   const indexedBody =
-    frame && namedBody === undefined && hasIndexes(frame) ? readMessageIndexes(frame) : undefined;
+    frame && namedBody === undefined && isConfluentFrame(frame) ? readMessageIndexes(frame) : undefined;
   const body = namedBody?.body ?? indexedBody?.body ?? bytes;
   const name = message ?? namedBody?.name;
   if (name !== undefined)
@@ -51,7 +56,7 @@ export function extractFrameBody(
   };
 }
 
-function hasIndexes({ schema }: SchemaFrame): boolean {
+function isConfluentFrame({ schema }: SchemaFrame): boolean {
   return schema.type === 'id' || schema.type === 'guid';
 }
 

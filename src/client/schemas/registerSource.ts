@@ -64,7 +64,7 @@ class Linker {
   }
 
   async link(subject: string, text: string): Promise<NewSchema & { readonly isComplete: boolean }> {
-    const { referencedNames } = await import('../../schema/kinds.ts');
+    const { referencedNames, withoutAvroComments } = await import('../../schema/kinds.ts');
     const { kind, references: all } = this.#source;
     const usedReferences = referencedNames(kind, text).flatMap(
       (name) => all.find((reference) => reference.name === name) ?? [],
@@ -75,7 +75,8 @@ class Linker {
       await this.#resolve(reference, previous?.subject ?? reference.name);
     }
     const references = usedReferences.flatMap(({ name }) => this.#resolved.get(name) ?? []);
-    return { kind, text, references, isComplete: references.length === usedReferences.length };
+    const isComplete = references.length === usedReferences.length;
+    return { kind, text: kind === 'AVRO' ? withoutAvroComments(text) : text, references, isComplete };
   }
 
   async #resolve({ name, text }: SchemaReference, subject: string): Promise<void> {
@@ -87,7 +88,12 @@ class Linker {
     }
     this.#started.add(name);
     const schema = await this.link(subject, text);
-    const registered = schema.isComplete ? await this.#registry[this.#operation](subject, schema) : undefined;
+    const request = schema.isComplete ? this.#registry[this.#operation](subject, schema) : undefined;
+    const registered = await request?.catch((error: Error) => {
+      // Without the name, a line number in the message would seem to belong to the main schema.
+      error.message = `${name}: ${error.message}`;
+      throw error;
+    });
     if (registered === undefined) this.missing.push(subject);
     this.#resolved.set(name, registered && { name, subject, version: registered.version });
   }

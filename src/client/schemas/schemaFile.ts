@@ -5,7 +5,9 @@
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
-import { getMember, parseJson } from '../../schema/exactJson.ts';
+import { avroIdlMessage } from '../../schema/avro/schemaJson.ts';
+import { getMember, parseJson, parseJsonWithComments } from '../../schema/exactJson.ts';
+import { stringValue } from '../../schema/jsonText.ts';
 import { SchemaError, type SchemaKind, type SchemaSource, schemaLimits } from '../../schema/schema.ts';
 
 export interface SchemaFileOptions {
@@ -22,6 +24,10 @@ export interface SchemaFileOptions {
 /** @throws {SchemaError} if a file cannot be read */
 export async function readSchemaFile(path: string, options: SchemaFileOptions = {}): Promise<SchemaSource> {
   const { referencedNames } = await import('../../schema/kinds.ts');
+  if (/\.(?:avdl|avpr)$/i.test(path)) {
+    const reason = /l$/i.test(path) ? avroIdlMessage : avroProtocolMessage;
+    throw new SchemaError(`Cannot read the schema file ${path}: ${reason}`);
+  }
   const main: TextFile = { path: resolve(path), text: options.text ?? (await readText(path, options.root)) };
   const kind = options.kind ?? detectKind(main);
   const search = new ReferenceSearch(kind, dirname(main.path), options);
@@ -30,6 +36,10 @@ export async function readSchemaFile(path: string, options: SchemaFileOptions = 
   for (const file of files) {
     for (const name of referencedNames(kind, file.text)) {
       const referencePath = await search.find(name, file.path);
+      if (kind === 'JSON' && referencePath === file.path) {
+        file.text = withLocalReferences(file.text, name);
+        continue;
+      }
       const existing = references.get(name);
       if (referencePath === undefined || existing?.path === referencePath) continue;
       if (existing !== undefined) {
@@ -51,9 +61,10 @@ export async function readSchemaFile(path: string, options: SchemaFileOptions = 
 
 interface TextFile {
   readonly path: string;
-  readonly text: string;
+  text: string;
 }
 
+const avroProtocolMessage = 'Avro protocols are not supported. Save the type in an .avsc file, and use that.';
 const maxSearches = 2000;
 const maxAvroFolders = 100;
 
@@ -90,6 +101,20 @@ class ReferenceSearch {
   }
 }
 
+/**
+ * Removes the file's own name from each `$ref`, because a registry does not know that name. Spaces replace
+ * it, so that all positions in the text stay the same.
+ */
+function withLocalReferences(text: string, ownName: string): string {
+  return text.replace(
+    /("\$ref"\s*:\s*)("[^"\\]*(?:\\.[^"\\]*)*")/g,
+    (member, key: string, target: string) => {
+      const [name, fragment = ''] = stringValue(parseJson(target).node)?.split('#') ?? [];
+      return name === ownName ? key + JSON.stringify(`#${fragment}`).padEnd(target.length) : member;
+    },
+  );
+}
+
 /** Also checks the content, because Avro schemas are often saved as `.json`. */
 function detectKind({ path, text }: TextFile): SchemaKind {
   const extension = extname(path).toLowerCase();
@@ -98,11 +123,10 @@ function detectKind({ path, text }: TextFile): SchemaKind {
 }
 
 function readAvroName(text: string): string | undefined {
-  const { node } = parseJson(text);
-  const [type, namespace, name] = ['type', 'namespace', 'name'].map((member) => {
-    const value = node && getMember(node, member);
-    return value?.type === 'string' ? value.value : undefined;
-  });
+  const { node } = parseJsonWithComments(text);
+  const [type, namespace, name] = ['type', 'namespace', 'name'].map((member) =>
+    stringValue(node && getMember(node, member)),
+  );
   if (name === undefined || !/^(record|error|enum|fixed)$/.test(type ?? '')) return undefined;
   return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
 }

@@ -2,6 +2,7 @@
 
 import { parseJson, printJson } from '../exactJson.ts';
 import { type EncodeResult, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
+import { AvroReader, AvroWriter } from './bytes.ts';
 import { decodeAvro } from './decode.ts';
 import { AvroEncoder } from './encode.ts';
 import { createAvroExample } from './example.ts';
@@ -14,7 +15,7 @@ import { parseAvroSchema } from './parseSchema.ts';
  */
 export function readAvro(text: string, references: readonly SchemaReference[]): Schema {
   const type = parseAvroSchema(text, references);
-  return {
+  const schema: Schema = {
     kind: 'AVRO',
     name: 'name' in type ? type.name : undefined,
     decode: (bytes) => printJson(decodeAvro(type, bytes)),
@@ -30,5 +31,22 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
     },
     fieldsAt: (path) => avroFieldsAt(type, path),
     example: () => printJson(createAvroExample(type), 'lines'),
+  };
+  return type.type === 'bytes' ? { ...schema, inConfluentFrame: withoutLengthPrefix(schema) } : schema;
+}
+
+/** Confluent's serializers write top-level `bytes` without the length, even if they have a logical type. */
+function withoutLengthPrefix(schema: Schema): Schema {
+  return {
+    ...schema,
+    decode: (bytes) => {
+      const writer = new AvroWriter();
+      writer.bytes(Buffer.from(bytes));
+      return schema.decode(writer.toBytes());
+    },
+    encode: (json) => {
+      const encoded = schema.encode(json);
+      return encoded.problems === undefined ? { bytes: new AvroReader(encoded.bytes).bytes() } : encoded;
+    },
   };
 }

@@ -1,29 +1,28 @@
 /** Implements `SchemaKindHandler` for Avro. */
 import { getMember, type JsonNode, printJson } from '../exactJson.ts';
-import { nodeAt, parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';
+import { nodeAt, stringValue, withSortedNames } from '../jsonText.ts';
 import type { SchemaKindHandler } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { readAvro } from './avro.ts';
 import { type AvroIncompatibility, findAvroIncompatibilities } from './compatibility.ts';
 import { NameQualifier } from './nameQualifier.ts';
+import { findNewSchemaProblems } from './newSchemaRules.ts';
 import { parseAvroSchema } from './parseSchema.ts';
+import { parseAvroJsonOrThrow } from './schemaJson.ts';
 import type { AvroType } from './types.ts';
 
 export const avro: SchemaKindHandler = {
   read: ({ text, references }) => readAvro(text, references),
-  problems: (source) => {
-    parseSource(source);
-    return [];
-  },
+  problems: ({ text, references }) => findNewSchemaProblems(text, references),
   incompatibilities: (reader, writer) => {
-    const tree = parseJsonOrThrow(reader.text);
+    const tree = parseAvroJsonOrThrow(reader.text);
     return findAvroIncompatibilities(parseSource(reader), parseSource(writer)).map((incompatibility) =>
       locateIncompatibility(incompatibility, tree),
     );
   },
-  canonicalText: ({ text }) => printJson(withSortedNames(new NameQualifier(parseJsonOrThrow(text)).node)),
-  readableText: readableJson,
-  referencedNames: (text) => new NameQualifier(parseJsonOrThrow(text)).externalNames,
+  canonicalText: ({ text }) => printJson(withSortedNames(new NameQualifier(parseAvroJsonOrThrow(text)).node)),
+  readableText: ({ text }) => `${printJson(parseAvroJsonOrThrow(text), 'lines')}\n`,
+  referencedNames: (text) => new NameQualifier(parseAvroJsonOrThrow(text)).externalNames,
 };
 
 function parseSource({ text, references }: SchemaSource): AvroType {

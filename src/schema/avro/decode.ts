@@ -15,8 +15,10 @@ import { SchemaError, schemaLimits } from '../schema.ts';
 import { AvroReader } from './bytes.ts';
 import { formatDecimal } from './decimals.ts';
 import { AvroEncoder } from './encode.ts';
+import { roundingLoss, shortestFloat } from './rounding.ts';
 import { formatTime } from './times.ts';
 import type { AvroFixed, AvroPrimitive, AvroRecord, AvroType, AvroUnion } from './types.ts';
+import { isVariableScaleDecimal, withDecimalMember } from './variableScaleDecimal.ts';
 
 /** @throws {SchemaError} */
 export function decodeAvro(type: AvroType, bytes: Uint8Array): JsonNode {
@@ -29,6 +31,8 @@ class AvroDecoder {
   /** The field names, map keys and array indexes that lead to the current value. */
   readonly #path: (string | number)[] = [];
   #nodeCount = 0;
+  /** Counts the large floats and doubles that are printed as a nearby integer. */
+  #roundedCount = 0;
 
   constructor(bytes: Uint8Array) {
     this.#reader = new AvroReader(bytes);
@@ -100,9 +104,9 @@ class AvroDecoder {
         return time === undefined ? numberNode(number) : stringNode(time);
       }
       case 'float':
-        return numberNode(shortestFloat(reader.buffer.readFloatLE(reader.skip(4))));
+        return this.#floatNode(type, shortestFloat(reader.buffer.readFloatLE(reader.skip(4))));
       case 'double':
-        return numberNode(reader.buffer.readDoubleLE(reader.skip(8)));
+        return this.#floatNode(type, reader.buffer.readDoubleLE(reader.skip(8)));
       case 'bytes':
         return bytesNode(type, reader.bytes());
       case 'string':
@@ -110,13 +114,20 @@ class AvroDecoder {
     }
   }
 
+  #floatNode(type: AvroPrimitive, value: number): JsonNode {
+    const node = numberNode(value);
+    if (Math.abs(value) > 2 ** 24 && roundingLoss(type, node) > 0) this.#roundedCount++;
+    return node;
+  }
+
   #readRecord(type: AvroRecord): JsonNode {
-    return objectNode(
+    const record = objectNode(
       type.fields.map((field) => ({
         name: stringNode(field.name),
         value: this.#readAt(field.name, field.type),
       })),
     );
+    return isVariableScaleDecimal(type) ? withDecimalMember(record) : record;
   }
 
   #readUnion(type: AvroUnion): JsonNode {
@@ -125,7 +136,9 @@ class AvroDecoder {
     if (branch === undefined) {
       throw new SchemaError(`has union index ${index}, but the branch count is ${type.branches.length}`);
     }
-    return this.#encoder.wrapUnionValue(type, branch, this.#read(branch));
+    const roundedBefore = this.#roundedCount;
+    const node = this.#read(branch);
+    return this.#encoder.wrapUnionValue(type, branch, node, this.#roundedCount > roundedBefore);
   }
 
   #readAt(segment: string | number, type: AvroType): JsonNode {
@@ -177,13 +190,4 @@ function bytesNode(type: AvroPrimitive | AvroFixed, bytes: Buffer): JsonNode {
   if (decimal === undefined)
     throw new SchemaError(`is a decimal of ${bytes.length} bytes, which is too long`);
   return stringNode(decimal);
-}
-
-/** Returns the shortest decimal that yields the same float, such as 0.1 instead of 0.10000000149011612. */
-function shortestFloat(value: number): number {
-  for (let digits = 6; digits < 9; digits++) {
-    const rounded = Number(value.toPrecision(digits));
-    if (Object.is(Math.fround(rounded), value)) return rounded;
-  }
-  return value;
 }

@@ -1,6 +1,7 @@
 /**
  * Encodes JSON as Avro bytes, or returns problems with their positions. A union value can be wrapped with its
- * branch name, as in `{"shop.Card": {…}}`. A value without this wrapper uses the first matching branch.
+ * branch name, as in `{"shop.Card": {…}}`. A value without this wrapper uses the first matching branch
+ * that rounds none of its numbers, or else the branch that rounds least.
  */
 import {
   type JsonMember,
@@ -12,6 +13,7 @@ import {
 } from '../exactJson.ts';
 import { type EncodeResult, SchemaError, type SchemaProblem, schemaLimits } from '../schema.ts';
 import { AvroWriter } from './bytes.ts';
+import { roundingLoss } from './rounding.ts';
 import { type AvroScalar, formatAlternatives, parseFloatNode, writeScalar } from './scalars.ts';
 import {
   type AvroField,
@@ -22,6 +24,7 @@ import {
   avroTypeName,
   withoutNamespace,
 } from './types.ts';
+import { isVariableScaleDecimal, withoutDecimalMember } from './variableScaleDecimal.ts';
 
 /** One possible interpretation of a union value. */
 interface UnionCandidate {
@@ -52,6 +55,10 @@ export class AvroEncoder {
   #problems: SchemaProblem[] = [];
   /** Caches failed attempts. Otherwise nested unions would be tried repeatedly. */
   readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
+  /** Caches the branches that were selected by comparing their rounding, for the same reason. */
+  readonly #selections = new Map<JsonNode, Map<AvroUnion, UnionCandidate>>();
+  /** The sum of `roundingLoss` for the branch that is being tried. Undefined outside such an attempt. */
+  #loss: number | undefined;
   /**
    * Greater than 0 while a field's default value is being encoded. Default values use neither logical types
    * nor union wrappers.
@@ -78,17 +85,25 @@ export class AvroEncoder {
   }
 
   /**
-   * Returns the JSON for a decoded union value. The value is only wrapped with its branch name if encoding it
-   * without the wrapper would select a different branch.
+   * Returns the JSON for a decoded union value. The value is wrapped with its branch name if an earlier
+   * branch matches it too, or if encoding it without the wrapper would select a later branch.
+   * @param isRounded True if the branch does not hold the printed numbers exactly.
    */
-  wrapUnionValue(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
-    for (const candidate of this.#unionCandidates(union, node)) {
-      if (candidate.branch === branch && candidate.node === node) return node;
-      const fits = this.#tryToWrite(candidate.branch, candidate.node);
-      this.#writer.truncate(0);
-      if (fits) break;
-    }
-    return objectNode([{ name: stringNode(avroTypeName(branch)), value: node }]);
+  wrapUnionValue(union: AvroUnion, branch: AvroType, node: JsonNode, isRounded = false): JsonNode {
+    const candidates = this.#unionCandidates(union, node);
+    const first = candidates.find(
+      (candidate) =>
+        (candidate.branch === branch && candidate.node === node) ||
+        this.#tryToWrite(candidate.branch, candidate.node),
+    );
+    const isFirst = first?.branch === branch && first.node === node;
+    const isSelected =
+      isFirst &&
+      (!isRounded ||
+        first === candidates.at(-1) ||
+        this.#writeBestBranch(union, node, candidates)?.branch === branch);
+    this.#writer.truncate(0);
+    return isSelected ? node : objectNode([{ name: stringNode(avroTypeName(branch)), value: node }]);
   }
 
   #write(type: AvroType, node: JsonNode): void {
@@ -110,6 +125,7 @@ export class AvroEncoder {
         return;
       case 'record':
         if (node.type !== 'object') this.#reportExpected(`an object with the fields of ${type.name}`, node);
+        else if (isVariableScaleDecimal(type)) this.#writeVariableScaleDecimal(type, node);
         else this.#writeRecord(type, node);
         return;
       case 'union':
@@ -128,6 +144,7 @@ export class AvroEncoder {
   #writeScalar(type: AvroScalar, node: JsonNode): void {
     const expected = writeScalar(this.#writer, type, node, this.#defaultDepth > 0);
     if (expected !== undefined) this.#reportExpected(expected, node);
+    else if (this.#loss !== undefined && this.#defaultDepth === 0) this.#loss += roundingLoss(type, node);
   }
 
   #writeMapEntry(type: AvroMap, { name, value }: JsonMember): void {
@@ -170,6 +187,12 @@ export class AvroEncoder {
     }
   }
 
+  #writeVariableScaleDecimal(type: AvroRecord, node: JsonObject): void {
+    const fields = withoutDecimalMember(node);
+    if ('message' in fields) this.#problems.push(fields);
+    else this.#writeRecord(type, fields);
+  }
+
   #writeDefault(field: AvroField, { start }: JsonNode): void {
     const brace = { start, end: start + 1 };
     if (field.default === undefined) {
@@ -189,22 +212,48 @@ export class AvroEncoder {
       this.#reportExpected(formatAlternatives(type.branches.map(avroTypeName)), node);
       return;
     }
-    if (candidates.length === 1) {
-      this.#writer.long(type.branches.indexOf(first.branch));
-      this.#write(first.branch, first.node);
+    const selected = candidates.length === 1 ? first : this.#selections.get(node)?.get(type);
+    if (selected !== undefined) {
+      this.#writeBranch(type, selected);
       return;
     }
-    for (const { branch, node: value } of candidates) {
-      const { length } = this.#writer;
-      this.#writer.long(type.branches.indexOf(branch));
-      if (this.#tryToWrite(branch, value)) return;
-      this.#writer.truncate(length);
-    }
+    if (this.#writeBestBranch(type, node, candidates) !== undefined) return;
     // The branch with the fewest problems is most likely the intended one.
     const failures = candidates.map(
       (candidate) => this.#failedAttempts.get(candidate.node)?.get(candidate.branch) ?? [],
     );
     this.#problems.push(...failures.reduce((best, next) => (next.length < best.length ? next : best)));
+  }
+
+  #writeBranch(union: AvroUnion, { branch, node }: UnionCandidate): void {
+    this.#writer.long(union.branches.indexOf(branch));
+    this.#write(branch, node);
+  }
+
+  /** Writes and returns the matching candidate that rounds least. A wrapper's branch always has priority. */
+  #writeBestBranch(
+    union: AvroUnion,
+    node: JsonNode,
+    candidates: readonly UnionCandidate[],
+  ): UnionCandidate | undefined {
+    const { length } = this.#writer;
+    const outerLoss = this.#loss;
+    let best: { readonly candidate: UnionCandidate; readonly loss: number } | undefined;
+    for (const candidate of candidates) {
+      this.#loss = 0;
+      this.#writer.long(union.branches.indexOf(candidate.branch));
+      const fits = this.#tryToWrite(candidate.branch, candidate.node);
+      const loss = this.#loss;
+      this.#loss = outerLoss;
+      if (fits && loss === 0 && best === undefined) return candidate;
+      this.#writer.truncate(length);
+      if (fits && (best === undefined || loss < best.loss)) best = { candidate, loss };
+      if (fits && (loss === 0 || candidate.node !== node)) break;
+    }
+    if (best === undefined) return undefined;
+    this.#selections.set(node, (this.#selections.get(node) ?? new Map()).set(union, best.candidate));
+    this.#writeBranch(union, best.candidate);
+    return best.candidate;
   }
 
   #unionCandidates(union: AvroUnion, node: JsonNode): readonly UnionCandidate[] {

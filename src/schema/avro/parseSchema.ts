@@ -1,11 +1,12 @@
 /**
  * Parses an Avro schema into types. Invalid names such as `my-order` are accepted, because registries contain
- * such schemas. As in Apache Avro, a logical type is ignored if it does not match the underlying type.
+ * such schemas. `newSchemaRules.ts` reports them. As in Apache Avro, a logical type is ignored if it does not match the underlying type.
  */
-import { getMember, type JsonNode, type JsonString, parseJson, printJson } from '../exactJson.ts';
-import { stringValue } from '../jsonText.ts';
+import { getMember, type JsonNode, type JsonString, printJson } from '../exactJson.ts';
+import { stringValue, withLineNumber } from '../jsonText.ts';
 import { SchemaError, type SchemaReference, schemaLimits, type TextRange } from '../schema.ts';
 import { readLogicalType } from './logicalTypes.ts';
+import { parseAvroJson, parseAvroJsonOrThrow } from './schemaJson.ts';
 import { type AvroField, type AvroRecord, type AvroType, avroTypeName, primitives } from './types.ts';
 
 /**
@@ -13,7 +14,20 @@ import { type AvroField, type AvroRecord, type AvroType, avroTypeName, primitive
  * defines.
  */
 export function parseAvroSchema(text: string, references: readonly SchemaReference[]): AvroType {
-  return new SchemaParser(references).parse(text);
+  return new SchemaParser(text, references).parse();
+}
+
+/**
+ * Returns the JSON objects that declare a type in the schema's own text, each with its type.
+ * @throws {SchemaError} Like `parseAvroSchema`.
+ */
+export function parseAvroDeclarations(
+  text: string,
+  references: readonly SchemaReference[],
+): ReadonlyMap<JsonNode, AvroType> {
+  const parser = new SchemaParser(text, references);
+  parser.parse();
+  return parser.declarations;
 }
 
 interface ParseScope {
@@ -32,6 +46,8 @@ interface TypeNames {
 const maxBranches = 1000;
 
 class SchemaParser {
+  readonly declarations = new Map<JsonNode, AvroType>();
+  readonly #text: string;
   readonly #types = new Map<string, AvroType>();
   /** The references that have not been parsed yet. */
   readonly #references: SchemaReference[];
@@ -44,20 +60,26 @@ class SchemaParser {
    */
   #referenceSite: TextRange | undefined;
 
-  constructor(references: readonly SchemaReference[]) {
+  constructor(text: string, references: readonly SchemaReference[]) {
+    this.#text = text;
     this.#references = [...references];
   }
 
-  parse(text: string): AvroType {
-    const { node, problem } = parseJson(text);
-    if (problem !== undefined) this.#fail(problem.message, problem);
-    return this.#parseType(node, { namespace: '', defined: new Map() });
+  parse(): AvroType {
+    return this.#parseType(parseAvroJsonOrThrow(this.#text), { namespace: '', defined: new Map() });
+  }
+
+  #parseReference(text: string): void {
+    const { node, problem } = parseAvroJson(text);
+    if (problem !== undefined) this.#fail(withLineNumber(problem, text), problem);
+    this.#parseType(node, { namespace: '', defined: new Map() });
   }
 
   #parseType(node: JsonNode, scope: ParseScope): AvroType {
     if (++this.#depth > schemaLimits.depth) this.#fail(`more than ${schemaLimits.depth} nested types`, node);
     const type = this.#parseTypeNode(node, scope);
     this.#depth--;
+    if (node.type === 'object' && this.#referenceSite === undefined) this.declarations.set(node, type);
     return type;
   }
 
@@ -119,7 +141,7 @@ class SchemaParser {
       this.#path.push(reference.name);
       const outerSite = this.#referenceSite;
       this.#referenceSite ??= node;
-      this.parse(reference.text);
+      this.#parseReference(reference.text);
       this.#referenceSite = outerSite;
       this.#path.pop();
     }
@@ -210,8 +232,10 @@ class SchemaParser {
 
   #fail(message: string, range: TextRange): never {
     const prefix = this.#path.length > 0 ? `${this.#path.join(', ')}: ` : '';
-    const end = message.endsWith('.') ? '' : '.';
-    throw new SchemaError(`Invalid Avro schema: ${prefix}${message}${end}`, this.#referenceSite ?? range);
+    const period = message.endsWith('.') ? '' : '.';
+    const { start, end } = this.#referenceSite ?? range;
+    const problem = { start, end, message: `Invalid Avro schema: ${prefix}${message}${period}` };
+    throw new SchemaError(withLineNumber(problem, this.#text), { start, end });
   }
 }
 

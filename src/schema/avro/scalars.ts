@@ -1,7 +1,7 @@
 /** Encodes scalar JSON values as Avro bytes. */
 import type { JsonNode } from '../exactJson.ts';
 import type { AvroWriter } from './bytes.ts';
-import { decimalBytes, parseDecimal } from './decimals.ts';
+import { decimalBytes, normalizeNumber, parseDecimal } from './decimals.ts';
 import { parseTime, sampleTime } from './times.ts';
 import type { AvroEnum, AvroFixed, AvroPrimitive, LogicalType } from './types.ts';
 
@@ -80,7 +80,7 @@ function writeInteger(
 ): string | undefined {
   let value: bigint | undefined;
   if (node.type === 'string' && logical !== undefined) value = parseTime(node.value, logical);
-  else if (node.type === 'number' && isInteger(node.value)) value = BigInt(node.value);
+  else if (node.type === 'number') value = parseInteger(node.text);
   if (value !== undefined && BigInt.asIntN(bits, value) === value) {
     writer.long(value);
     return undefined;
@@ -122,7 +122,8 @@ function toBytes(
 ): Buffer | string {
   if (logical?.name === 'decimal') {
     const { precision, scale } = logical;
-    const text = node.type === 'number' ? node.text : node.type === 'string' ? node.value : '';
+    const text =
+      node.type === 'number' ? (normalizeNumber(node.text) ?? '') : node.type === 'string' ? node.value : '';
     const value = parseDecimal(text, precision, scale);
     const bytes = value === undefined ? undefined : decimalBytes(value, size);
     return bytes ?? `a decimal number with at most ${precision} digits, ${scale} of them after the point`;
@@ -136,6 +137,8 @@ function toBytes(
   return `${size === undefined ? 'bytes' : `${size} bytes`} as text: a character from \\u0000 to \\u00ff for each`;
 }
 
-function isInteger(value: number | bigint): boolean {
-  return typeof value === 'bigint' || Number.isSafeInteger(value);
+/** Reads the source text, because the nearest double can be an integer although the number is not. */
+function parseInteger(text: string): bigint | undefined {
+  const digits = /[.eE]/.test(text) ? normalizeNumber(text) : text;
+  return digits === undefined || digits.includes('.') ? undefined : BigInt(digits);
 }

@@ -42,7 +42,7 @@ export async function checkFile(
   registry: RegistryAdmin,
   args: CommandArguments,
 ): Promise<void> {
-  const checkedFile = await check(dependencies, registry, args);
+  const checkedFile = await check(dependencies, registry, args, 'all');
   if (checkedFile !== undefined) showResult(checkedFile);
 }
 
@@ -52,7 +52,8 @@ export async function registerFile(
   args: CommandArguments,
 ): Promise<void> {
   const { remote } = dependencies.clusters;
-  const checkedFile = await check(dependencies, registry, args);
+  // Some registries accept a new Avro schema with invalid defaults, so the registry decides.
+  const checkedFile = await check(dependencies, registry, args, 'unusable');
   if (checkedFile === undefined) return;
   const { document, source, status } = checkedFile;
   const { subject, state } = status;
@@ -77,18 +78,20 @@ export async function registerFile(
   }
 }
 
-/** Returns undefined if the user cancels or the file has errors. */
+/**
+ * Returns undefined if the user cancels or the file has errors.
+ * @param errors Selects all errors, or only those that make the schema unusable.
+ */
 async function check(
   dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
   args: CommandArguments,
+  errors: 'all' | 'unusable',
 ): Promise<CheckedFile | undefined> {
   const document = await resolveDocument(args);
   if (document === undefined || (document.isDirty && !(await document.save()))) return undefined;
-  const {
-    source,
-    problems: [problem],
-  } = await readDocumentSchema(document, await readWorkspaceSchemaChoices());
+  const { source, problems } = await readDocumentSchema(document, await readWorkspaceSchemaChoices());
+  const problem = problems.find(({ onlyIfNew }) => errors === 'all' || !onlyIfNew);
   if (problem !== undefined) {
     await dependencies.files.checkAsSchema(document);
     void offerToShowProblems(
@@ -120,7 +123,9 @@ async function resolveDocument([resource, subject]: CommandArguments): Promise<
 > {
   if (resource instanceof vscode.Uri) return await vscode.workspace.openTextDocument(resource);
   const active = vscode.window.activeTextEditor?.document;
-  if (subject === undefined && active !== undefined && hasSchemaExtension(active)) return active;
+  // An Avro IDL file is accepted here, so that the error explains how to convert it.
+  const isSchema = active !== undefined && (hasSchemaExtension(active) || active.fileName.endsWith('.avdl'));
+  if (subject === undefined && isSchema) return active;
   const uri = await pickSchemaFile();
   return uri && (await vscode.workspace.openTextDocument(uri));
 }

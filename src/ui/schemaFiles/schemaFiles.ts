@@ -125,8 +125,12 @@ export class SchemaFiles {
       maxSubjects,
     );
     const registry = this.#clusters.current?.registry;
-    if (registry && problems.length === 0 && !document.isDirty)
-      return await this.#compare(registry, explicitSubjects, source, uri);
+    if (registry && problems.every(({ onlyIfNew }) => onlyIfNew) && !document.isDirty) {
+      // The registry may already have this schema, or may apply fewer rules to a new one.
+      const state = await this.#compare(registry, explicitSubjects, source, uri);
+      const isRejected = problems.length > 0 && state.failure !== undefined;
+      return isRejected ? { problems, subjects: state.subjects } : { ...state, problems };
+    }
     const subjects =
       explicitSubjects.length > 0 ? explicitSubjects : (this.getState(document)?.subjects ?? []);
     // Many schema files are unrelated to Kafka, and only a build tool can resolve their imports. They must

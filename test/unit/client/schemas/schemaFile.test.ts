@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
+import { parseSchemaOrigin } from '../../../../src/schema/origin.ts';
 
 describe('readSchemaFile', () => {
   let folder: string;
@@ -54,6 +55,33 @@ describe('readSchemaFile', () => {
     };
     await assert.rejects(read(files), /refers to both/);
   });
+
+  it('detects and resolves Avro schemas that have comments', async () => {
+    const files = {
+      'a.json': '// A\n{"type": "record", "name": "A", "fields": [{"name": "b", "type": "B"}]}',
+      'b.avsc': '/* B */ {"type": "fixed", "name": "B", "size": 1}',
+    };
+    assert.equal(await read(files), 'AVRO B');
+  });
+
+  it('rejects Avro IDL and protocols, also where a subject could be meant', async () => {
+    await assert.rejects(read({ 'a.avdl': 'protocol P {}' }), /a\.avdl: Avro IDL is not supported.*\.avsc/);
+    await assert.rejects(read({ 'a.avpr': '{"protocol": "P"}' }), /Avro protocols are not supported/);
+    assert.equal(parseSchemaOrigin('a.avdl').type, 'registeredFile');
+  });
+
+  for (const ownName of ['span.json', './span.json', 'file://span.json']) {
+    it(`makes a $ref to ${ownName} local in span.json, and keeps all positions`, async () => {
+      const text = `{"items": {"$ref": "${ownName}#/$defs/id"}, "$defs": {"id": {"$ref": "${ownName}"}}}`;
+      assert.equal(await read({ 'span.json': text }), 'JSON');
+      const source = await readSchemaFile(join(folder, 'span.json'));
+      assert.deepEqual(JSON.parse(source.text), {
+        items: { $ref: '#/$defs/id' },
+        $defs: { id: { $ref: '#' } },
+      });
+      assert.equal(source.text.indexOf('"$defs"'), text.indexOf('"$defs"'));
+    });
+  }
 
   it('reads nothing outside the root', async () => {
     const root = join(folder, 'inner');
