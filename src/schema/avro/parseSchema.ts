@@ -1,6 +1,7 @@
 /**
  * Parses an Avro schema into types. Invalid names such as `my-order` are accepted, because registries contain
- * such schemas. `newSchemaRules.ts` reports them. As in Apache Avro, a logical type is ignored if it does not match the underlying type.
+ * such schemas. `newSchemaRules.ts` reports them. As in Apache Avro, a logical type is ignored if it does
+ * not match the underlying type.
  */
 import { getMember, type JsonNode, type JsonString, printJson } from '../exactJson.ts';
 import { stringValue, withLineNumber } from '../jsonText.ts';
