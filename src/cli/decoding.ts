@@ -1,16 +1,24 @@
-/** Selects the schemas that `read` decodes with, and reports decoding failures. */
+/** Selects the schemas and formats that `read` decodes with, and reports decoding failures. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
+import type { HeaderFormats } from '../client/formats/headerDecoder.ts';
 import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
+import {
+  findTopicChoice,
+  originToChoice,
+  type SchemaChoice,
+  type TopicChoices,
+  withDetection,
+} from '../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { parseSchemaOrigin } from '../schema/origin.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { printError } from './output.ts';
+import { anyHeader, parseFormatOption } from './formatOptions.ts';
+import { getTerminal, printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
 import { findNearestChoices } from './schemaOptions.ts';
 
@@ -25,8 +33,8 @@ interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
 const maxReasons = 5;
 
 /**
- * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a schema or
- * registry.
+ * Returns undefined if messages are not decoded: with `--raw`, or for JSON and CSV output without a schema,
+ * format or registry.
  * @throws {UsageError}
  */
 export async function createDecoding(
@@ -36,26 +44,40 @@ export async function createDecoding(
   if (query.raw) return undefined;
   const teamChoices = await findNearestChoices();
   for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
+  // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
+  const detects = query.format === 'text' && getTerminal() !== undefined;
   const choose = (side: RecordSide): SchemaChoice | undefined => {
-    const { schema, message } = query.schemas[side];
-    const choice =
-      schema === undefined
-        ? findTopicChoice(teamChoices, query.topic, side)
-        : { ...originToChoice(parseSchemaOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
-    if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
-      throw new UsageError(`--${side}-schema ${schema}: file not found`);
-    }
-    return message === undefined ? choice : { ...choice, message };
+    const choice = chooseDecoding(query, side, teamChoices);
+    return detects ? withDetection(choice) : choice;
   };
   const choices = { key: choose('key'), value: choose('value') };
-  // Without a schema or registry, the decoder could only report that the registry is missing. Programs that
+  const headerFormats: HeaderFormats = (name) =>
+    query.headerFormats.get(name) ??
+    findTopicChoice(teamChoices, query.topic, `header:${name}`)?.format ??
+    query.headerFormats.get(anyHeader) ??
+    (detects ? 'auto' : undefined);
+  const decodesHeaders =
+    detects ||
+    query.headerFormats.size > 0 ||
+    teamChoices.choices.some(
+      ({ side }) => side.startsWith('header:') && findTopicChoice(teamChoices, query.topic, side),
+    );
+  // Without a choice or registry, the decoder could only report that the registry is missing. Programs that
   // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
-  if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
-  const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
+  if (query.format !== 'text' && !(registry || choices.key || choices.value || decodesHeaders))
+    return undefined;
+  const decoder = new RecordDecoder({
+    registry,
+    choices,
+    headerFormats: decodesHeaders ? headerFormats : undefined,
+    l10n: englishLocalizer,
+  });
   const reportedReasons = new Set<string>();
+  const reportedFormats = new Set<string>();
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) reportFailures(record, reportedReasons);
+    if (detects) reportDetectedFormats(decoded, reportedFormats);
     const { schemaProblem } = decoder;
     if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
       reportedReasons.add(schemaProblem);
@@ -64,6 +86,41 @@ export async function createDecoding(
     return decoded;
   };
   return { decode, forgetSchemas: () => decoder.forgetSchemas() };
+}
+
+/** Options override `.eddy/schemas.json`. */
+function chooseDecoding(
+  query: ReadArguments,
+  side: RecordSide,
+  teamChoices: TopicChoices,
+): SchemaChoice | undefined {
+  const { schema, format } = query.schemas[side];
+  const parsed = format === undefined ? undefined : parseFormatOption(`--${side}-format`, format);
+  const payloadFormat = parsed !== undefined && 'inner' in parsed ? parsed.inner : parsed;
+  const schemaFormat = payloadFormat?.name === 'schema' ? payloadFormat : undefined;
+  const origin = schema === undefined ? schemaFormat?.origin : parseSchemaOrigin(schema);
+  const requested = origin && originToChoice(origin, resolve());
+  if (requested?.file !== undefined && !existsSync(requested.file))
+    throw new UsageError(
+      `--${side}-${schema === undefined ? `format ${format}` : `schema ${schema}`}: file not found`,
+    );
+  const choice =
+    requested === undefined
+      ? findTopicChoice(teamChoices, query.topic, side)
+      : { ...requested, protoPaths: teamChoices.protoPaths };
+  const message = query.schemas[side].message ?? schemaFormat?.message;
+  return (message ?? format) === undefined
+    ? choice
+    : { ...choice, ...(message && { message }), ...(format && { format }) };
+}
+
+function reportDetectedFormats(records: readonly StoredRecord[], reported: Set<string>): void {
+  for (const side of ['key', 'value'] as const) {
+    const format = records.find(({ decoded }) => decoded?.[side]?.isDetected)?.decoded?.[side]?.format;
+    if (format === undefined || reported.has(`${side} ${format}`)) continue;
+    reported.add(`${side} ${format}`);
+    printError(`${side} format: ${format}, detected; change it with --${side}-format`);
+  }
 }
 
 function reportFailures({ partition, offset, decoded }: StoredRecord, reportedReasons: Set<string>): void {

@@ -5,6 +5,7 @@
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
+import { decodedText } from '../messages/decoded.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import type { TerminalInfo } from './output.ts';
 
@@ -21,17 +22,17 @@ export function createTextFormatter(
   terminal: TerminalInfo | undefined,
 ): (records: readonly StoredRecord[]) => string {
   const formatLine = terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal);
-  return (records) => records.map((record) => `${formatLine(withDecodedJson(record))}\n`).join('');
+  return (records) => records.map((record) => `${formatLine(withDecodedText(record))}\n`).join('');
 }
 
-/** Replaces a decoded key or value with its JSON. */
-function withDecodedJson(record: StoredRecord): StoredRecord {
-  const { key, value } = record.decoded ?? {};
+/** Replaces a decoded key or value with its text. */
+function withDecodedText(record: StoredRecord): StoredRecord {
+  const [key, value] = [decodedText(record.decoded?.key), decodedText(record.decoded?.value)];
   if (key === undefined && value === undefined) return record;
   return {
     ...record,
-    key: key?.json === undefined ? record.key : Buffer.from(key.json),
-    value: value?.json === undefined ? record.value : Buffer.from(value.json),
+    key: key === undefined ? record.key : Buffer.from(key),
+    value: value === undefined ? record.value : Buffer.from(value),
   };
 }
 

@@ -4,6 +4,7 @@ import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
+import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 import { parseFormat } from './formats.ts';
 import { parseReadPosition, type ReadPosition } from './readPosition.ts';
 import { schemaOptions } from './schemaOptions.ts';
@@ -23,10 +24,12 @@ export interface ReadArguments {
   readonly format: 'text' | 'json' | 'csv';
   /** If true, messages are not decoded. */
   readonly raw: boolean;
-  readonly schemas: Readonly<Record<RecordSide, NamedSchema>>;
+  readonly schemas: Readonly<Record<RecordSide, SideOptions>>;
+  readonly headerFormats: ReadonlyMap<string, string>;
 }
 
-interface NamedSchema {
+interface SideOptions {
+  readonly format: string | undefined;
   /** A file path, or a subject with an optional version. */
   readonly schema: string | undefined;
   readonly message: string | undefined;
@@ -42,6 +45,9 @@ const options = {
   follow: { type: 'boolean', default: false },
   format: { type: 'string' },
   raw: { type: 'boolean', default: false },
+  'key-format': { type: 'string' },
+  'value-format': { type: 'string' },
+  'header-format': { type: 'string', multiple: true },
   ...schemaOptions,
 } as const;
 
@@ -55,6 +61,16 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
   if (to.kind === 'newest' || to.kind === 'earliest')
     throw new UsageError(`--to ${values.to}: expected an offset or a time`);
   if (values.follow && to.kind !== 'latest') throw new UsageError('--follow cannot be combined with --to');
+  const formatOption = (['key-format', 'value-format', 'header-format'] as const).find(
+    (name) => name in values,
+  );
+  if (values.raw && formatOption !== undefined)
+    throw new UsageError(`--raw cannot be combined with --${formatOption}`);
+  const parseSide = (side: RecordSide): SideOptions => {
+    const format = values[`${side}-format`];
+    if (format !== undefined) parseFormatOption(`--${side}-format`, format);
+    return { format, schema: values[`${side}-schema`], message: values[`${side}-message`] };
+  };
   return {
     cluster: values,
     topic,
@@ -69,10 +85,8 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     follow: values.follow,
     format: parseFormat(values.format, ['text', 'json', 'csv']),
     raw: values.raw,
-    schemas: {
-      key: { schema: values['key-schema'], message: values['key-message'] },
-      value: { schema: values['value-schema'], message: values['value-message'] },
-    },
+    schemas: { key: parseSide('key'), value: parseSide('value') },
+    headerFormats: parseHeaderFormats(values['header-format'] ?? []),
   };
 }
 

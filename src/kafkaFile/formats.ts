@@ -7,6 +7,7 @@ import { errorMessage } from '../base/errors.ts';
 import { parseJson } from '../schema/exactJson.ts';
 import { formatNameByKind, parseSchemaOrigin } from '../schema/origin.ts';
 import type { Schema } from '../schema/schema.ts';
+import { formatFloat } from './floats.ts';
 import { decodeMessagePack, encodeMessagePack } from './messagePack.ts';
 import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
@@ -246,7 +247,7 @@ export function decodeWithFormat(bytes: Uint8Array, format: DataFormat): ValueOr
     case 'double':
       return decodeFixedSize(buffer, 8, format.name, () => String(buffer.readDoubleBE()));
     case 'float':
-      return decodeFixedSize(buffer, 4, format.name, () => String(buffer.readFloatBE()));
+      return decodeFixedSize(buffer, 4, format.name, () => formatFloat(buffer.readFloatBE()));
     case 'integer':
       return decodeFixedSize(buffer, 4, format.name, () => String(buffer.readInt32BE()));
     case 'long':

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   DashboardStrings,
+  HeaderDetail,
   RecordBytes,
   RecordDetail,
   SelectedRecord,
@@ -23,7 +24,7 @@ import {
 } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
 import { renderUncommittedTag, scrollToRow } from './recordTable.ts';
-import { renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
+import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 export interface DetailInput {
@@ -86,7 +87,26 @@ function renderKey({ strings, numbers, detail }: DetailInput): TemplateResult {
       <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : formatTypeAndSize(key, false, strings, numbers)}</span></h3>
       ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copySelected('key') })}
     </div>
-    ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${formatKey(getDisplayBytes(key))}</div>`}`;
+    ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${key.decoding?.json ? renderWithBytes(formatKey(key.decoding.json), formatKey({ ...key, text: false }), strings) : formatKey(key)}</div>`}`;
+}
+
+/** Renders decoded text that reveals its bytes when it is clicked. */
+function renderWithBytes(
+  text: string,
+  bytes: string | TemplateResult,
+  strings: DashboardStrings,
+): TemplateResult {
+  return html`<details class="with-bytes"><summary title=${strings.showBytes}>${text}</summary><span class="muted">${bytes}</span></details>`;
+}
+
+function renderHeaderValue(
+  { key, value, hex }: HeaderDetail,
+  strings: DashboardStrings,
+): TemplateResult | string {
+  if (value === null) return html`<span class="muted">null</span>`;
+  if (hex === undefined) return value;
+  const bytes = html`${hex} ${renderDecodeAs(`header:${key}`, strings)}`;
+  return value === hex ? bytes : renderWithBytes(value, bytes, strings);
 }
 
 function renderHeaders({ strings, detail }: DetailInput): TemplateResult {
@@ -96,7 +116,7 @@ function renderHeaders({ strings, detail }: DetailInput): TemplateResult {
       headers.length === 0
         ? nothing
         : html`<div class="headers"><table class="mono"><tbody>
-      ${headers.map(({ key, value }) => html`<tr><th scope="row"><button type="button" title=${strings.addAsColumn} @click=${() => addColumn(['headers', key])}>${key}</button></th><td>${value ?? html`<span class="muted">null</span>`}</td></tr>`)}
+      ${headers.map((header) => html`<tr><th scope="row"><button type="button" title=${strings.addAsColumn} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header, strings)}</td></tr>`)}
     </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${fillPlaceholders(strings.moreHeaders, moreHeaders)}</span>` : nothing}</div>`
     }`;
 }
@@ -172,6 +192,7 @@ function formatTypeAndSize(
   strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
+  if (decoding?.json && decoding.format) return formatSize(sizeBytes, numbers);
   if (decoding?.json && decoding.schema)
     return `${schemaTypeNames[decoding.schema.kind]}, ${formatSize(sizeBytes, numbers)}`;
   const template = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;

@@ -9,6 +9,7 @@ import type {
   DashboardStrings,
   MessagesState,
   RecordRow,
+  RecordSide,
   UncommittedStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
@@ -17,6 +18,7 @@ import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
 import { handleScroll, resumeFollowing, selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';
+import { formatLabelText } from './schemaLine.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
@@ -128,11 +130,15 @@ function renderCells(
   { strings, numbers: numberFormatter }: RecordTableInput,
 ): TemplateResult {
   const bytes = formatSize(row.size, numberFormatter);
+  const describeDecoding = (side: RecordSide): string | typeof nothing => {
+    const format = row.formats?.[side];
+    return row.undecoded?.[side] ?? (format === undefined ? nothing : formatLabelText(format, strings));
+  };
   return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${renderRowTime(row.timestamp, showsDate, strings)}</span
     ><span role="gridcell" class="num">${row.partition}</span
     ><span role="gridcell" class="num mono">${row.offset}</span
-    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${row.undecoded?.key ?? nothing}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
-    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${row.undecoded?.value ?? nothing}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${renderUncommittedTag(row.uncommitted, strings)}${renderUndecodedIcon(row.undecoded?.value)}${renderValue(row, strings)}</span
+    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
+    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${renderUncommittedTag(row.uncommitted, strings)}${renderUndecodedIcon(row.undecoded?.value)}${renderValue(row, strings)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }

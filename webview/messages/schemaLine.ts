@@ -6,6 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   DashboardStrings,
+  FormatLabel,
   MessagesState,
   RecordBytes,
   RecordSide,
@@ -33,11 +34,24 @@ export function renderSchemaLine(
     ? fillPlaceholders(strings.unknownFields, decoding.unknownFields)
     : decoding?.reason;
   return html`<div class="schema-line" id="${side}-schema-line">
-    <button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>
+    ${renderDecodeAs(side, strings)}
     ${decoding === undefined ? html`<span class="muted">${strings.notDecoded}</span>` : nothing}
+    ${decoding?.format ? html`<span class="muted">${formatLabelText(decoding.format, strings)}</span>` : nothing}
     ${decoding?.schema ? renderSchemaName(side, decoding.schema, strings) : nothing}
     ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
   </div>`;
+}
+
+export function renderDecodeAs(
+  side: RecordSide | `header:${string}`,
+  strings: DashboardStrings,
+): TemplateResult {
+  return html`<button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>`;
+}
+
+/** Returns a text such as `long, detected`. */
+export function formatLabelText({ name, isDetected }: FormatLabel, strings: DashboardStrings): string {
+  return isDetected ? fillPlaceholders(strings.detectedFormat, name) : name;
 }
 
 /** Renders a registry or settings problem above the list. */

@@ -1,52 +1,24 @@
 /**
- * Decodes the keys and values of one topic. It uses the schema that the user chose, or else the schema that
- * each message refers to. Decoding never throws. If data cannot be decoded, the record keeps its bytes and
- * the result contains the reason.
+ * Decodes the keys, values and headers of one topic, with formats or schemas. Decoding never throws. If data
+ * cannot be decoded, the record keeps its bytes and the result contains the reason.
  */
-
 import { setImmediate as turn } from 'node:timers/promises';
-import { errorMessage } from '../../base/errors.ts';
-import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
 import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
-import type { SchemaOrigin } from '../../schema/origin.ts';
-import { SchemaError } from '../../schema/schema.ts';
-import { type RecordSide, readFrame, type SchemaFrame } from '../../schema/wire.ts';
-import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
-import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
-import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
+import type { RecordSide } from '../../schema/wire.ts';
+import { HeaderDecoder, type HeaderFormats } from '../formats/headerDecoder.ts';
+import { PayloadDecoder } from '../formats/payloadDecoder.ts';
+import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from './schemaDecoder.ts';
 
-type SideChoices = { readonly [side in RecordSide]?: SchemaChoice | undefined };
-
-export interface DecoderOptions extends CacheOptions {
-  readonly choices: SideChoices;
+export interface DecoderOptions extends SchemaDecoderOptions {
+  /** If undefined, headers are not decoded. */
+  readonly headerFormats?: HeaderFormats | undefined;
   /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;
 }
 
-/** A decoded key or value, with details that are too expensive to compute for every message. */
-export interface InspectedPayload {
-  readonly decoded: DecodedPayload;
-  /** The number of Protobuf fields that are not in the schema and therefore missing from the JSON. */
-  readonly unknownFields: number;
-  /** The message names of the Protobuf schema. */
-  readonly messages: readonly string[];
-  /**
-   * The schema to use for publishing the decoded JSON as an identical message. If undefined, only the raw
-   * bytes can reproduce the message.
-   */
-  readonly origin: SchemaOrigin | undefined;
-}
-
 /** The choice that turns decoding off. */
 export const noDecodingChoice = { frame: 'none' } as const;
-
-interface DecodeAttempt {
-  readonly decoded: DecodedPayload;
-  readonly body?: FrameBody;
-  readonly frame?: SchemaFrame | undefined;
-}
 
 const maxListPayloadBytes = 1024 * 1024;
 /** Decoding yields to the event loop after this long. */
@@ -54,11 +26,14 @@ const sliceMs = 12;
 
 export class RecordDecoder {
   readonly #options: DecoderOptions;
-  readonly #schemas: SchemaCache;
+  readonly #schemas: SchemaDecoder;
+  readonly #headers: HeaderDecoder | undefined;
+  readonly #payloads: Partial<Record<RecordSide, PayloadDecoder>> = {};
 
   constructor(options: DecoderOptions) {
     this.#options = options;
-    this.#schemas = new SchemaCache(options);
+    this.#schemas = new SchemaDecoder(options);
+    this.#headers = options.headerFormats && new HeaderDecoder(options.headerFormats);
   }
 
   /**
@@ -66,7 +41,7 @@ export class RecordDecoder {
    * messages successfully.
    */
   get schemaProblem(): string | undefined {
-    return this.#schemas.lastProblem;
+    return this.#schemas.cache.lastProblem;
   }
 
   /**
@@ -74,30 +49,35 @@ export class RecordDecoder {
    * data assigns the same IDs to different schemas.
    */
   forgetSchemas(): void {
-    this.#schemas.clear();
+    this.#schemas.cache.clear();
   }
 
   /**
    * Returns the records in order. Records with a decoding result are copies.
    * @param shouldContinue if it returns false, the remaining records are returned unchanged
    */
-  async decode<Record extends ReceivedRecord>(
-    records: readonly Record[],
+  async decode<Received extends ReceivedRecord>(
+    records: readonly Received[],
     shouldContinue: () => boolean = () => true,
-  ): Promise<readonly Record[]> {
+  ): Promise<readonly Received[]> {
+    const [first] = records;
+    if (first === undefined) return records;
+    const [keys, values] = [this.#getDecoder(first, 'key'), this.#getDecoder(first, 'value')];
+    await keys.sample(records);
+    await values.sample(records);
+    this.#headers?.sample(records);
     const results = [...records];
     let sliceEndMs = performance.now() + sliceMs;
     for (const [index, record] of records.entries()) {
-      if (
-        record.decoded === undefined &&
-        !this.#hasSchema(record, 'key') &&
-        !this.#hasSchema(record, 'value')
-      )
-        continue;
+      const headers = this.#headers?.decode(record);
+      if (!(record.decoded || headers || keys.applies(record) || values.applies(record))) continue;
       if (!shouldContinue()) break;
       const key = await this.#decodeForList(record, 'key');
       const value = await this.#decodeForList(record, 'value');
-      results[index] = { ...record, decoded: (key ?? value) && { key, value } };
+      results[index] = {
+        ...record,
+        decoded: (key ?? value ?? headers) && { key, value, ...(headers && { headers }) },
+      };
       if (performance.now() < sliceEndMs) continue;
       await turn();
       sliceEndMs = performance.now() + sliceMs;
@@ -105,165 +85,38 @@ export class RecordDecoder {
     return results;
   }
 
-  /** Decodes a key or value of any size. Returns undefined if no schema applies. */
+  /** Decodes a key or value of any size. Returns undefined if no format or schema applies. */
   async inspect(record: ReceivedRecord, side: RecordSide): Promise<InspectedPayload | undefined> {
-    const result = await this.#decodeSide(record, side);
-    if (result === undefined) return undefined;
-    const { decoded, body, frame } = result;
-    const protobuf = body && isProtobuf(body.schema) ? body.schema : undefined;
-    const messages = protobuf?.messages ?? [];
-    if (body === undefined || decoded.json === undefined || frame?.json) {
-      return { decoded, messages, unknownFields: 0, origin: undefined };
-    }
-    const unknownFields = protobuf?.unknownFields(body.bytes) ?? 0;
-    const reencoded = body.schema.encode(decoded.json);
-    // A key must encode to the same bytes, or it would go to a different partition.
-    const isSame =
-      reencoded.problems === undefined && (side === 'value' || asBuffer(reencoded.bytes).equals(body.bytes));
-    const origin = isSame && unknownFields === 0 ? await this.#findOrigin(record, side, result) : undefined;
-    return { decoded, messages, unknownFields, origin };
+    const listed = record.decoded?.[side];
+    // The detected format can have changed since the record was listed.
+    const decoded = listed?.isDetected ? listed : await this.#getDecoder(record, side).decode(record);
+    if (decoded === undefined) return undefined;
+    if (decoded.format === undefined) return await this.#schemas.inspect(record, side);
+    return { decoded, messages: [], unknownFields: 0, origin: undefined };
   }
 
-  #hasSchema(record: ReceivedRecord, side: RecordSide): boolean {
-    const choice = this.#options.choices[side];
-    return (
-      record[side] !== null &&
-      (choice?.file ?? choice?.subject ?? this.#readFrame(record, side)) !== undefined
-    );
-  }
-
-  #readFrame(record: ReceivedRecord, side: RecordSide): SchemaFrame | undefined {
-    const { choices, registry } = this.#options;
-    const bytes = record[side];
-    if (bytes === null || choices[side]?.frame === 'none') return undefined;
-    return readFrame(side, bytes, record.headers, registry?.idBytes);
+  #getDecoder({ topic }: ReceivedRecord, side: RecordSide): PayloadDecoder {
+    const { choices, l10n } = this.#options;
+    this.#payloads[side] ??= new PayloadDecoder({
+      topic,
+      side,
+      format: choices[side]?.format,
+      schemas: this.#schemas,
+      l10n,
+    });
+    return this.#payloads[side];
   }
 
   async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
     const { skipsLarge, l10n } = this.#options;
+    const decoder = this.#getDecoder(record, side);
+    if (!decoder.applies(record)) return undefined;
     const size = record[side]?.length ?? 0;
-    if (!skipsLarge || size <= maxListPayloadBytes || !this.#hasSchema(record, side)) {
-      const decoded = (await this.#decodeSide(record, side))?.decoded;
+    if (!skipsLarge || size <= maxListPayloadBytes) {
+      const decoded = await decoder.decode(record);
       // The size of the JSON is limited too, because a few bytes can decode to an array of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }
     return { reason: l10n.t('Too large to decode in a list. Select the message in the Messages view.') };
   }
-
-  /**
-   * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
-   * be an older version.
-   */
-  async #decodeSide(record: ReceivedRecord, side: RecordSide): Promise<DecodeAttempt | undefined> {
-    const bytes = record[side];
-    if (bytes === null) return undefined;
-    const choice = this.#options.choices[side];
-    const frame = this.#readFrame(record, side);
-    const choiceResult = choice && (await this.#decodeWithChoice(choice, bytes, frame));
-    if (frame === undefined) return choiceResult;
-    if (choice !== undefined && choiceResult?.decoded.json !== undefined)
-      return isTeamChoice(choice)
-        ? await this.#preferWriterSchema(choiceResult, `${record.topic}-${side}`)
-        : choiceResult;
-    const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
-    const frameResult = tryDecode(
-      lookup,
-      bytes,
-      frame,
-      choiceResult === undefined ? choice?.message : undefined,
-    );
-    if (frameResult.decoded.json !== undefined) return frameResult;
-    // Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema
-    // ID prefix.
-    const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
-    return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
-  }
-
-  /**
-   * Decodes again with the writer's schema (the one whose ID is in the message). That result is preferred if
-   * both schemas describe the same Avro type. Avro data has no field names, so a different schema version
-   * could put values in the wrong fields.
-   */
-  async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
-    const { frame, decoded } = choiceResult;
-    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return choiceResult;
-    const frameResult = tryDecode(await this.#schemas.getByName(frame.schema, subject), frame.body, frame);
-    const { json, schema } = frameResult.decoded;
-    return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
-      ? frameResult
-      : choiceResult;
-  }
-
-  async #decodeWithChoice(
-    choice: SchemaChoice,
-    bytes: Uint8Array,
-    frame: SchemaFrame | undefined,
-  ): Promise<DecodeAttempt | undefined> {
-    const { message } = choice;
-    const lookup = await this.#schemas.getByChoice(choice);
-    if (lookup === undefined) return undefined;
-    const actualFrame = frame === undefined ? 'none' : frame.schema.type === 'glue' ? 'glue' : 'confluent';
-    if (choice.frame !== undefined && choice.frame !== actualFrame) {
-      const { l10n } = this.#options;
-      return { decoded: { reason: l10n.t('The bytes do not start with the frame "{0}".', choice.frame) } };
-    }
-    const framed = tryDecode(lookup, bytes, frame, message);
-    if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
-    // Avro data starts with a zero byte if its first field is null or 0. It can then be mistaken for a schema
-    // ID prefix, so it is also decoded without a prefix.
-    const unframed = tryDecode(lookup, bytes, undefined, message);
-    return unframed.decoded.json === undefined ? framed : unframed;
-  }
-
-  /**
-   * Returns the schema that can be used to publish the same bytes again. This is a schema file if the bytes
-   * have no schema ID prefix, and a subject if they have Confluent's prefix.
-   */
-  async #findOrigin(
-    record: ReceivedRecord,
-    side: RecordSide,
-    { decoded, frame }: DecodeAttempt,
-  ): Promise<SchemaOrigin | undefined> {
-    const path = decoded.schema?.file;
-    if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
-    if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
-      return undefined;
-    const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
-    const decodedByFrame = tryDecode(lookup, frame.body, frame).decoded;
-    const { subject, version, name } = decodedByFrame.schema ?? {};
-    // A chosen schema may decode the bytes differently from the schema in the frame.
-    const isSame = decodedByFrame.json === decoded.json && name === decoded.schema?.name;
-    return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
-  }
-}
-
-function tryDecode(
-  lookup: SchemaLookup,
-  bytes: Uint8Array,
-  frame: SchemaFrame | undefined,
-  message?: string,
-): DecodeAttempt {
-  if ('reason' in lookup) return { decoded: lookup };
-  let body: FrameBody = { schema: lookup.schema, bytes };
-  let schema = lookup.info;
-  try {
-    body = extractFrameBody(lookup.schema, bytes, frame, message);
-    if (body.schema.name !== schema.name) schema = { ...schema, name: body.schema.name };
-    const json = frame?.json ? toSingleLineJson(body.bytes) : body.schema.decode(body.bytes);
-    return { decoded: { json, schema }, body, frame };
-  } catch (error) {
-    return { decoded: { reason: errorMessage(error), schema }, body };
-  }
-}
-
-/** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */
-function decodePlainJson({ body, json }: SchemaFrame): DecodeAttempt | undefined {
-  const node = body[0] === 0x7b && !json ? parseJson(decodeUtf8(body)).node : undefined;
-  return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
-}
-
-function toSingleLineJson(json: Uint8Array): string {
-  const { node, problem } = parseJson(decodeUtf8(json));
-  if (problem !== undefined) throw new SchemaError(problem.message);
-  return printJson(node);
 }

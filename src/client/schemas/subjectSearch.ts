@@ -15,7 +15,8 @@ export function chosenSubjects({ choices }: TopicChoices, path: string): readonl
   const matching = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
   if (matching.length === 0) return undefined;
   return matching.flatMap(
-    ({ subject, topic, side }) => subject ?? (topic.includes('*') ? [] : `${topic}-${side}`),
+    ({ subject, topic, side, format }) =>
+      subject ?? (topic.includes('*') || format !== undefined ? [] : `${topic}-${side}`),
   );
 }
 

@@ -1,14 +1,16 @@
 /**
- * Reads and updates `.eddy/schemas.json`, in which a team chooses the key and value schemas of each topic.
+ * Reads and updates `.eddy/schemas.json`, in which a team chooses the schemas and formats of each topic.
  * The file may come from an untrusted repository. It therefore contains no code, and can refer only to files
  * inside the folder that contains `.eddy`.
  */
 
 import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
+import { applyEdits, modify } from 'jsonc-parser';
 import { decodeText } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
-import { getMember, type JsonNode, parseJson, toPlainValue } from '../../schema/exactJson.ts';
+import { parseReadFormat, readFormatNames } from '../../messages/formats/readFormats.ts';
+import { getMember, type JsonNode, parseJsonWithComments, toPlainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 
@@ -42,10 +44,13 @@ export interface SchemaChoice extends SchemaChoiceEntry {
   readonly protoPaths?: readonly string[];
 }
 
+/** The keys, the values, or the headers with one name. */
+export type RecordField = RecordSide | `header:${string}`;
+
 export interface TopicChoice extends SchemaChoice {
   /** A topic name, in which `*` matches any characters. */
   readonly topic: string;
-  readonly side: RecordSide;
+  readonly side: RecordField;
 }
 
 export interface TopicChoices {
@@ -62,7 +67,7 @@ export const noChoices: TopicChoices = { choices: [], protoPaths: [], problems: 
 export function findTopicChoice(
   { choices }: TopicChoices,
   topic: string,
-  side: RecordSide,
+  side: RecordField,
 ): TopicChoice | undefined {
   const sideChoices = choices.filter((choice) => choice.side === side);
   return (
@@ -74,6 +79,14 @@ export function findTopicChoice(
 /** Returns true if the choice comes from `.eddy/schemas.json`, and false if the user made it. */
 export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
+}
+
+/** Adds format detection to a choice that selects nothing else. */
+export function withDetection(choice: SchemaChoice | undefined): SchemaChoice {
+  const { file, subject, frame, format } = choice ?? {};
+  return choice !== undefined && (file ?? subject ?? frame ?? format) !== undefined
+    ? choice
+    : { ...choice, format: 'auto' };
 }
 
 /** Merges the choices of these folders in order. The file is optional in each. Never rejects. */
@@ -95,7 +108,7 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
     }
     return [];
   };
-  const { node, problem } = parseJson(text.trim() === '' ? '{}' : text);
+  const { node, problem } = parseJsonWithComments(text.trim() === '' ? '{}' : text);
   if (problem !== undefined) report(problem, problem.message);
   else if (node.type !== 'object') report(node, 'Expected an object with "topics".');
   const readList = (name: string): readonly JsonNode[] => {
@@ -117,19 +130,31 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
   return { choices, protoPaths, problems };
 }
 
-/** Returns the file's text with this choice set in the topic's entry. `text` must be valid. */
+/** Returns the file's text with this choice set in the topic's entry. `text` must be valid. Comments stay. */
 export function withChoice(text: string, root: string, choice: TopicChoice): string {
-  const { topic, side, subject, version, message, frame } = choice;
+  const { topic, side, subject, version, message, frame, format } = choice;
   const file = choice.file && relative(root, choice.file).replaceAll(sep, '/');
-  const isFileOnly = file !== undefined && (subject ?? message ?? frame) === undefined;
-  const entryValue = isFileOnly ? file : { file, subject, version, message, frame };
-  const content: { readonly topics?: readonly { readonly topic: string }[] } = JSON.parse(
-    text.trim() || '{}',
+  const entry = { file, subject, version, message, frame, format };
+  const isShort = Object.values(entry).filter((property) => property !== undefined).length === 1;
+  const original = text.trim() === '' ? '{}\n' : text;
+  const { node } = parseJsonWithComments(original);
+  const topics = node && getMember(node, 'topics');
+  const names = (topics?.type === 'array' ? topics.items : []).map((item) => getMember(item, 'topic'));
+  const found = names.findIndex((name) => name?.type === 'string' && name.value === topic);
+  const index = found < 0 ? names.length : found;
+  const set = (json: string, path: readonly string[], value: unknown): string =>
+    applyEdits(
+      json,
+      modify(json, ['topics', index, ...path], value, {
+        formattingOptions: { insertSpaces: true, tabSize: 2 },
+      }),
+    );
+  const path = side.startsWith('header:') ? ['headers', side.slice('header:'.length)] : [side];
+  return set(
+    found < 0 ? set(original, [], { topic }) : original,
+    path,
+    (isShort && (file ?? format)) || entry,
   );
-  const topics = [...(content.topics ?? [])];
-  const index = topics.findIndex((entry) => entry.topic === topic);
-  topics[index < 0 ? topics.length : index] = { topic, ...topics[index], [side]: entryValue };
-  return `${JSON.stringify({ ...content, topics }, null, 2)}\n`;
 }
 
 /**
@@ -167,11 +192,28 @@ function parseTopicEntry(entry: JsonNode, report: ReportProblem): readonly Topic
   return entry.members.flatMap(({ name, value }) => {
     const side = name.value;
     if (side === 'topic') return [];
-    if (side !== 'key' && side !== 'value') return report(name, `Expected "key" or "value", not "${side}".`);
+    if (side === 'headers') return parseHeaderFormats(value, topic.value, report);
+    if (side !== 'key' && side !== 'value')
+      return report(name, `Expected "key", "value" or "headers", not "${side}".`);
     return parseChoiceEntry(value, report).map((choice) => ({ ...choice, topic: topic.value, side }));
   });
 }
 
+function parseHeaderFormats(node: JsonNode, topic: string, report: ReportProblem): readonly TopicChoice[] {
+  if (node.type !== 'object') return report(node, 'Expected an object with a format for each header name.');
+  return node.members.flatMap(({ name, value }) =>
+    value.type === 'string' && isFormat(value)
+      ? [{ topic, side: `header:${name.value}` as const, format: value.value }]
+      : report(value, `"${name.value}" must be ${expectedFormat}.`),
+  );
+}
+
+const expectedFormat = `one of these formats: ${readFormatNames.join(', ')}`;
+/** A schema file belongs in `file`, where its path is checked. */
+const isFormat = (node: JsonNode): boolean =>
+  node.type === 'string' &&
+  'value' in parseReadFormat(node.value) &&
+  !/(?:avro|protobuf|schema)\s*\(/.test(node.value);
 const isText = (node: JsonNode): boolean => node.type === 'string' && node.value !== '';
 
 /** The validator and the expected value of each property. */
@@ -179,6 +221,7 @@ const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, 
   ['file', [isText, 'the path of a schema file']],
   ['subject', [isText, 'the name of a subject']],
   ['version', [(node) => node.type === 'number' && /^[1-9]\d{0,8}$/.test(node.text), 'a number from 1']],
+  ['format', [isFormat, expectedFormat]],
   ['message', [isText, 'the full name of a message']],
   [
     'frame',
@@ -190,8 +233,10 @@ const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, 
 ]);
 
 function parseChoiceEntry(node: JsonNode, report: ReportProblem): readonly SchemaChoiceEntry[] {
-  if (node.type === 'string' && node.value !== '') return [{ file: node.value }];
-  if (node.type !== 'object') return report(node, 'Expected the path of a schema file, or an object.');
+  if (node.type === 'string' && node.value !== '')
+    return [isFormat(node) ? { format: node.value } : { file: node.value }];
+  if (node.type !== 'object')
+    return report(node, 'Expected a format, the path of a schema file, or an object.');
   for (const { name, value } of node.members) {
     const [isValid, expected] = properties.get(name.value) ?? [];
     if (isValid === undefined) {

@@ -34,11 +34,12 @@ const chunkLength = 64 * 1024;
 
 /** Writes the records. After each chunk, calls `onProgress` with the number of records written so far. */
 export async function writeRecords(
-  records: readonly StoredRecord[],
+  listedRecords: readonly StoredRecord[],
   format: ExportFormat,
   target: ExportTarget,
   onProgress: (done: number) => void,
 ): Promise<void> {
+  const records = listedRecords.map(withoutGuesses);
   const { head, foot, separator, formatRecord } =
     format === 'csv' ? createCsvLayout(records) : layouts[format];
   let chunk: string = head;
@@ -52,6 +53,15 @@ export async function writeRecords(
     }
   }
   await target.write(chunk + foot);
+}
+
+/** Scripts read exports, so only the formats that the user chose for keys and values change them. */
+function withoutGuesses(record: StoredRecord): StoredRecord {
+  if (record.decoded === undefined) return record;
+  const [key, value] = [record.decoded.key, record.decoded.value].map((side) =>
+    side?.isDetected ? undefined : side,
+  );
+  return { ...record, decoded: { key, value } };
 }
 
 interface Layout {

@@ -1,6 +1,8 @@
-/** Decodes the records of the Messages view with the schemas of the current topic. */
+/** Decodes the records of the Messages view with the schemas and formats of the current topic. */
 import type { Disposable } from '../../base/disposable.ts';
-import type { InspectedPayload, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import type { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import type { InspectedPayload } from '../../client/schemas/schemaDecoder.ts';
+import type { RecordField } from '../../client/schemas/topicChoices.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
@@ -15,10 +17,10 @@ export interface TopicSchemas {
   /** Creates a decoder from the current registry and schema settings. Never rejects. */
   createDecoder(topic: string): Promise<TopicDecoder>;
   /**
-   * Prompts the user to select how the topic's keys or values are decoded. Returns false if nothing changed.
-   * @param messages The message types of the current Protobuf schema.
+   * Prompts the user to select how a field of the topic is decoded. Returns false if nothing changed.
+   * @param current The field of the selected message.
    */
-  choose(topic: string, side: RecordSide, messages: readonly string[]): Promise<boolean>;
+  choose(topic: string, field: RecordField, current: InspectedPayload | undefined): Promise<boolean>;
   open(schema: SchemaInfo): Promise<void>;
   /** Fires when the workspace's schema settings or a schema file are saved. */
   onDidSave(listener: () => void): Disposable;
@@ -65,10 +67,10 @@ export class MessagesDecoder {
     return { key: await decoder.inspect(record, 'key'), value: await decoder.inspect(record, 'value') };
   }
 
-  /** Prompts for another schema. Returns false if nothing changed. */
-  async choose(record: StoredRecord | undefined, side: RecordSide): Promise<boolean> {
-    const messages = (await this.inspect(record))[side]?.messages ?? [];
-    return record !== undefined && (await this.#schemas.choose(record.topic, side, messages));
+  /** Prompts for another schema or format. Returns false if nothing changed. */
+  async choose(record: StoredRecord | undefined, field: RecordField): Promise<boolean> {
+    const current = field === 'key' || field === 'value' ? (await this.inspect(record))[field] : undefined;
+    return record !== undefined && (await this.#schemas.choose(record.topic, field, current));
   }
 
   async open(record: StoredRecord | undefined, side: RecordSide): Promise<void> {

@@ -143,6 +143,8 @@ export interface RecordRow extends RecordPosition {
   readonly kind: ValueKind;
   /** The reason why a key or value that seems to have a schema could not be decoded. */
   readonly undecoded?: { readonly [side in RecordSide]: string | undefined };
+  /** The formats that the key and the value were decoded with. */
+  readonly formats?: { readonly [side in RecordSide]: FormatLabel | undefined };
   /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
   /** True if the record was sent back to its original topic since the dashboard was opened. */
@@ -151,6 +153,11 @@ export interface RecordRow extends RecordPosition {
   /** The total size of key, value and headers in bytes. */
   readonly size: number;
   readonly uncommitted: UncommittedStatus | null;
+}
+
+export interface FormatLabel {
+  readonly name: string;
+  readonly isDetected: boolean;
 }
 
 export type ValueKind = 'text' | 'binary' | 'tombstone' | 'empty';
@@ -166,7 +173,7 @@ export interface RecordDetail extends RecordPosition {
   readonly leaderEpoch: number;
   readonly transactional: boolean;
   readonly key: RecordBytes | null;
-  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+  readonly headers: readonly HeaderDetail[];
   /** The original topic of a dead letter, if its headers contain one. */
   readonly originalTopic: string | null;
   /** The number of headers that were omitted. */
@@ -175,18 +182,27 @@ export interface RecordDetail extends RecordPosition {
   readonly value: RecordBytes | null;
 }
 
+export interface HeaderDetail {
+  readonly key: string;
+  /** The decoded text, or else the bytes as text or hex. */
+  readonly value: string | null;
+  /** The bytes as hex. Set only if the header was decoded or is binary. */
+  readonly hex?: string;
+}
+
 export interface RecordBytes {
   /** The complete data, or its first 256 KB. */
   readonly bytes: Uint8Array;
   readonly size: number;
   /** False if the data is not UTF-8 text. */
   readonly text: boolean;
-  /** Absent unless the data appears to have a schema. */
+  /** Absent unless the data has a format or appears to have a schema. */
   readonly decoding?: RecordDecoding;
 }
 
 export interface RecordDecoding {
   readonly schema: SchemaInfo | null;
+  readonly format?: FormatLabel;
   /** null if decoding failed. `reason` then explains why. */
   readonly json: RecordBytes | null;
   readonly reason: string | null;

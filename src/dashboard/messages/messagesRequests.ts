@@ -100,7 +100,8 @@ export const messagesRequest = z.discriminatedUnion('type', [
   // Sends a dead letter to the topic in its headers. If `position` is null, sends all records that are shown.
   request('sendBack', { position: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one.
-  request(['decodeAs', 'openSchema'], { side }),
+  request('decodeAs', { side: z.union([side, z.templateLiteral(['header:', z.string()])]) }),
+  request('openSchema', { side }),
   // Loads the schemas again.
   request('decodeAgain', {}),
   columnsRequest,

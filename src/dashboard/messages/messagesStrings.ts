@@ -131,6 +131,8 @@ function detail(l10n: Localizer) {
     decodeAs: l10n.t('Decode as…'),
     openSchema: l10n.t('Open the schema'),
     subjectVersion: l10n.t('{0}, version {1}'),
+    detectedFormat: l10n.t('{0}, detected'),
+    showBytes: l10n.t('Show the bytes'),
     notDecoded: l10n.t('Not decoded'),
     unknownFields: l10n.t('Fields that are not in the schema: {0}'),
   };

@@ -1,6 +1,7 @@
 /** Actions on the records in the list: copy, edit and resend, and export. */
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../messages/bytes.ts';
+import { decodedText } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { toProducerText, withDecoded } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
@@ -88,5 +89,5 @@ function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: I
   const bytes = record[part];
   return bytes === null
     ? ''
-    : (inspected[part]?.decoded.json ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length));
+    : (decodedText(inspected[part]?.decoded) ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length));
 }

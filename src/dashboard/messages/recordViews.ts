@@ -1,10 +1,12 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
-import type { DecodedPayload } from '../../messages/decoded.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import { type DecodedPayload, decodedText } from '../../messages/decoded.ts';
+import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
+  FormatLabel,
+  HeaderDetail,
   RecordBytes,
   RecordDetail,
   RecordRow,
@@ -32,6 +34,7 @@ export function toRecordRow(
   const key = previewDecoded(decoded?.key) ?? record.key;
   const value = previewDecoded(decoded?.value) ?? record.value;
   const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
+  const formats = { key: toFormatLabel(decoded?.key), value: toFormatLabel(decoded?.value) };
   const binaryKey = key !== null && !isReadableText(key);
   const kind = classifyValue(value);
   return {
@@ -49,6 +52,7 @@ export function toRecordRow(
           : toSingleLine(value, maxValueLength),
     kind,
     ...((undecoded.key ?? undecoded.value) && { undecoded }),
+    ...((formats.key ?? formats.value) && { formats }),
     cells,
     sentBack,
     headers: headers.length,
@@ -84,7 +88,7 @@ export function toRecordDetail(
     key: record.key && toFieldBytes(record.key, inspected.key, maxBytes),
     headers: headers
       .slice(0, maxHeaders)
-      .map(({ key, value }) => ({ key, value: value && formatHeaderValue(value) })),
+      .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index])),
     originalTopic: findOriginalTopic(record) ?? null,
     moreHeaders: Math.max(0, headers.length - maxHeaders),
     value: record.value && toFieldBytes(record.value, inspected.value, maxBytes),
@@ -92,24 +96,34 @@ export function toRecordDetail(
 }
 
 function previewDecoded(decoded: DecodedPayload | undefined): Uint8Array | undefined {
-  return decoded?.json === undefined ? undefined : Buffer.from(decoded.json.slice(0, maxValueLength));
+  const text = decodedText(decoded);
+  return text === undefined ? undefined : Buffer.from(text.slice(0, maxValueLength));
+}
+
+function toFormatLabel(decoded: DecodedPayload | undefined): FormatLabel | undefined {
+  return decoded?.format === undefined
+    ? undefined
+    : { name: decoded.format, isDetected: decoded.isDetected ?? false };
 }
 
 function toFieldBytes(bytes: Uint8Array, inspected: InspectedSides['key'], maxBytes: number): RecordBytes {
   if (inspected === undefined) return copyBytes(bytes, maxBytes);
-  const { schema = null, reason = null, json: text } = inspected.decoded;
+  const { schema = null, reason = null } = inspected.decoded;
+  const text = decodedText(inspected.decoded);
+  const format = toFormatLabel(inspected.decoded);
   const json = text === undefined ? null : copyBytes(Buffer.from(text), maxBytes);
   return {
     ...copyBytes(bytes, maxBytes),
-    decoding: { schema, json, reason, unknownFields: inspected.unknownFields },
+    decoding: { schema, ...(format && { format }), json, reason, unknownFields: inspected.unknownFields },
   };
 }
 
-/** Formats a header value as text, or as hex if it is binary. */
-function formatHeaderValue(value: Uint8Array): string {
-  return isReadableText(value)
-    ? decodeUtf8(trimPartialCharacter(value.subarray(0, maxHeaderBytes)))
-    : formatHex(value, maxHeaderBytes);
+function toHeaderDetail({ key, value }: RecordHeader, decoded: string | undefined): HeaderDetail {
+  if (value === null) return { key, value };
+  if (decoded === undefined && isReadableText(value))
+    return { key, value: decodeUtf8(trimPartialCharacter(value.subarray(0, maxHeaderBytes))) };
+  const hex = formatHex(value, maxHeaderBytes);
+  return { key, value: decoded ?? hex, hex };
 }
 
 /**

@@ -4,12 +4,12 @@ import * as vscode from 'vscode';
 import {
   choicesPath,
   parseTopicChoices,
+  type RecordField,
   readTopicChoices,
   type SchemaChoice,
   type TopicChoices,
   withChoice,
 } from '../../client/schemas/topicChoices.ts';
-import type { RecordSide } from '../../schema/wire.ts';
 
 /** The files are small, so every call reads them from disk. Never rejects. */
 export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
@@ -22,7 +22,7 @@ export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
  */
 export async function saveWorkspaceSchemaChoice(
   topic: string,
-  side: RecordSide,
+  side: RecordField,
   choice: SchemaChoice,
 ): Promise<boolean> {
   const { workspace, window, Uri } = vscode;

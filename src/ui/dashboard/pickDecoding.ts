@@ -1,6 +1,6 @@
 /**
- * The Decode As quick pick. It prompts for the schema of a topic's keys or values, from the workspace's files
- * or the registry's subjects.
+ * The Decode As quick pick. It prompts for a format, a schema file or a subject for the keys, the values or
+ * one header of a topic.
  */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -8,13 +8,16 @@ import { isProtobuf } from '../../client/schemas/frameBody.ts';
 import { noDecodingChoice } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
-import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
-import type { RecordSide } from '../../schema/wire.ts';
+import { choicesPath, type RecordField, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
+import { formatValues } from '../../kafkaFile/vocabulary.ts';
+import { isPlainFormat } from '../../messages/formats/decodeToJson.ts';
+import { parseReadFormat } from '../../messages/formats/readFormats.ts';
+import { windowKinds } from '../../messages/formats/windowedKey.ts';
 import { browseForFile, findSchemaFiles, pickMessageType } from '../schemaFiles/pickers.ts';
 
 interface DecodingOptions {
   readonly topic: string;
-  readonly side: RecordSide;
+  readonly side: RecordField;
   readonly registry: RegistryService | undefined;
   readonly protoPaths: readonly string[];
   /** The user's previous choice. */
@@ -23,6 +26,7 @@ interface DecodingOptions {
   readonly current: SchemaChoice | undefined;
   /** The message types of the Protobuf schema in use. */
   readonly messageTypes: readonly string[];
+  readonly detectedFormat: string | undefined;
 }
 
 type DecodingSelection = SchemaChoice | 'automatic' | 'share';
@@ -37,17 +41,25 @@ interface DecodingItem extends vscode.QuickPickItem {
 /** Returns undefined if the user cancels. */
 export async function pickDecoding(options: DecodingOptions): Promise<DecodingSelection | undefined> {
   const { topic, side } = options;
+  const isHeader = side !== 'key' && side !== 'value';
   const picker = vscode.window.createQuickPick<DecodingItem>();
-  picker.title =
-    side === 'key'
+  picker.title = isHeader
+    ? vscode.l10n.t('Decode Header {0} of {1}', side.slice('header:'.length), topic)
+    : side === 'key'
       ? vscode.l10n.t('Decode Keys of {0}', topic)
       : vscode.l10n.t('Decode Values of {0}', topic);
-  picker.placeholder = vscode.l10n.t('Select a schema file or a subject');
+  picker.placeholder = isHeader
+    ? vscode.l10n.t('Select a format')
+    : vscode.l10n.t('Select a format, a schema file or a subject');
   picker.matchOnDescription = true;
-  picker.items = [...generalItems(options), ...(await fileItems(options))];
+  picker.items = [
+    ...generalItems(options),
+    ...(isHeader ? [] : await fileItems(options)),
+    ...formatItems(options),
+  ];
   picker.busy = true;
   // Subjects load in the background, so that files can be selected even if the registry does not respond.
-  void subjectItems(options).then((items) => {
+  void subjectItems(isHeader ? { ...options, registry: undefined } : options).then((items) => {
     if (items.length > 0) picker.items = [...picker.items, ...items];
     picker.busy = false;
   });
@@ -60,11 +72,19 @@ export async function pickDecoding(options: DecodingOptions): Promise<DecodingSe
   return await item?.pick?.();
 }
 
-function generalItems({ userChoice, current, messageTypes }: DecodingOptions): readonly DecodingItem[] {
+function generalItems({
+  userChoice,
+  current,
+  messageTypes,
+  detectedFormat,
+}: DecodingOptions): readonly DecodingItem[] {
   const items: DecodingItem[] = [
     {
       label: `${checkIcon(userChoice === undefined)} ${vscode.l10n.t('Automatic')}`,
-      description: vscode.l10n.t('by {0}, or the schema ID in each message', choicesPath),
+      description:
+        detectedFormat === undefined
+          ? vscode.l10n.t('by {0}, the schema ID in each message, or detection', choicesPath)
+          : vscode.l10n.t('{0}, detected', detectedFormat),
       pick: () => 'automatic',
     },
     {
@@ -83,6 +103,56 @@ function generalItems({ userChoice, current, messageTypes }: DecodingOptions): r
     });
   }
   return items;
+}
+
+function formatItems({ side, userChoice, current }: DecodingOptions): readonly DecodingItem[] {
+  const toItem = (format: string, description: string): DecodingItem => ({
+    label: `${checkIcon(userChoice?.format === format)} ${format}`,
+    description,
+    pick: () => ({ format }),
+  });
+  const plainItems = [
+    ...formatValues.flatMap(({ text, description = '' }) => {
+      const parsed = parseReadFormat(text);
+      return 'value' in parsed && isPlainFormat(parsed.value) ? toItem(text, vscode.l10n.t(description)) : [];
+    }),
+    ...['latin1', 'utf16le', 'base64'].map((encoding) => toItem(`string(${encoding})`, '')),
+    toItem('protobuf-raw', vscode.l10n.t('Protobuf without a schema, with field numbers.')),
+  ];
+  const windowDescriptions = {
+    windowed: vscode.l10n.t('Kafka Streams key with a time window.'),
+    'session-windowed': vscode.l10n.t('Kafka Streams key with a session window.'),
+    'windowed-changelog': vscode.l10n.t('Kafka Streams key in the changelog of a window store.'),
+  };
+  const windowItems = windowKinds.toReversed().map((kind) => ({
+    label: `${checkIcon(userChoice?.format?.split('(')[0] === kind)} ${kind}…`,
+    description: windowDescriptions[kind],
+    pick: () => withWindow(kind, current),
+  }));
+  return [
+    { label: vscode.l10n.t('formats'), kind: vscode.QuickPickItemKind.Separator },
+    ...plainItems,
+    ...(side === 'key' ? windowItems : []),
+  ];
+}
+
+/** Prompts for the format of the key before the window. The current schema stays selected. */
+async function withWindow(
+  kind: string,
+  current: SchemaChoice | undefined,
+): Promise<DecodingSelection | undefined> {
+  const items = [
+    { label: vscode.l10n.t('Text, or a schema'), format: kind },
+    ...['long', 'integer', 'short', 'uuid', 'msgpack', 'protobuf-raw'].map((label) => ({
+      label,
+      format: `${kind}(${label})`,
+    })),
+  ];
+  const item = await vscode.window.showQuickPick(items, {
+    placeHolder: vscode.l10n.t('Select the format of the key without its window'),
+  });
+  const { frame: _frame, ...schema } = current ?? {};
+  return item && { ...schema, format: item.format };
 }
 
 async function fileItems(options: DecodingOptions): Promise<readonly DecodingItem[]> {

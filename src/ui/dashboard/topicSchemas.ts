@@ -1,5 +1,5 @@
 /**
- * Provides the schemas for the Messages view. The user's choice is stored in `workspaceState` and overrides
+ * Provides the schemas and formats for the Messages view. The user's choice is stored in `workspaceState` and overrides
  * `.eddy/schemas.json`.
  */
 
@@ -9,13 +9,14 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import {
   choicesPath,
   findTopicChoice,
+  type RecordField,
   type SchemaChoice,
   type TopicChoices,
+  withDetection,
 } from '../../client/schemas/topicChoices.ts';
 import type { TopicSchemas } from '../../dashboard/messages/messagesDecoder.ts';
 import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
 import { anyObject } from '../../dashboard/requestSchema.ts';
-import type { RecordSide } from '../../schema/wire.ts';
 import { readWorkspaceSchemaChoices, saveWorkspaceSchemaChoice } from '../common/schemaChoices.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import { pickDecoding } from './pickDecoding.ts';
@@ -24,12 +25,12 @@ export function topicSchemas(
   workspaceState: WorkspaceState,
   registry: () => RegistryService | undefined,
 ): TopicSchemas {
-  const getUserChoice = (topic: string, side: RecordSide): SchemaChoice | undefined =>
+  const getUserChoice = (topic: string, side: RecordField): SchemaChoice | undefined =>
     anyObject.safeParse(workspaceState.get(storageKey(topic, side))).data;
   const getEffectiveChoice = (
     workspaceChoices: TopicChoices,
     topic: string,
-    side: RecordSide,
+    side: RecordField,
   ): SchemaChoice | undefined => {
     const userChoice = getUserChoice(topic, side);
     return userChoice === undefined
@@ -42,26 +43,29 @@ export function topicSchemas(
     async createDecoder(topic) {
       const workspaceChoices = await readWorkspaceSchemaChoices();
       const choices = {
-        key: getEffectiveChoice(workspaceChoices, topic, 'key'),
-        value: getEffectiveChoice(workspaceChoices, topic, 'value'),
+        key: withDetection(getEffectiveChoice(workspaceChoices, topic, 'key')),
+        value: withDetection(getEffectiveChoice(workspaceChoices, topic, 'value')),
       };
-      usesFiles = (choices.key?.file ?? choices.value?.file) !== undefined;
+      usesFiles = (choices.key.file ?? choices.value.file) !== undefined;
       const decoder = new RecordDecoder({
         registry: registry(),
         choices,
+        headerFormats: (name) =>
+          withDetection(getEffectiveChoice(workspaceChoices, topic, `header:${name}`)).format,
         l10n: vscode.l10n,
         skipsLarge: true,
       });
       return { decoder, problems: workspaceChoices.problems };
     },
-    async choose(topic, side, messageTypes) {
+    async choose(topic, side, inspected) {
       const workspaceChoices = await readWorkspaceSchemaChoices();
       const userChoice = getUserChoice(topic, side);
       const current = getEffectiveChoice(workspaceChoices, topic, side);
       const picked = await pickDecoding({
         topic,
         side,
-        messageTypes,
+        messageTypes: inspected?.messages ?? [],
+        detectedFormat: inspected?.decoded.isDetected ? inspected.decoded.format : undefined,
         userChoice,
         current,
         registry: registry(),
@@ -81,6 +85,6 @@ export function topicSchemas(
   };
 }
 
-function storageKey(topic: string, side: RecordSide): string {
+function storageKey(topic: string, side: RecordField): string {
   return `eddy.messages.${side}Schema.${topic}`;
 }

@@ -11,7 +11,7 @@ import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts'
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
-import { findTopicChoice } from '../../../client/schemas/topicChoices.ts';
+import { findTopicChoice, withDetection } from '../../../client/schemas/topicChoices.ts';
 import { findSchemaUses } from '../../../kafkaFile/schemaUses.ts';
 import type { CursorContext } from '../../../kafkaFile/service/cursorContext.ts';
 import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/serviceData.ts';
@@ -153,8 +153,8 @@ export class LanguageDataLoader implements vscode.Disposable {
     return await this.#queryCluster(request, `messages ${topic}`, async (service) => {
       const workspaceChoices = await readWorkspaceSchemaChoices();
       const choices = {
-        key: findTopicChoice(workspaceChoices, topic, 'key'),
-        value: findTopicChoice(workspaceChoices, topic, 'value'),
+        key: withDetection(findTopicChoice(workspaceChoices, topic, 'key')),
+        value: withDetection(findTopicChoice(workspaceChoices, topic, 'value')),
       };
       const decoder = new RecordDecoder({
         registry: request.registry,

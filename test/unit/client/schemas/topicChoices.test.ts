@@ -28,10 +28,36 @@ describe('topic schema choices', () => {
     const { choices, problems } = parseTopicChoices(text, root);
     assert.deepEqual(problems, [
       '.eddy/schemas.json:2: "version" must be a number from 1.',
-      '.eddy/schemas.json:3: Expected "key" or "value", not "vaule".',
+      '.eddy/schemas.json:3: Expected "key", "value" or "headers", not "vaule".',
     ]);
     assert.equal(choices.length, 1);
     assert.match(parseTopicChoices('{', root).problems.join(), /:1: Invalid JSON/);
+  });
+
+  it('reads formats for keys, values and headers, and suggests the valid ones', () => {
+    const { choices, problems } = parseTopicChoices(
+      `{ "topics": [ // A comment.
+        { "topic": "a", "key": "long", "value": { "format": "windowed(uuid)" }, "headers": { "n": "short" } },
+        { "topic": "b", "key": { "format": "int" }, "value": { "format": "avro(/etc/b.avsc)" } },
+      ] }`,
+      root,
+    );
+    assert.deepEqual(
+      choices.map(({ side, format }) => `${side} ${format}`),
+      ['key long', 'value windowed(uuid)', 'header:n short'],
+    );
+    assert.equal(problems.length, 2);
+    assert.match(problems[0] ?? '', /:3: "format" must be one of these formats: string, double/);
+  });
+
+  it('keeps comments when it adds a format', () => {
+    const text = '{\n  // Orders.\n  "topics": [{ "topic": "a", "key": "long" }]\n}\n';
+    const changed = withChoice(text, root, { topic: 'a', side: 'header:n', format: 'short' });
+    assert.match(changed, /\/\/ Orders\./);
+    assert.deepEqual(
+      parseTopicChoices(changed, root).choices.map(({ format }) => format),
+      ['long', 'short'],
+    );
   });
 
   it('adds a choice and keeps the existing ones', () => {

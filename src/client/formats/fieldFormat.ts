@@ -1,0 +1,60 @@
+/** Holds the format of one field of a topic: its keys, its values, or the headers with one name. */
+import { isReadableText } from '../../messages/bytes.ts';
+import { guessFormat, type PayloadTraits } from '../../messages/formats/detection.ts';
+import { parseReadFormat, type ReadFormat } from '../../messages/formats/readFormats.ts';
+
+export interface NamedFormat {
+  readonly format: ReadFormat;
+  /** The format as the user would type it. */
+  readonly name: string;
+  readonly isDetected: boolean;
+}
+
+const sampleSize = 100;
+/** A full sample is renewed slowly, so that detection costs little and still follows a change of format. */
+const renewalsPerBatch = 5;
+
+export class FieldFormat {
+  /** True if the format is `auto`. */
+  readonly detects: boolean;
+  #current: NamedFormat | undefined;
+  #appliesToText = true;
+  #sample: readonly PayloadTraits[] = [];
+
+  /**
+   * @param name the chosen format. Without a valid one, schemas decide.
+   * @param knownName the format that `auto` selects without looking at a sample
+   */
+  constructor(name: string | undefined, knownName?: string) {
+    const isAuto = name === 'auto';
+    this.detects = isAuto && knownName === undefined;
+    this.#current = toNamedFormat(isAuto ? knownName : name, isAuto);
+  }
+
+  /** Returns undefined if no format applies to these bytes. */
+  formatOf(bytes: Uint8Array): NamedFormat | undefined {
+    return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;
+  }
+
+  /** Picks the items of a batch whose traits `addToSample` needs. They are spread over the batch. */
+  pickSample<Item>(items: readonly Item[]): readonly Item[] {
+    const count = Math.min(items.length, Math.max(sampleSize - this.#sample.length, renewalsPerBatch));
+    return Array.from(
+      { length: count },
+      (_, index) => items[Math.floor((index * items.length) / count)] as Item,
+    );
+  }
+
+  addToSample(traits: readonly PayloadTraits[]): void {
+    this.#sample = [...this.#sample, ...traits].slice(-sampleSize);
+    const guess = guessFormat(this.#sample);
+    this.#current = toNamedFormat(guess?.format, true);
+    this.#appliesToText = guess?.appliesToText ?? true;
+  }
+}
+
+function toNamedFormat(name: string | undefined, isDetected: boolean): NamedFormat | undefined {
+  if (name === undefined) return undefined;
+  const parsed = parseReadFormat(name);
+  return 'value' in parsed ? { format: parsed.value, name, isDetected } : undefined;
+}

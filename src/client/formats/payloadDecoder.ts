@@ -1,0 +1,145 @@
+/** Decodes the keys or the values of one topic: with their format if they have one, or else with a schema. */
+import { errorMessage } from '../../base/errors.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import type { ValueOrProblem } from '../../kafkaFile/syntax.ts';
+import { decodeLosslessText, isReadableText } from '../../messages/bytes.ts';
+import type { DecodedPayload } from '../../messages/decoded.ts';
+import { createFormatProblem, decodeToJson, isPlainFormat } from '../../messages/formats/decodeToJson.ts';
+import {
+  findWindow,
+  listFittingFormats,
+  type PayloadTraits,
+  toPayloadTraits,
+} from '../../messages/formats/detection.ts';
+import type { ReadFormat } from '../../messages/formats/readFormats.ts';
+import { formatWindowedKey, splitWindowedKey, type WindowKind } from '../../messages/formats/windowedKey.ts';
+import { base64Json } from '../../messages/jsonLine.ts';
+import type { ReceivedRecord } from '../../messages/message.ts';
+import type { RecordSide } from '../../schema/wire.ts';
+import type { SchemaDecoder } from '../schemas/schemaDecoder.ts';
+import { FieldFormat } from './fieldFormat.ts';
+import { decodeInternalRecord } from './internalTopics.ts';
+
+export interface PayloadDecoderOptions {
+  readonly topic: string;
+  readonly side: RecordSide;
+  readonly format: string | undefined;
+  readonly schemas: SchemaDecoder;
+  readonly l10n: Localizer;
+}
+
+const internalFormats = new Map([
+  ['__consumer_offsets', 'consumer-offsets'],
+  ['__transaction_state', 'transaction-state'],
+]);
+/** Larger payloads are not part of the sample. */
+const maxSampledBytes = 1024 * 1024;
+
+export class PayloadDecoder {
+  readonly #options: PayloadDecoderOptions;
+  readonly #field: FieldFormat;
+
+  constructor(options: PayloadDecoderOptions) {
+    this.#options = options;
+    this.#field = new FieldFormat(options.format, internalFormats.get(options.topic));
+  }
+
+  /** Updates the detected format. */
+  async sample(records: readonly ReceivedRecord[]): Promise<void> {
+    if (!this.#field.detects) return;
+    const traits: PayloadTraits[] = [];
+    for (const record of this.#field.pickSample(records)) {
+      const bytes = record[this.#options.side];
+      if (!bytes?.length || bytes.length > maxSampledBytes) continue;
+      traits.push(
+        toPayloadTraits(bytes, isReadableText(bytes) ? [] : await this.#listFormats(record, bytes)),
+      );
+    }
+    this.#field.addToSample(traits);
+  }
+
+  /** Returns true if `decode` may have a result. It is synchronous, so plain text is skipped quickly. */
+  applies(record: ReceivedRecord): boolean {
+    const bytes = record[this.#options.side];
+    return bytes !== null && (this.#field.formatOf(bytes) !== undefined || this.#hasSchema(record));
+  }
+
+  /** Returns undefined if neither a format nor a schema applies. */
+  async decode(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
+    const { side } = this.#options;
+    const bytes = record[side];
+    const named = bytes === null ? undefined : this.#field.formatOf(bytes);
+    if (bytes === null || named === undefined || named.format.name === 'schema')
+      return await this.#decodeWithSchema(record);
+    const decoded = await this.#decodeWithFormat(record, bytes, named.format);
+    if (named.isDetected && decoded?.json === undefined) return await this.#decodeWithSchema(record);
+    return decoded && { ...decoded, format: named.name, isDetected: named.isDetected };
+  }
+
+  /** The keys of internal topics start with a version number, which looks like a schema ID prefix. */
+  #hasSchema(record: ReceivedRecord): boolean {
+    const { schemas, side, topic } = this.#options;
+    return schemas.hasSchema(record, side) && !internalFormats.has(topic);
+  }
+
+  async #decodeWithSchema(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
+    const { schemas, side } = this.#options;
+    return this.#hasSchema(record) ? await schemas.decode(record, side) : undefined;
+  }
+
+  async #decodeWithFormat(
+    record: ReceivedRecord,
+    bytes: Uint8Array,
+    format: ReadFormat,
+  ): Promise<DecodedPayload | undefined> {
+    const isUtf8 = format.name === 'string' && format.encoding === 'utf8';
+    if (isUtf8 && isReadableText(bytes)) return undefined;
+    if (isPlainFormat(format)) return this.#toDecoded(decodeToJson(bytes, format));
+    if ('inner' in format) return await this.#decodeWindowed(record, bytes, format.name, format.inner);
+    if (format.name !== 'consumer-offsets' && format.name !== 'transaction-state') return undefined;
+    try {
+      return { json: decodeInternalRecord(format.name, this.#options.side, record) };
+    } catch (error) {
+      return { reason: errorMessage(error) };
+    }
+  }
+
+  async #decodeWindowed(
+    record: ReceivedRecord,
+    bytes: Uint8Array,
+    kind: WindowKind,
+    innerFormat: ReadFormat | undefined,
+  ): Promise<DecodedPayload> {
+    const windowed = splitWindowedKey(bytes, kind);
+    if (windowed === undefined) return this.#toDecoded({ problem: createFormatProblem(kind) });
+    const { key } = windowed;
+    const inner =
+      innerFormat !== undefined && isPlainFormat(innerFormat)
+        ? this.#toDecoded(decodeToJson(key, innerFormat))
+        : await this.#decodeWithSchema({ ...record, [this.#options.side]: key });
+    if (inner?.reason !== undefined) return inner;
+    const text = decodeLosslessText(key);
+    const keyJson = inner?.json ?? (text === undefined ? base64Json(key) : JSON.stringify(text));
+    return { json: formatWindowedKey(keyJson, windowed), schema: inner?.schema };
+  }
+
+  /** A schema has precedence, because a schema ID and three bytes of Avro have the size of a long. */
+  async #listFormats(record: ReceivedRecord, bytes: Uint8Array): Promise<readonly string[]> {
+    const { side, schemas } = this.#options;
+    const window = side === 'key' ? findWindow(bytes) : undefined;
+    const payload = window?.key ?? bytes;
+    const unwrapped = { ...record, [side]: payload };
+    const isExplained =
+      isReadableText(payload) ||
+      schemas.hasSchemaHeader(unwrapped, side) ||
+      (await this.#decodeWithSchema(unwrapped))?.json !== undefined;
+    const formats = isExplained ? [] : listFittingFormats(payload, side === 'key');
+    if (window === undefined) return formats;
+    return [...formats.map((format) => `${window.kind}(${format})`), window.kind];
+  }
+
+  #toDecoded(result: ValueOrProblem<string>): DecodedPayload {
+    if ('value' in result) return { json: result.value };
+    return { reason: this.#options.l10n.t(result.problem.template, ...result.problem.values) };
+  }
+}

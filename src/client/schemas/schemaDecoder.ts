@@ -1,0 +1,212 @@
+/**
+ * Decodes a key or value with the schema that the user chose, or else with the schema that the message refers
+ * to. Decoding never throws. If it fails, the result contains the reason.
+ */
+import { errorMessage } from '../../base/errors.ts';
+import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
+import type { DecodedPayload } from '../../messages/decoded.ts';
+import type { ReceivedRecord } from '../../messages/message.ts';
+import { parseJson, printJson } from '../../schema/exactJson.ts';
+import type { SchemaOrigin } from '../../schema/origin.ts';
+import { SchemaError } from '../../schema/schema.ts';
+import { type RecordSide, readFrame, type SchemaFrame } from '../../schema/wire.ts';
+import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
+import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
+import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
+
+type SideChoices = { readonly [side in RecordSide]?: SchemaChoice | undefined };
+
+export interface SchemaDecoderOptions extends CacheOptions {
+  readonly choices: SideChoices;
+}
+
+/** A decoded key or value, with details that are too expensive to compute for every message. */
+export interface InspectedPayload {
+  readonly decoded: DecodedPayload;
+  /** The number of Protobuf fields that are not in the schema and therefore missing from the JSON. */
+  readonly unknownFields: number;
+  /** The message names of the Protobuf schema. */
+  readonly messages: readonly string[];
+  /**
+   * The schema to use for publishing the decoded JSON as an identical message. If undefined, only the raw
+   * bytes can reproduce the message.
+   */
+  readonly origin: SchemaOrigin | undefined;
+}
+
+interface DecodeAttempt {
+  readonly decoded: DecodedPayload;
+  readonly body?: FrameBody;
+  readonly frame?: SchemaFrame | undefined;
+}
+
+export class SchemaDecoder {
+  readonly cache: SchemaCache;
+  readonly #options: SchemaDecoderOptions;
+
+  constructor(options: SchemaDecoderOptions) {
+    this.#options = options;
+    this.cache = new SchemaCache(options);
+  }
+
+  /** Returns undefined if no schema applies. */
+  async decode(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
+    return (await this.#decodeSide(record, side))?.decoded;
+  }
+
+  /** Like `decode`, but with details. */
+  async inspect(record: ReceivedRecord, side: RecordSide): Promise<InspectedPayload | undefined> {
+    const result = await this.#decodeSide(record, side);
+    if (result === undefined) return undefined;
+    const { decoded, body, frame } = result;
+    const protobuf = body && isProtobuf(body.schema) ? body.schema : undefined;
+    const messages = protobuf?.messages ?? [];
+    if (body === undefined || decoded.json === undefined || frame?.json) {
+      return { decoded, messages, unknownFields: 0, origin: undefined };
+    }
+    const unknownFields = protobuf?.unknownFields(body.bytes) ?? 0;
+    const reencoded = body.schema.encode(decoded.json);
+    // A key must encode to the same bytes, or it would go to a different partition.
+    const isSame =
+      reencoded.problems === undefined && (side === 'value' || asBuffer(reencoded.bytes).equals(body.bytes));
+    const origin = isSame && unknownFields === 0 ? await this.#findOrigin(record, side, result) : undefined;
+    return { decoded, messages, unknownFields, origin };
+  }
+
+  hasSchema(record: ReceivedRecord, side: RecordSide): boolean {
+    const choice = this.#options.choices[side];
+    return (
+      record[side] !== null &&
+      (choice?.file ?? choice?.subject ?? this.#readFrame(record, side)) !== undefined
+    );
+  }
+
+  /** Returns true if a header of the record identifies the schema. */
+  hasSchemaHeader(record: ReceivedRecord, side: RecordSide): boolean {
+    return this.#readFrame(record, side)?.body === record[side];
+  }
+
+  #readFrame(record: ReceivedRecord, side: RecordSide): SchemaFrame | undefined {
+    const { choices, registry } = this.#options;
+    const bytes = record[side];
+    if (bytes === null || choices[side]?.frame === 'none') return undefined;
+    return readFrame(side, bytes, record.headers, registry?.idBytes);
+  }
+
+  /**
+   * Decodes with the chosen schema. If that fails, it uses the schema whose ID is in the message, which may
+   * be an older version.
+   */
+  async #decodeSide(record: ReceivedRecord, side: RecordSide): Promise<DecodeAttempt | undefined> {
+    const bytes = record[side];
+    if (bytes === null) return undefined;
+    const choice = this.#options.choices[side];
+    const frame = this.#readFrame(record, side);
+    const choiceResult = choice && (await this.#decodeWithChoice(choice, bytes, frame));
+    if (frame === undefined) return choiceResult;
+    if (choice !== undefined && choiceResult?.decoded.json !== undefined)
+      return isTeamChoice(choice)
+        ? await this.#preferWriterSchema(choiceResult, `${record.topic}-${side}`)
+        : choiceResult;
+    const lookup = await this.cache.getByName(frame.schema, `${record.topic}-${side}`);
+    const frameResult = tryDecode(
+      lookup,
+      bytes,
+      frame,
+      choiceResult === undefined ? choice?.message : undefined,
+    );
+    if (frameResult.decoded.json !== undefined) return frameResult;
+    // Many keys are 8-byte integers. Their first byte is usually zero, so they can be mistaken for a schema
+    // ID prefix.
+    const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
+    return choiceResult ?? (isLong ? undefined : (decodePlainJson(frame) ?? frameResult));
+  }
+
+  /**
+   * Decodes again with the writer's schema (the one whose ID is in the message). That result is preferred if
+   * both schemas describe the same Avro type. Avro data has no field names, so a different schema version
+   * could put values in the wrong fields.
+   */
+  async #preferWriterSchema(choiceResult: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
+    const { frame, decoded } = choiceResult;
+    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return choiceResult;
+    const frameResult = tryDecode(await this.cache.getByName(frame.schema, subject), frame.body, frame);
+    const { json, schema } = frameResult.decoded;
+    return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
+      ? frameResult
+      : choiceResult;
+  }
+
+  async #decodeWithChoice(
+    choice: SchemaChoice,
+    bytes: Uint8Array,
+    frame: SchemaFrame | undefined,
+  ): Promise<DecodeAttempt | undefined> {
+    const { message } = choice;
+    const lookup = await this.cache.getByChoice(choice);
+    if (lookup === undefined) return undefined;
+    const actualFrame = frame === undefined ? 'none' : frame.schema.type === 'glue' ? 'glue' : 'confluent';
+    if (choice.frame !== undefined && choice.frame !== actualFrame) {
+      const { l10n } = this.#options;
+      return { decoded: { reason: l10n.t('The bytes do not start with the frame "{0}".', choice.frame) } };
+    }
+    const framed = tryDecode(lookup, bytes, frame, message);
+    if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
+    // Avro data starts with a zero byte if its first field is null or 0. It can then be mistaken for a schema
+    // ID prefix, so it is also decoded without a prefix.
+    const unframed = tryDecode(lookup, bytes, undefined, message);
+    return unframed.decoded.json === undefined ? framed : unframed;
+  }
+
+  /**
+   * Returns the schema that can be used to publish the same bytes again. This is a schema file if the bytes
+   * have no schema ID prefix, and a subject if they have Confluent's prefix.
+   */
+  async #findOrigin(
+    record: ReceivedRecord,
+    side: RecordSide,
+    { decoded, frame }: DecodeAttempt,
+  ): Promise<SchemaOrigin | undefined> {
+    const path = decoded.schema?.file;
+    if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
+    if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
+      return undefined;
+    const lookup = await this.cache.getByName(frame.schema, `${record.topic}-${side}`);
+    const decodedByFrame = tryDecode(lookup, frame.body, frame).decoded;
+    const { subject, version, name } = decodedByFrame.schema ?? {};
+    // A chosen schema may decode the bytes differently from the schema in the frame.
+    const isSame = decodedByFrame.json === decoded.json && name === decoded.schema?.name;
+    return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
+  }
+}
+
+function tryDecode(
+  lookup: SchemaLookup,
+  bytes: Uint8Array,
+  frame: SchemaFrame | undefined,
+  message?: string,
+): DecodeAttempt {
+  if ('reason' in lookup) return { decoded: lookup };
+  let body: FrameBody = { schema: lookup.schema, bytes };
+  let schema = lookup.info;
+  try {
+    body = extractFrameBody(lookup.schema, bytes, frame, message);
+    if (body.schema.name !== schema.name) schema = { ...schema, name: body.schema.name };
+    const json = frame?.json ? toSingleLineJson(body.bytes) : body.schema.decode(body.bytes);
+    return { decoded: { json, schema }, body, frame };
+  } catch (error) {
+    return { decoded: { reason: errorMessage(error), schema }, body };
+  }
+}
+
+/** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */
+function decodePlainJson({ body, json }: SchemaFrame): DecodeAttempt | undefined {
+  const node = body[0] === 0x7b && !json ? parseJson(decodeUtf8(body)).node : undefined;
+  return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
+}
+
+function toSingleLineJson(json: Uint8Array): string {
+  const { node, problem } = parseJson(decodeUtf8(json));
+  if (problem !== undefined) throw new SchemaError(problem.message);
+  return printJson(node);
+}
