@@ -7,6 +7,7 @@ import {
   isFlagSet,
 } from './handlerContext.ts';
 import {
+  hasRules,
   isPositiveInt32,
   type JsonFields,
   readDefinition,
@@ -17,6 +18,7 @@ import {
 } from './model.ts';
 import { versionRecord } from './records.ts';
 import { RegistryApiError } from './registryApiError.ts';
+import { metadataKey } from './schemaMetadata.ts';
 
 /**
  * Registers a schema. If the subject already has the schema, returns the existing version. If another subject
@@ -31,8 +33,9 @@ export function register(context: HandlerContext): HandlerResult {
       'A subject must not be empty or contain control characters.',
     );
   const fields = readFields(context.body);
-  rejectRuleSet(fields);
-  const definition = schemas.normalize(readDefinition(fields), store.versions(subject));
+  if (hasRules(fields.ruleSet))
+    throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
+  const definition = readRequestDefinition(context, fields);
   const existing = schemas.find(definition, store.versions(subject));
   if (existing !== undefined) return { response: toJsonFields(existing) };
   if (isPositiveInt32(fields.id))
@@ -54,8 +57,13 @@ export function register(context: HandlerContext): HandlerResult {
 export function findBySchemaText(context: HandlerContext): SchemaVersion {
   const versions = context.store.existingVersions(getSubjectParam(context), isFlagSet(context, 'deleted'));
   const definition = context.schemas.normalize(readDefinition(readFields(context.body)));
+  // Metadata excludes a version only if both the request and the version have it.
+  const requested = metadataKey(definition.metadata);
+  const candidates = versions.filter(
+    ({ metadata }) => requested === '' || [requested, ''].includes(metadataKey(metadata)),
+  );
   const match =
-    context.schemas.find(definition, versions) ?? context.schemas.findEquivalent(definition, versions);
+    context.schemas.find(definition, candidates) ?? context.schemas.findEquivalent(definition, candidates);
   if (match === undefined)
     throw new RegistryApiError('noSchema', `Schema not found in subject '${getSubjectParam(context)}'.`);
   return match;
@@ -84,19 +92,18 @@ export function checkAgainstVersion(context: HandlerContext): HandlerResult {
   );
 }
 
-/** Validates the schema as `register` does. */
-function readRequestDefinition(context: HandlerContext): SchemaDefinition {
-  const { schemas, store, body } = context;
-  return schemas.normalize(readDefinition(readFields(body)), store.versions(getSubjectParam(context)));
-}
-
-/**
- * Rejects a schema that has data contract rules. Rules can encrypt fields. If the registry ignored the rules,
- * clients would publish those fields in plain text.
- */
-function rejectRuleSet({ ruleSet }: JsonFields): void {
-  if (Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0))
-    throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
+/** Validates a schema for the subject. A new schema without metadata inherits that of the latest version. */
+function readRequestDefinition(
+  context: HandlerContext,
+  fields: JsonFields = readFields(context.body),
+): SchemaDefinition {
+  const { schemas, store } = context;
+  const versions = store.versions(getSubjectParam(context));
+  const definition = schemas.normalize(readDefinition(fields), versions);
+  const metadata = definition.metadata ?? versions.at(-1)?.metadata;
+  return metadata === undefined || schemas.find(definition, versions)
+    ? definition
+    : { ...definition, metadata };
 }
 
 function checkCompatibility(context: HandlerContext, definition: SchemaDefinition): void {

@@ -4,6 +4,7 @@ import { SchemaError, type SchemaSource } from '../schema/schema.ts';
 import type { SchemaDefinition, SchemaReference, SchemaVersion } from './model.ts';
 import { RegistryApiError } from './registryApiError.ts';
 import type { RegistryStore } from './registryStore.ts';
+import { metadataKey } from './schemaMetadata.ts';
 
 export interface SchemaTools {
   readonly kinds: SchemaKinds;
@@ -51,9 +52,11 @@ export class SchemaInspector {
 
   /** Returns the newest candidate that is the same schema and can share its ID. */
   find(definition: SchemaDefinition, candidates: readonly SchemaVersion[]): SchemaVersion | undefined {
-    const hasSameMapForm = (version: SchemaVersion): boolean =>
-      hasMapEntries(version) === hasMapEntries(definition);
-    return this.findEquivalent(definition, candidates.filter(hasSameMapForm));
+    const variant = variantKey(definition);
+    return this.findEquivalent(
+      definition,
+      candidates.filter((version) => variantKey(version) === variant),
+    );
   }
 
   /** Returns the newest candidate with the same canonical form. */
@@ -66,7 +69,7 @@ export class SchemaInspector {
 
   /** Derives a GUID from the schema's content. */
   guid(definition: SchemaDefinition): string {
-    const digest = this.#tools.digest(`${this.#fingerprint(definition)} ${hasMapEntries(definition)}`);
+    const digest = this.#tools.digest(`${this.#fingerprint(definition)} ${variantKey(definition)}`);
     return digest.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
   }
 
@@ -142,6 +145,11 @@ export class SchemaInspector {
       );
     }
   }
+}
+
+/** Distinguishes schemas that have the same canonical form but need different IDs. */
+function variantKey(definition: SchemaDefinition): string {
+  return `${hasMapEntries(definition)}${metadataKey(definition.metadata)}`;
 }
 
 /**

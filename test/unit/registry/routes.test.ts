@@ -337,3 +337,39 @@ describe('updating a config', () => {
     assert.deepEqual(send('GET /config/a'), { compatibilityLevel: 'FORWARD' });
   });
 });
+
+describe('schema metadata', () => {
+  const withProperties = (properties: object) => ({ ...order(), metadata: { properties } });
+
+  beforeEach(() => {
+    reset();
+    register('a', withProperties({ major: '1', team: 'x' }));
+    register('a', withProperties({ major: '2', team: 'x' }));
+  });
+
+  it('assigns an ID to each combination of text and metadata', () => {
+    assert.equal(register('a', withProperties({ team: 'x', major: 1 })).id, 1);
+    assert.equal(send('POST /subjects/a', withProperties({ major: '1', team: 'x' })).id, 1);
+    assert.equal(sendForCode('POST /subjects/a', withProperties({ major: '3' })), 40403);
+    assert.equal(register('b', order()).id, 3);
+  });
+
+  it('uses the metadata of the latest version for a request without any', () => {
+    assert.deepEqual([register('a', order()).version, send('POST /subjects/a', order()).version], [2, 2]);
+    assert.deepEqual(register('a', order(optionalNote)).metadata, { properties: { major: '2', team: 'x' } });
+  });
+
+  it('finds the latest version that has all requested properties', () => {
+    const find = (query: string) => send(`GET /subjects/a/metadata?${query}`).version;
+    assert.deepEqual([find('key=team&value=x'), find('key=major&value=1&key=team&value=x')], [2, 1]);
+    send('DELETE /subjects/a/versions/2');
+    assert.deepEqual([find('key=team&value=x'), find('key=team&value=x&deleted=true')], [1, 2]);
+    assert.equal(sendForCode('GET /subjects/a/metadata?key=major&value=3'), 40403);
+    assert.equal(sendForCode('GET /subjects/b/metadata?key=major&value=1'), 40401);
+  });
+
+  it('rejects malformed metadata', () => {
+    for (const metadata of ['x', { properties: { a: {} } }, { tags: { a: 'x' } }, { sensitive: [1] }])
+      assert.equal(sendForCode('POST /subjects/a/versions', { ...order(), metadata }), 42201);
+  });
+});
