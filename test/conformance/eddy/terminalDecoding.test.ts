@@ -1,4 +1,4 @@
-/** The `read` command with a schema file and no registry. */
+/** The `read` command with formats, or with a schema file and no registry. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,5 +29,28 @@ describe('decoding with the CLI', () => {
     await run(['publish', copy], json.stdout);
     const values = outputLines(await run(['read', copy, ...schema])).map((line) => line.split('\t').at(-1));
     assert.deepEqual(values, [orderJson, '0x 02 06', '0x 02 06']);
+  });
+
+  it('decodes long keys and binary headers for scripts only if a format is given', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const headers = [{ key: 'kafka_dlt-original-offset', value: bytes('00000000 000004d2') }];
+    await client.produce([{ topic, key: bytes('00000000 0000002a'), value: bytes('81a16101'), headers }]);
+    const readFields = async (...options: readonly string[]): Promise<readonly string[] | undefined> =>
+      outputLines(await run(['read', topic, ...options]))[0]
+        ?.split('\t')
+        .slice(3);
+    assert.deepEqual(await readFields(), ['0x 00 00 00 00 00 00 00 2a', '0x 81 a1 61 01']);
+    assert.deepEqual(await readFields('--key-format', 'long', '--value-format', 'auto'), ['42', '{"a":1}']);
+    const json = await run(['read', topic, '--format', 'json', '--header-format', 'auto']);
+    assert.deepEqual(JSON.parse(json.stdout).headers, [
+      [headers[0]?.key, { base64: 'AAAAAAAABNI=' }, '1234'],
+    ]);
+  });
+
+  it('rejects an unknown format, and lists the valid ones', async () => {
+    const { code, stderr } = await run(['read', 'orders', '--key-format', 'int']);
+    assert.equal(code, 2);
+    assert.match(stderr, /--key-format: Unknown format "int"\. Use one of: .*integer, long/);
   });
 });
