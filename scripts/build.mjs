@@ -1,7 +1,7 @@
 /**
  * Builds all shipped bundles: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`. Code that
- * only some sessions need (schemas, fake data, YAML, the linter's parser) goes into separate bundles that
- * load on first use.
+ * only some sessions need (schemas, fake data, YAML, key stores, the linter's parser) goes into separate
+ * bundles that load on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, stat } from 'node:fs/promises';
@@ -25,6 +25,7 @@ const lazyChunks = [
   { chunk: 'treeSitter', filter: /^@vscode\/tree-sitter-wasm$/ },
   { chunk: 'lint', filter: /\/runLint\.ts$/ },
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
+  { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
 ];
 
 /** The WebAssembly files that the linter's parser loads on demand. They are copied next to its bundle. */
@@ -97,6 +98,7 @@ const builds = {
     plugins: [lazyBundles('schemas'), sharedLibraries()],
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
+  javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cli: {
     ...node,

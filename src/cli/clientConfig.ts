@@ -5,6 +5,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
+import { errorMessage } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
@@ -13,12 +14,17 @@ import {
   importCluster,
   isConnectionKey,
 } from '../connection/import/clientProperties.ts';
+import { readProviderValues } from '../connection/import/configProviders.ts';
 import { formatImportNote } from '../connection/import/formatImportNote.ts';
 import { importRegistry, isRegistryKey, withRegistry } from '../connection/import/importRegistry.ts';
 import { locateFiles, type PathKind } from '../connection/import/locateFiles.ts';
-import { lookUpPlaceholder, resolvePlaceholders } from '../connection/import/placeholders.ts';
+import {
+  lookUpPlaceholder,
+  type MissingPlaceholder,
+  resolvePlaceholders,
+} from '../connection/import/placeholders.ts';
 import { readProperties } from '../connection/import/propertiesFile.ts';
-import type { ConfigDocument } from '../connection/import/settings.ts';
+import type { ClientSettings, ConfigDocument } from '../connection/import/settings.ts';
 import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/savedCluster.ts';
 import { UsageError } from '../server/usageError.ts';
 
@@ -27,7 +33,6 @@ import { UsageError } from '../server/usageError.ts';
  * not connect in the way that the file specifies. Other notes are only warnings.
  */
 const fatalNoteKinds: ReadonlySet<ImportNote['kind']> = new Set([
-  'store',
   'mechanism',
   'loginModule',
   'protocol',
@@ -59,7 +64,9 @@ export async function readClientConfig(
   )
     throw new UsageError(`${path} has no user name. Set it in sasl.jaas.config`);
   const secrets = mergeSecrets({}, imported.secrets);
-  return await buildClusterProfile(savedCluster, secrets, (file) => readFile(file, 'utf8'));
+  return await buildClusterProfile(savedCluster, secrets).catch((error: unknown) => {
+    throw new UsageError(errorMessage(error));
+  });
 }
 
 /**
@@ -72,21 +79,20 @@ async function importAll(
   warn: (message: string) => void,
 ): Promise<ImportedCluster> {
   const searchPaths = { directory: dirname(path), roots: [process.cwd()] };
+  const providerValues = await readProviderValues(document, searchPaths, process.env);
+  const resolve = (isNeeded: (key: string) => boolean) =>
+    resolveSettings(document, providerValues, isNeeded, warn);
   const report = (note: ImportNote): void => {
     const location = 'key' in note ? document.get(note.key)?.where : undefined;
     const message = formatImportNote(note, englishLocalizer, location || path);
     if (fatalNoteKinds.has(note.kind)) throw new UsageError(message);
     if (note.kind !== 'notConnection') warn(message);
   };
-  const cluster = await locateFiles(
-    importCluster(resolveSettings(document, isConnectionKey)),
-    searchPaths,
-    statKind,
-  );
+  const cluster = await locateFiles(importCluster(resolve(isConnectionKey)), searchPaths, statKind);
   cluster.notes.forEach(report);
   try {
     const registry = await locateFiles(
-      importRegistry(resolveSettings(document, isRegistryKey), cluster),
+      importRegistry(resolve(isRegistryKey), cluster),
       searchPaths,
       statKind,
     );
@@ -111,17 +117,27 @@ async function readSettings(path: string): Promise<Map<string, { text: string; w
 
 function resolveSettings(
   document: ConfigDocument,
+  providerValues: ClientSettings,
   isNeeded: (key: string) => boolean,
-): ReadonlyMap<string, string> {
+  warn: (message: string) => void,
+): ClientSettings {
   const lookUpVariable = (name: string) =>
-    lookUpPlaceholder(name, { typed: new Map(), environment: process.env, file: document });
+    lookUpPlaceholder(name, { typed: providerValues, environment: process.env, file: document });
   const { settings, missing } = resolvePlaceholders(document, lookUpVariable);
-  const unresolved = missing.find(({ key }) => isNeeded(key));
-  if (unresolved === undefined) return settings;
-  const { name, key } = unresolved;
-  throw new UsageError(
-    `${key} uses ${name}, which is not defined in the file or the environment. Set the variable ${name}`,
-  );
+  for (const placeholder of missing.filter(({ key }) => isNeeded(key))) {
+    if (placeholder.kind !== 'password') throw new UsageError(formatMissing(placeholder));
+    // The warning omits the name, because it may be the password.
+    warn(
+      `the password in ${placeholder.key} looks like a variable that is not set, so it is used as literal text`,
+    );
+  }
+  return settings;
+}
+
+function formatMissing({ name, key, kind }: MissingPlaceholder): string {
+  if (kind === 'provider' && !name.startsWith('env:'))
+    return `${key} uses ${name}, which no config provider resolves. Check that the value exists, and that config.providers declares a FileConfigProvider, DirectoryConfigProvider or EnvVarConfigProvider. Other providers are not supported`;
+  return `${key} uses ${name}, which is not defined in the file or the environment. Set the variable ${name.replace(/^env:/, '')}`;
 }
 
 async function statKind(path: string): Promise<PathKind | undefined> {

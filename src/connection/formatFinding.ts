@@ -123,7 +123,7 @@ function formatCertificateFinding(finding: CertificateResult, l10n: Localizer): 
       );
     case 'badCertificate':
       return l10n.t(
-        'Cannot use the certificate or key file: {0}. Both must be PEM files, and the key must match the certificate.',
+        'Cannot use the certificate or key file: {0}. The key must match the certificate, and an encrypted key requires its passphrase.',
         finding.reason,
       );
     case 'tlsFailed':

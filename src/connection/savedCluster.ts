@@ -1,8 +1,9 @@
 /**
  * A cluster that the user added: its stored settings, its secrets, and the profile that is built from both.
- * The only I/O is reading certificate files through `readFile`.
+ * The only I/O is reading certificate files.
  */
 
+import { englishLocalizer, type Localizer } from '../base/localizer.ts';
 import { parseMskRegion } from '../client/auth/mskLogin.ts';
 import type {
   ClusterProfile,
@@ -10,8 +11,8 @@ import type {
   IamOptions,
   RegistryProfile,
   SaslOptions,
-  TlsOptions,
 } from '../client/model.ts';
+import { loadTlsOptions } from './loadTlsOptions.ts';
 import { pickRegistrySecrets, type RegistrySecrets, type SavedRegistry } from './savedRegistry.ts';
 
 export const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
@@ -66,7 +67,7 @@ export interface SavedAccess {
    * Kafka's `sasl.oauthbearer.header.urlencode`. It defaults to true for clusters that were saved without it.
    */
   readonly headerUrlencode?: boolean;
-  /** Paths of PEM files, which are read again for each connection. */
+  /** Paths of PEM files or Java stores, which are read again for each connection. */
   readonly caFile?: string;
   readonly certFile?: string;
   readonly keyFile?: string;
@@ -94,6 +95,8 @@ export interface ClusterSecrets extends RegistrySecrets {
   readonly key?: string;
   /** The passphrase of the private key. */
   readonly passphrase?: string;
+  readonly trustStorePassword?: string;
+  readonly keyStorePassword?: string;
 }
 
 export type SecretField = keyof ClusterSecrets;
@@ -120,27 +123,27 @@ export function resolveAwsRegion({ bootstrapServers, awsRegion }: SavedCluster):
   return bootstrapServers.map(parseMskRegion).find((region) => region !== undefined) ?? awsRegion;
 }
 
-/** @throws the error of `readFile` if a certificate or key file for the brokers is unreadable */
+/** @throws {Error} if a certificate or key file for the brokers is unreadable */
 export async function buildClusterProfile(
   saved: SavedCluster,
   secrets: ClusterSecrets,
-  readFile: (path: string) => Promise<string>,
+  l10n: Localizer = englishLocalizer,
 ): Promise<ClusterProfile> {
   const { id, name, bootstrapServers, readOnly } = saved;
   const security: ClusterSecurity = {
-    ...(usesTls(saved) ? { tls: await buildTlsOptions(saved, secrets, readFile) } : {}),
+    ...(usesTls(saved) ? { tls: await loadTlsOptions(saved, secrets, l10n) } : {}),
     ...(usesSasl(saved) ? { sasl: buildSaslOptions(saved, secrets) } : {}),
   };
   const schemaRegistry =
     saved.schemaRegistry &&
-    (await buildRegistryProfile(saved.schemaRegistry, pickRegistrySecrets(secrets), readFile));
+    (await buildRegistryProfile(saved.schemaRegistry, pickRegistrySecrets(secrets), l10n));
   return { id, name, bootstrapServers, readOnly, security, ...(schemaRegistry && { schemaRegistry }) };
 }
 
 async function buildRegistryProfile(
   saved: SavedRegistry,
   secrets: ClusterSecrets,
-  readFile: (path: string) => Promise<string>,
+  l10n: Localizer,
 ): Promise<RegistryProfile> {
   const { url, auth, username = '', logicalCluster, identityPool, idBytes } = saved;
   return {
@@ -149,38 +152,17 @@ async function buildRegistryProfile(
     ...(auth === 'basic' && { login: { username, password: secrets.password ?? '' } }),
     ...(auth === 'bearer' && { login: buildBearerOptions(saved, secrets), logicalCluster, identityPool }),
     ...(url.startsWith('https:') &&
-      (await buildTlsOptions(saved, secrets, readFile).then((tls) => ({ tls }), toTlsProblem))),
+      (await loadTlsOptions(saved, secrets, l10n).then((tls) => ({ tls }), toTlsProblem))),
   };
 }
 
 /**
- * Converts the error for an unreadable PEM file of the registry to a message. The error is not fatal, because
+ * Converts the error for an unreadable certificate file of the registry to a message. The error is not fatal, because
  * the brokers work without the registry.
  */
-function toTlsProblem({
-  path = 'a PEM file',
-  code,
-  message,
-}: NodeJS.ErrnoException): Pick<RegistryProfile, 'tlsProblem'> {
+function toTlsProblem({ path, code, message }: NodeJS.ErrnoException): Pick<RegistryProfile, 'tlsProblem'> {
+  if (path === undefined) return { tlsProblem: message };
   return { tlsProblem: `Cannot read ${path}: ${code ?? message}. Check the file and connect again.` };
-}
-
-async function buildTlsOptions(
-  { caFile, certFile, keyFile, serverName, anyName, ...texts }: SavedAccess,
-  { key: keyText, passphrase }: ClusterSecrets,
-  readFile: (path: string) => Promise<string>,
-): Promise<TlsOptions> {
-  const [ca = texts.ca, cert = texts.cert, key = keyText] = await Promise.all(
-    [caFile, certFile, keyFile].map((path) => (path === undefined ? undefined : readFile(path))),
-  );
-  return {
-    ...(ca === undefined ? {} : { ca }),
-    ...(cert === undefined ? {} : { cert }),
-    ...(key === undefined ? {} : { key }),
-    ...(passphrase === undefined ? {} : { passphrase }),
-    ...(serverName === undefined ? {} : { serverName }),
-    ...(anyName === undefined ? {} : { anyName }),
-  };
 }
 
 function buildSaslOptions(saved: SavedCluster, secrets: ClusterSecrets): SaslOptions {

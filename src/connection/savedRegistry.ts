@@ -14,7 +14,15 @@ export interface SavedRegistry extends SavedAccess {
 }
 
 /** These are stored with the cluster's secrets under a prefix, such as `registry.password`. */
-export const registrySecretFields = ['password', 'token', 'clientSecret', 'key', 'passphrase'] as const;
+export const registrySecretFields = [
+  'password',
+  'token',
+  'clientSecret',
+  'key',
+  'passphrase',
+  'trustStorePassword',
+  'keyStorePassword',
+] as const;
 export type RegistrySecrets = {
   readonly [Field in (typeof registrySecretFields)[number] as `registry.${Field}`]?: string;
 };

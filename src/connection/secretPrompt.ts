@@ -34,5 +34,5 @@ export function withSecret(changes: SecretChanges, field: SecretField, text: str
  * part of the password.
  */
 export function normalizeSecret(field: SecretField, text: string): string {
-  return /password|passphrase|clientSecret/.test(field) ? text : text.trim();
+  return /password|passphrase|clientSecret/i.test(field) ? text : text.trim();
 }

@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
+import { fixture } from '../unit/connection/keyStore/support.ts';
 import {
   captureTestEnd,
   fillInputBox,
@@ -119,7 +120,7 @@ describe('remote cluster', function () {
     await pickItem(page, 'Import Cluster', 'client.properties');
     await fillInputBox(page, 'sasl.jaas.config uses STAGING_PASSWORD', password);
     const prompt = page.getByRole('dialog', { name: 'Check these settings of client.properties.' });
-    await prompt.getByText('keytool -importkeystore -srckeystore client.jks').waitFor();
+    await prompt.getByText('Not imported: ssl.provider').waitFor();
     await page.screenshot({ path: join(screenshotDir, 'import-notes.png') });
     await prompt.getByRole('button', { name: 'Continue' }).click();
     await fillInputBox(page, 'Display name of the cluster', 'imported');
@@ -127,6 +128,28 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^imported/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     assert.equal(readFileSync(file, 'utf8'), text);
+  });
+
+  it('connects with a trust store and a key store from the file pickers', async () => {
+    const pem = fixture('broker.pem');
+    const address = await startBroker('0', '--tls', `${pem},${pem}`, '--tls-client-ca', fixture('root.pem'));
+    await runCommand(page, 'Eddy: Connect to Kafka Cluster');
+    await pickItem(page, 'Connect to Kafka Cluster', 'Enter Settings Manually');
+    await fillInputBox(page, 'Bootstrap servers', address);
+    await fillInputBox(page, 'Display name of the cluster', 'mutual');
+    await pickItem(page, 'Security protocol (security.protocol)', 'optionally with a client certificate');
+    await pickItem(page, 'Certificate authority (CA) to trust', 'Select file…');
+    await chooseFile('Select Certificate or Key File', fixture('trust-pkcs12.jks'));
+    await fillInputBox(page, 'Trust store password', 'changeit');
+    await pickItem(page, 'Expected name in the broker certificate', 'Broker address');
+    await pickItem(page, 'Client certificate, if the brokers require one', 'Select file…');
+    await chooseFile('Select Certificate or Key File', fixture('ec-key-password.jks'));
+    await fillInputBox(page, 'Key store password', 'changeit');
+    await fillInputBox(page, 'Key password', 'keysecret');
+    await fillInputBox(page, 'Schema registry URL', '');
+    await pickItem(page, 'Access mode', 'Read and write');
+    await page.getByRole('treeitem', { name: /^mutual/ }).waitFor();
+    await page.getByRole('treeitem', { name: topic }).waitFor();
   });
 
   it('stores the password neither in files nor in the workbench state', async () => {
@@ -187,8 +210,8 @@ describe('remote cluster', function () {
     await pickItem(page, 'Authentication mechanism (sasl.mechanism)', 'SCRAM-SHA-256');
     await fillInputBox(page, 'User name', 'me');
     await fillInputBox(page, 'Password', enteredPassword);
-    await pickItem(page, 'Certificate authority (CA) to trust', 'Select PEM file…');
-    await chooseFile('Select PEM File', join(certificates, caFile));
+    await pickItem(page, 'Certificate authority (CA) to trust', 'Select file…');
+    await chooseFile('Select Certificate or Key File', join(certificates, caFile));
     await pickItem(page, 'Expected name in the broker certificate', 'Broker address');
     await pickItem(page, 'Client certificate, if the brokers require one', 'None');
     await fillInputBox(page, 'Schema registry URL', '');
@@ -269,7 +292,9 @@ sasl.jaas.config=${module} required \\
   username="me" password="\${STAGING_PASSWORD}";
 ssl.truststore.type=PEM
 ssl.truststore.location=${caFile}
-ssl.keystore.location=client.jks
+ssl.keystore.location=${fixture('rsa.jks').replaceAll('\\', '/')}
+ssl.keystore.password=changeit
+ssl.provider=SunJSSE
 acks=all
 `;
 }

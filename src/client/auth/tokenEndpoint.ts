@@ -1,9 +1,14 @@
 /** Fetches a token for OAUTHBEARER with client credentials (RFC 6749, 4.4). */
+import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
+import { errorMessage } from '../../base/errors.ts';
+import { toNodeTlsOptions } from '../connection/tlsOptions.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 
 const tooManyRequests = 429;
+const timeoutMs = 10_000;
+const maxResponseBytes = 2 ** 20;
 
 type TokenEndpoint = Extract<SaslOptions, { readonly tokenEndpoint: string }>;
 
@@ -33,33 +38,70 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   // because many endpoints do not support it.
   const encode = headerUrlencode ? encodeURIComponent : String;
   const credentials = `${encode(clientId)}:${encode(clientSecret)}`;
-  const response = await fetch(tokenEndpoint, {
-    method: 'POST',
-    headers: {
-      authorization: `Basic ${Buffer.from(credentials).toString('base64')}`,
-      accept: 'application/json',
+  const authorization = `Basic ${Buffer.from(credentials).toString('base64')}`;
+  const { status, text } = await postForm(new URL(tokenEndpoint), authorization, body).catch(
+    (error: unknown) => {
+      throw unavailableError(
+        `Cannot reach the token endpoint ${tokenEndpoint}. ${errorMessage(error)}`,
+        error,
+      );
     },
-    body,
-    // Redirects are not followed, because their target has not been validated.
-    redirect: 'manual',
-    signal: AbortSignal.timeout(10_000),
-  }).catch((error: unknown) => {
-    throw unavailableError(`Cannot reach the token endpoint ${tokenEndpoint}.`, error);
-  });
-  const result = (await response.json().catch(() => ({}))) as {
-    readonly access_token?: unknown;
-    readonly error_description?: unknown;
-    readonly error?: unknown;
-  };
-  if (!response.ok || typeof result.access_token !== 'string') {
-    const reason = result.error_description ?? result.error ?? `HTTP ${response.status}`;
+  );
+  const result = parseTokenResponse(text);
+  if (status >= 300 || typeof result.access_token !== 'string') {
+    const reason = result.error_description ?? result.error ?? `HTTP ${status}`;
     const message = `The token endpoint returned no token: ${String(reason)}`;
-    const { status } = response;
     throw status >= 500 || status === tooManyRequests
       ? unavailableError(message)
       : localError('AUTHENTICATION', message);
   }
   return result.access_token;
+}
+
+/**
+ * Uses `node:https`, because `fetch` has no option for the trusted CAs. Redirects are not followed, because
+ * their target has not been validated.
+ */
+async function postForm(
+  url: URL,
+  authorization: string,
+  form: URLSearchParams,
+): Promise<{ readonly status: number; readonly text: string }> {
+  const isSecure = url.protocol === 'https:';
+  const { request } = isSecure ? await import('node:https') : await import('node:http');
+  const address = {
+    host: url.hostname.replace(/^\[|\]$/g, ''),
+    port: Number(url.port || (isSecure ? 443 : 80)),
+  };
+  const options = {
+    ...(isSecure ? toNodeTlsOptions({}, address) : address),
+    method: 'POST',
+    path: url.pathname + url.search,
+    headers: {
+      authorization,
+      accept: 'application/json',
+      'content-type': 'application/x-www-form-urlencoded',
+      'user-agent': 'eddy',
+    },
+    signal: AbortSignal.timeout(timeoutMs),
+  };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(options, resolve).on('error', reject).end(String(form));
+  });
+  let text = '';
+  for await (const chunk of response.setEncoding('utf8')) {
+    text += chunk;
+    if (text.length > maxResponseBytes) throw new Error('The response is larger than 1 MiB.');
+  }
+  return { status: response.statusCode ?? 0, text };
+}
+
+function parseTokenResponse(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
 }
 
 /**

@@ -18,13 +18,6 @@ import type { ClientSettings } from './settings.ts';
 
 /** A setting that could not be imported, or that looks suspicious. `key` is the name of that setting. */
 export type ImportNote =
-  /** Java key stores are not supported. */
-  | {
-      readonly kind: 'store';
-      readonly file: string;
-      readonly type: 'JKS' | 'PKCS12';
-      readonly holds: 'authority' | 'key';
-    }
   | { readonly kind: 'mechanism'; readonly mechanism: string; readonly key: string }
   | { readonly kind: 'loginModule'; readonly text: string; readonly key: string }
   | { readonly kind: 'protocol'; readonly text: string; readonly key: string }
@@ -117,7 +110,7 @@ function importEndpoint(settings: ClientSettings): EndpointPart {
 
 /** Connection settings that can be dropped without a note. */
 const ignorableKeys =
-  /^(client\.dns\.lookup|client\.id|connections\.max\.idle\.ms|request\.timeout\.ms|reconnect\..*|retry\..*)$/;
+  /^(client\.dns\.lookup|client\.id|config\.providers(\..*)?|connections\.max\.idle\.ms|request\.timeout\.ms|reconnect\..*|retry\..*)$/;
 const connectionKeys =
   /^(sasl\.|ssl\.|security\.|oauth\.|spring\.kafka\.(?:\w+\.)?(?:ssl|security)\.|enable\.ssl\.)/;
 

@@ -10,8 +10,6 @@ export function formatImportNote(note: ImportNote, l10n: Localizer, where?: stri
 
 function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
   switch (note.kind) {
-    case 'store':
-      return formatStoreNote(note, l10n);
     case 'mechanism':
       return l10n.t(
         'Authentication with {0} is not supported. Select another mechanism that the cluster supports.',
@@ -38,7 +36,7 @@ function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
       return formatMissingFile(note.file, l10n);
     case 'authorities':
       return l10n.t(
-        '{0} was not imported because it is not a PEM file. The CAs that Node.js trusts are used instead. If the cluster has its own CA, select its PEM file.',
+        '{0} was not imported because it is not a file. The CAs that Node.js and the system trust are used instead. If the cluster has its own CA, select its file.',
         note.text,
       );
     case 'endpoint':
@@ -106,36 +104,4 @@ function formatSuspiciousValue(
         field,
       );
   }
-}
-
-/** Includes the `keytool` and `openssl` commands that convert the store to PEM. */
-function formatStoreNote(
-  { file: location, type, holds }: Extract<ImportNote, { readonly kind: 'store' }>,
-  l10n: Localizer,
-): string {
-  const file = location.replace(/^(?:file:(?:\/\/)?|classpath:)/i, '');
-  if (holds === 'authority') {
-    const command = `keytool -list -rfc -keystore ${quotePath(file)} > ca.pem`;
-    return l10n.t(
-      'Cannot read trust store {0} ({1}). Convert it to a PEM file and select that file as the CA: {2}',
-      file,
-      type,
-      command,
-    );
-  }
-  const name = file.replace(/\.[^./\\]+$/, '');
-  const store = quotePath(type === 'JKS' ? `${name}.p12` : file);
-  const toPem = `openssl pkcs12 -in ${store} -out client.pem`;
-  const toPkcs12 = `keytool -importkeystore -srckeystore ${quotePath(file)} -destkeystore ${store} -deststoretype PKCS12 && `;
-  return l10n.t(
-    'Cannot read key store {0} ({1}). Convert it to a PEM file and select that file as the certificate and key: {2}',
-    file,
-    type,
-    (type === 'JKS' ? toPkcs12 : '') + toPem,
-  );
-}
-
-/** Uses double quotes, which all shells accept. An unresolved placeholder is left unchanged. */
-function quotePath(path: string): string {
-  return /^[\w./\\:-]+$/.test(path) ? path : `"${path}"`;
 }

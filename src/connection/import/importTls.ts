@@ -1,9 +1,8 @@
 /**
- * Imports a client's trusted CAs and its own certificate from the `ssl.*` settings. PEM is supported, but
- * Java key stores are not.
+ * Imports a client's trusted CAs and its own certificate from the `ssl.*` settings. The store types
+ * are ignored, because they are detected from the files' content.
  */
 import type { ImportedPart, ImportNote } from './clientProperties.ts';
-import { normalizeKeyword } from './oddValues.ts';
 import type { ClientSettings } from './settings.ts';
 
 export function importTls(settings: ClientSettings): ImportedPart {
@@ -20,23 +19,18 @@ export function importTls(settings: ClientSettings): ImportedPart {
 function importTrustStore(settings: ClientSettings): ImportedPart {
   const text = value(settings, 'ssl.truststore.certificates') ?? value(settings, 'ssl.ca.pem');
   const storeFile = file(settings, 'ssl.truststore.location');
-  const type =
-    storeFile === undefined ? 'PEM' : detectStoreType(storeFile, settings.get('ssl.truststore.type'));
+  const trustStorePassword = storeFile && storePassword(settings, 'ssl.truststore.password');
   const location = file(settings, 'ssl.ca.location');
   // With `probe`, librdkafka searches the usual system locations.
   const isProbed = location === 'probe';
-  const caFile = (isProbed ? undefined : location) ?? (type === 'PEM' ? storeFile : undefined);
-  const notes: ImportNote[] = [
-    ...(storeFile === undefined || type === 'PEM'
-      ? []
-      : [{ kind: 'store', file: storeFile, type, holds: 'authority' } as const]),
-    ...(isProbed && text === undefined && caFile === undefined
-      ? [{ kind: 'authorities', text: 'ssl.ca.location=probe' } as const]
-      : []),
-  ];
+  const caFile = (isProbed ? undefined : location) ?? storeFile;
+  const notes: ImportNote[] =
+    isProbed && text === undefined && caFile === undefined
+      ? [{ kind: 'authorities', text: 'ssl.ca.location=probe' }]
+      : [];
   return {
     connection: text === undefined ? (caFile === undefined ? {} : { caFile }) : { ca: normalizePem(text) },
-    secrets: {},
+    secrets: trustStorePassword ? { trustStorePassword } : {},
     notes,
     used: [
       ...['certificates', 'location', 'type', 'password'].map((name) => `ssl.truststore.${name}`),
@@ -50,14 +44,10 @@ function importKeyStore(settings: ClientSettings): ImportedPart {
   const chain = value(settings, 'ssl.keystore.certificate.chain') ?? value(settings, 'ssl.certificate.pem');
   const key = value(settings, 'ssl.keystore.key') ?? value(settings, 'ssl.key.pem');
   const storeFile = file(settings, 'ssl.keystore.location');
-  const type =
-    storeFile === undefined ? 'PEM' : detectStoreType(storeFile, settings.get('ssl.keystore.type'));
-  const pemStore = type === 'PEM' ? storeFile : undefined;
-  const certFile = file(settings, 'ssl.certificate.location') ?? pemStore;
-  const keyFile = file(settings, 'ssl.key.location') ?? pemStore;
-  const passphrase = value(settings, 'ssl.key.password');
-  const notes: ImportNote[] =
-    storeFile === undefined || type === 'PEM' ? [] : [{ kind: 'store', file: storeFile, type, holds: 'key' }];
+  const certFile = file(settings, 'ssl.certificate.location') ?? storeFile;
+  const keyFile = file(settings, 'ssl.key.location') ?? storeFile;
+  const keyStorePassword = storeFile && storePassword(settings, 'ssl.keystore.password');
+  const passphrase = (storeFile === undefined ? value : storePassword)(settings, 'ssl.key.password');
   return {
     connection: {
       ...(chain === undefined ? {} : { cert: normalizePem(chain) }),
@@ -66,9 +56,10 @@ function importKeyStore(settings: ClientSettings): ImportedPart {
     },
     secrets: {
       ...(key === undefined ? {} : { key: normalizePem(key) }),
-      ...(passphrase === undefined || notes.length > 0 ? {} : { passphrase }),
+      ...(passphrase === undefined ? {} : { passphrase }),
+      ...(keyStorePassword ? { keyStorePassword } : {}),
     },
-    notes,
+    notes: [],
     used: [
       ...['certificate.chain', 'key', 'location', 'type', 'password'].map((name) => `ssl.keystore.${name}`),
       ...['ssl.key.password', 'ssl.certificate.pem', 'ssl.key.pem'],
@@ -86,14 +77,6 @@ function importHostnameVerification(settings: ClientSettings): ImportedPart {
   return { connection: isOff ? { anyName: true } : {}, secrets: {}, notes: [], used };
 }
 
-/** If the type is missing or unknown, it is inferred from the file extension and defaults to JKS. */
-function detectStoreType(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
-  const declaredType = normalizeKeyword(type ?? '');
-  if (declaredType === 'PEM' || declaredType === 'PKCS12' || declaredType === 'JKS') return declaredType;
-  if (/\.(pem|crt|cer|key)$/i.test(file)) return 'PEM';
-  return /\.(p12|pfx)$/i.test(file) ? 'PKCS12' : 'JKS';
-}
-
 /** Restores the line breaks. Java accepts PEM text on one line, but OpenSSL does not. */
 function normalizePem(text: string): string {
   return text.replaceAll(
@@ -109,6 +92,11 @@ function normalizePem(text: string): string {
 /** Removes the quotes that some users put around paths. */
 function file(settings: ClientSettings, key: string): string | undefined {
   return value(settings, key)?.replace(/^(["'])(.*)\1$/s, '$2');
+}
+
+/** Kafka's Java client trims its settings, including passwords. */
+function storePassword(settings: ClientSettings, key: string): string | undefined {
+  return value(settings, key)?.trim();
 }
 
 function value(settings: ClientSettings, key: string): string | undefined {

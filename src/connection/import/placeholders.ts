@@ -1,13 +1,23 @@
 /**
  * Resolves `${NAME:default}` placeholders from known values or their defaults. The remaining names are
- * returned, so that the caller can prompt for them.
+ * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an unknown
+ * name in a password stays literal text there.
  */
+import { listProviders } from './configProviders.ts';
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 
 export interface ResolvedSettings {
   readonly settings: ClientSettings;
-  /** The unresolved names in order of appearance, each with the setting that uses it. */
-  readonly missing: readonly { readonly name: string; readonly key: string }[];
+  /** The unresolved names in order of appearance. */
+  readonly missing: readonly MissingPlaceholder[];
+}
+
+export interface MissingPlaceholder {
+  readonly name: string;
+  /** The setting that uses the name. */
+  readonly key: string;
+  /** A `provider` refers to a config provider. A `password` is a whole password, which stays literal text. */
+  readonly kind?: 'provider' | 'password';
 }
 
 /**
@@ -18,9 +28,11 @@ export type PlaceholderSyntax = 'kafka' | 'spring';
 
 interface ResolveContext {
   lookUp(name: string): string | undefined;
-  readonly syntax: PlaceholderSyntax;
-  /** Collects the unresolved names. */
-  readonly missing: string[];
+  /** The names of the config providers. Empty for Spring. */
+  readonly providers: readonly string[];
+  /** Set while a password in Kafka's syntax is resolved. */
+  readonly password?: string;
+  onMissing(placeholder: Omit<MissingPlaceholder, 'key'>): void;
 }
 
 /**
@@ -32,20 +44,45 @@ export function resolvePlaceholders(
   lookUp: (name: string) => string | undefined,
   syntax: PlaceholderSyntax = 'kafka',
 ): ResolvedSettings {
-  const missing = new Map<string, string>();
+  const missing: MissingPlaceholder[] = [];
   const resolved = new Map<string, string>();
+  const providers = syntax === 'kafka' ? [...commonProviders, ...listProviders(settings)] : [];
   for (const [key, { text }] of settings) {
-    const names: string[] = [];
-    resolved.set(key, substitute(convertMavenPlaceholders(key, text), { lookUp, syntax, missing: names }, 0));
-    for (const name of names) if (!missing.has(name)) missing.set(name, key);
+    const onMissing: ResolveContext['onMissing'] = (placeholder) => {
+      if (!missing.some((known) => known.name === placeholder.name && known.key === key))
+        missing.push({ ...placeholder, key });
+    };
+    const context = { lookUp, providers, onMissing };
+    const converted = convertMavenPlaceholders(key, text);
+    const parts = syntax === 'kafka' ? splitAtPasswords(key, converted) : [converted];
+    const value = parts
+      .map((part, index) => substitute(part, index % 2 === 0 ? context : { ...context, password: part }, 0))
+      .join('');
+    // An unresolved `@name@` keeps its original form.
+    resolved.set(key, value === converted ? text : value);
   }
-  return { settings: resolved, missing: [...missing].map(([name, key]) => ({ name, key })) };
+  return { settings: resolved, missing };
 }
+
+/** These names are recognized as config providers even if `config.providers` does not declare them. */
+const commonProviders = ['env', 'file', 'dir', 'directory', 'vault', 'secretsmanager'];
+
+/** Splits a setting's value so that the parts with an odd index are passwords. */
+function splitAtPasswords(key: string, text: string): readonly string[] {
+  if (/\.(password|secret)$/.test(key)) return ['', text];
+  if (key.endsWith('.user.info'))
+    return /^((?:\$\{[^}]*\}|(?!\$\{)[^:])*:)(.*)$/s.exec(text)?.slice(1) ?? [text];
+  return key === 'sasl.jaas.config' ? text.split(jaasPassword) : [text];
+}
+
+/** Matches the text between the quotes of a JAAS option such as `password` or `clientSecret`. */
+const jaasPassword =
+  /((?<=(?:password|secret)\s*=\s*")(?:\\.|[^"\\])+|(?<=(?:password|secret)\s*=\s*')(?:\\.|[^'\\])+)/i;
 
 /**
  * Looks up a placeholder name as Spring does: first in the user's input, then in the environment, then in the
  * file. `my.item-price` also matches MY_ITEMPRICE and MY_ITEM_PRICE in the environment, and `my.itemPrice` in
- * the file. The only supported Kafka config provider is `env:NAME`.
+ * the file. `env:NAME` refers to the environment even without `config.providers`.
  */
 export function lookUpPlaceholder(
   name: string,
@@ -102,22 +139,27 @@ function substitute(text: string, context: ResolveContext, depth: number): strin
 }
 
 function resolvePlaceholder(content: string, context: ResolveContext, depth: number): string {
-  const { name: rawName, fallback } = splitNameAndDefault(content, context.syntax);
-  const name = substitute(rawName, context, depth + 1);
-  const value = context.lookUp(name) ?? fallback;
-  if (value !== undefined) return substitute(value, context, depth + 1);
-  context.missing.push(name);
-  return '';
+  if (context.providers.some((provider) => content.startsWith(`${provider}:`)))
+    return resolveProviderReference(substitute(content, context, depth + 1).trim(), context);
+  // Also accepts the shell's `:-` separator.
+  const [, rawName = content, fallback] = /^([^:$]*):-?(.*)$/s.exec(content) ?? [];
+  const name = substitute(rawName.trim(), context, depth + 1);
+  const source = `\${${content}}`;
+  const { password } = context;
+  const isWholePassword = password?.trim() === source;
+  const isInsidePassword = password !== undefined && !isWholePassword;
+  const value = context.lookUp(name) ?? (isInsidePassword ? undefined : fallback);
+  if (value !== undefined)
+    return substitute(value, isWholePassword ? { ...context, password: value } : context, depth + 1);
+  if (!isInsidePassword) context.onMissing(isWholePassword ? { name, kind: 'password' } : { name });
+  return password === undefined ? '' : source;
 }
 
-/** Also accepts the shell's `:-` separator. */
-function splitNameAndDefault(
-  content: string,
-  syntax: PlaceholderSyntax,
-): { readonly name: string; readonly fallback: string | undefined } {
-  const isProvider = syntax === 'kafka' && /^(env|file|dir|directory|vault|secretsmanager):/.test(content);
-  const [, name = content, fallback] = isProvider ? [] : (/^([^:$]*):-?(.*)$/s.exec(content) ?? []);
-  return { name: name.trim(), fallback };
+/** Kafka does not resolve placeholders in a provider's value. */
+function resolveProviderReference(name: string, context: ResolveContext): string {
+  const value = context.lookUp(name);
+  if (value === undefined) context.onMissing({ name, kind: 'provider' });
+  return value ?? '';
 }
 
 /**

@@ -181,7 +181,30 @@ const kebabCaseNames: ReadonlyMap<string, string> = new Map(
 function clientSettings(file: ConfigDocument, role: SpringClientRole | undefined): ConfigDocument {
   const common = kafkaSettings(file, prefix);
   const roleSettings = role === undefined ? [] : kafkaSettings(file, `${prefix}${role}.`);
-  return new Map([...jaasSettings(file), ...common, ...roleSettings]);
+  return expandSslBundle(new Map([...jaasSettings(file), ...common, ...roleSettings]), file);
+}
+
+/** Maps the settings of a JKS or PKCS12 bundle to Kafka's. */
+const bundleNames: Readonly<Record<string, string>> = {
+  'truststore.location': 'ssl.truststore.location',
+  'truststore.password': 'ssl.truststore.password',
+  'keystore.location': 'ssl.keystore.location',
+  'keystore.password': 'ssl.keystore.password',
+  'key.password': 'ssl.key.password',
+};
+
+/** Replaces `ssl.bundle` with the stores of `spring.ssl.bundle.jks.NAME`. Any other bundle stays unresolved. */
+function expandSslBundle(settings: ConfigDocument, file: ConfigDocument): ConfigDocument {
+  const isBundleKey = (key: string): boolean => /^spring\.kafka\.(\w+\.)?ssl\.bundle$/.test(key);
+  const name = [...settings].findLast(([key]) => isBundleKey(key))?.[1].text;
+  if (name === undefined) return settings;
+  const stores = Object.entries(bundleNames).flatMap(([bundleKey, key]): [string, SettingValue][] => {
+    const value = file.get(`spring.ssl.bundle.jks.${name}.${bundleKey}`);
+    return value === undefined ? [] : [[key, value]];
+  });
+  return stores.length === 0
+    ? settings
+    : new Map([...[...settings].filter(([key]) => !isBundleKey(key)), ...stores]);
 }
 
 /**

@@ -149,7 +149,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   }
 
   async #open(saved: SavedCluster): Promise<RemoteConnection> {
-    const connection = createConnection(await this.#remotes.loadProfile(saved));
+    const connection = createConnection(await this.#remotes.loadProfile(saved, {}, vscode.l10n));
     return { saved, connection, close: () => connection.service.close() };
   }
 

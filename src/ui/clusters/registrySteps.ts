@@ -21,12 +21,12 @@ import {
 } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep } from './clusterStep.ts';
 import { credentialSteps } from './loginSteps.ts';
-import { authorityStep, identitySteps } from './tlsSteps.ts';
+import { authoritySteps, identitySteps } from './tlsSteps.ts';
 
 export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   const sharedSteps = [
     ...credentialSteps(l10n),
-    authorityStep(l10n),
+    ...authoritySteps(l10n),
     ...identitySteps(l10n.t('Client certificate, if the registry requires one'), l10n),
   ];
   return [

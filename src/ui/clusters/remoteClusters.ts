@@ -4,11 +4,10 @@
  * where.
  */
 
-import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import type * as vscode from 'vscode';
-import { decodeText } from '../../base/decodeText.ts';
 import { Emitter } from '../../base/emitter.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   buildClusterProfile,
@@ -86,18 +85,16 @@ export class RemoteClusters {
   }
 
   /** @throws {Error} If a certificate file cannot be read. */
-  async loadProfile(saved: SavedCluster, changes: SecretChanges = {}): Promise<ClusterProfile> {
+  async loadProfile(
+    saved: SavedCluster,
+    changes: SecretChanges = {},
+    l10n?: Localizer,
+  ): Promise<ClusterProfile> {
     const secrets = mergeSecrets(await this.#readSecrets(saved.id), changes);
-    return await buildClusterProfile(saved, secrets, readPem);
+    return await buildClusterProfile(saved, secrets, l10n);
   }
 
   #fireChange(): void {
     this.#changed.fire();
   }
-}
-
-async function readPem(path: string): Promise<string> {
-  const text = decodeText(await readFile(path))?.text;
-  if (text === undefined) throw Object.assign(new Error('it is not in PEM format'), { path });
-  return text;
 }

@@ -219,7 +219,7 @@ async function testConnection(
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
   const options = { location: vscode.ProgressLocation.Notification, title };
   const findings = await vscode.window.withProgress(options, () =>
-    testCluster(() => remotes.loadProfile(saved, draft?.secrets)),
+    testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n)),
   );
   const isHealthy = findings.some(({ kind }) => kind === 'connected');
   const locationHint = isHealthy

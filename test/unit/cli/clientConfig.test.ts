@@ -1,9 +1,10 @@
 /** Tests `--config`, which reads the connection settings from the properties file of a Java client. */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readClientConfig } from '../../../src/cli/clientConfig.ts';
 import { UsageError } from '../../../src/server/usageError.ts';
+import { fixture } from '../connection/keyStore/support.ts';
 import { temporaryDirectory } from '../server/temporaryDirectory.ts';
 
 describe('readClientConfig', () => {
@@ -24,7 +25,7 @@ describe('readClientConfig', () => {
   ];
 
   it('reads the bootstrap servers, the truststore and the SASL credentials', async () => {
-    writeFileSync(join(directory(), 'ca.pem'), 'PEM');
+    writeFileSync(join(directory(), 'ca.pem'), '-----BEGIN CERTIFICATE-----');
     const lines = [
       'bootstrap.servers=a:9092,b:9092',
       ...login,
@@ -34,10 +35,60 @@ describe('readClientConfig', () => {
     const { bootstrapServers, security } = await read(lines);
     assert.deepEqual(bootstrapServers, ['a:9092', 'b:9092']);
     assert.deepEqual(security, {
-      tls: { ca: 'PEM' },
+      tls: { ca: '-----BEGIN CERTIFICATE-----' },
       sasl: { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'a=b' },
     });
     assert.deepEqual(warnings, []);
+  });
+
+  it('reads a JKS trust store next to the file', async () => {
+    copyFileSync(fixture('trust.jks'), join(directory(), 'trust.jks'));
+    const lines = [
+      'security.protocol=SSL',
+      'ssl.truststore.location=trust.jks',
+      'ssl.truststore.password=changeit',
+    ];
+    const { security } = await read(lines, ['a:1']);
+    assert.ok(security?.tls?.ca?.includes(readFileSync(fixture('root.pem'), 'utf8')));
+    assert.deepEqual(warnings, []);
+  });
+
+  async function readPassword(password: string, ...lines: readonly string[]): Promise<unknown> {
+    const plain = ['security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=PLAIN'];
+    const jaas = `sasl.jaas.config=PlainLoginModule required username="anna" password="${password}";`;
+    return Object((await read([...plain, jaas, ...lines], ['a:1'])).security?.sasl).password;
+  }
+
+  it('uses an undefined variable in a password as literal text', async () => {
+    assert.equal(await readPassword(`p\${not_set}w`), `p\${not_set}w`);
+    assert.deepEqual(warnings, []);
+    assert.equal(await readPassword(`\${not_set}`), `\${not_set}`);
+    assert.match(warnings.join(), /used as literal text/);
+    assert.doesNotMatch(warnings.join(), /not_set/);
+  });
+
+  it('resolves the built-in config providers, and rejects other references', async () => {
+    writeFileSync(join(directory(), 'secrets'), `pw=a\${PATH}`);
+    const providers = [
+      'config.providers=f, d, e, custom',
+      ...Object.entries({ f: 'File', d: 'Directory', e: 'EnvVar' }).map(
+        ([name, type]) =>
+          `config.providers.${name}.class=org.apache.kafka.common.config.provider.${type}ConfigProvider`,
+      ),
+      'config.providers.custom.class=com.example.Provider',
+    ];
+    assert.equal(await readPassword(`\${f:secrets:pw}`, ...providers), `a\${PATH}`);
+    assert.equal(await readPassword(`\${d:.:secrets}`, ...providers), `pw=a\${PATH}`);
+    process.env.EDDY_TEST_PASSWORD = 'set';
+    try {
+      for (const name of ['e:', 'env:', ''])
+        assert.equal(await readPassword(`a\${${name}EDDY_TEST_PASSWORD}`, ...providers), 'aset');
+    } finally {
+      delete process.env.EDDY_TEST_PASSWORD;
+    }
+    for (const reference of ['f:secrets:other', 'f:gone:pw', 'custom:a:b', 'file:secrets:pw'])
+      await assert.rejects(readPassword(`\${${reference}}`, ...providers), /no config provider resolves/);
+    await assert.rejects(readPassword(`\${env:NOT_SET}`), /Set the variable NOT_SET/);
   });
 
   it('prefers --bootstrap-servers to the servers in the file', async () => {
@@ -53,7 +104,8 @@ describe('readClientConfig', () => {
       [[servers, 'security.protocol=SLL'], /client.properties:2: Unknown security protocol SLL/],
       [[servers, 'security.protocol=SASL_SSL'], /GSSAPI/],
       [[servers, 'security.protocol=SASL_SSL', 'sasl.mechanism=PLAIN'], /no user name/],
-      [[servers, 'security.protocol=SSL', 'ssl.truststore.location=x.jks'], /keytool/],
+      [[servers, 'security.protocol=SSL', 'ssl.truststore.location=x.jks'], /x.jks was not found/],
+      [[servers, 'security.protocol=SSL', 'ssl.truststore.location=client.properties'], /not a PEM, JKS/],
       [[servers, 'security.protocol=SSL', 'ssl.truststore.location=x.pem'], /x.pem/],
       [[`bootstrap.servers=${unsetVariable}`], /NOWHERE_TO_BE_FOUND/],
     ];

@@ -1,10 +1,12 @@
 /** Tests building a cluster profile from a saved cluster and its secrets. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import {
   buildClusterProfile,
   parseServers,
   type SavedCluster,
 } from '../../../src/connection/savedCluster.ts';
+import { fixture } from './keyStore/support.ts';
 
 const base: SavedCluster = {
   id: 'x1',
@@ -13,7 +15,6 @@ const base: SavedCluster = {
   readOnly: true,
   protocol: 'PLAINTEXT',
 };
-const readFakeFile = async (path: string): Promise<string> => `text of ${path}`;
 
 describe('parseServers', () => {
   it('accepts only comma-separated host:port pairs', () => {
@@ -30,7 +31,7 @@ describe('parseServers', () => {
 
 describe('buildClusterProfile', () => {
   it('ignores leftover files and secrets for a plaintext cluster', async () => {
-    const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' }, readFakeFile);
+    const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' });
     assert.deepEqual(profile.security, {});
     assert.equal(profile.readOnly, true);
   });
@@ -41,13 +42,14 @@ describe('buildClusterProfile', () => {
       protocol: 'SASL_SSL',
       mechanism: 'SCRAM-SHA-512',
       username: 'me',
-      caFile: 'ca.pem',
-      certFile: 'c.pem',
-      keyFile: 'k.pem',
+      caFile: fixture('root.pem'),
+      certFile: fixture('broker.pem'),
+      keyFile: fixture('broker.pem'),
     };
-    const { security } = await buildClusterProfile(saved, { password: 'p', passphrase: 'q' }, readFakeFile);
+    const [ca, pem] = ['root.pem', 'broker.pem'].map((name) => readFileSync(fixture(name), 'utf8'));
+    const { security } = await buildClusterProfile(saved, { password: 'p', passphrase: 'q' });
     assert.deepEqual(security, {
-      tls: { ca: 'text of ca.pem', cert: 'text of c.pem', key: 'text of k.pem', passphrase: 'q' },
+      tls: { ca, cert: pem, key: pem, passphrase: 'q' },
       sasl: { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'p' },
     });
   });
@@ -60,38 +62,35 @@ describe('buildClusterProfile', () => {
       cert: 'C',
       serverName: 'kafka.internal',
     };
-    const { security } = await buildClusterProfile(saved, { key: 'K' }, readFakeFile);
+    const { security } = await buildClusterProfile(saved, { key: 'K' });
     assert.deepEqual(security, { tls: { ca: 'A', cert: 'C', key: 'K', serverName: 'kafka.internal' } });
-    const any = await buildClusterProfile({ ...base, protocol: 'SSL', anyName: true }, {}, readFakeFile);
+    const any = await buildClusterProfile({ ...base, protocol: 'SSL', anyName: true }, {});
     assert.deepEqual(any.security, { tls: { anyName: true } });
   });
 
   it('uses a static token or a token endpoint', async () => {
     const oauth: SavedCluster = { ...base, protocol: 'SASL_PLAINTEXT', mechanism: 'OAUTHBEARER' };
-    assert.deepEqual((await buildClusterProfile(oauth, { token: 't' }, readFakeFile)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(oauth, { token: 't' })).security?.sasl, {
       mechanism: 'OAUTHBEARER',
       token: 't',
     });
     const fetched = { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' };
-    assert.deepEqual(
-      (await buildClusterProfile(fetched, { clientSecret: 's' }, readFakeFile)).security?.sasl,
-      {
-        mechanism: 'OAUTHBEARER',
-        tokenEndpoint: 'https://x/token',
-        clientId: 'c',
-        clientSecret: 's',
-      },
-    );
+    assert.deepEqual((await buildClusterProfile(fetched, { clientSecret: 's' })).security?.sasl, {
+      mechanism: 'OAUTHBEARER',
+      tokenEndpoint: 'https://x/token',
+      clientId: 'c',
+      clientSecret: 's',
+    });
   });
 
   it('uses an AWS profile or the stored keys for Amazon MSK', async () => {
     const iam: SavedCluster = { ...base, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
     const mechanism = 'AWS_MSK_IAM';
-    assert.deepEqual((await buildClusterProfile(iam, {}, readFakeFile)).security?.sasl, { mechanism });
+    assert.deepEqual((await buildClusterProfile(iam, {})).security?.sasl, { mechanism });
     const secrets = { accessKeyId: 'i', secretAccessKey: 's', sessionToken: 't' };
     const dev = { ...iam, awsProfile: 'dev', awsRegion: 'eu-west-1' };
     const region = 'eu-west-1';
-    assert.deepEqual((await buildClusterProfile(dev, secrets, readFakeFile)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(dev, secrets)).security?.sasl, {
       mechanism,
       profile: 'dev',
       region,
@@ -101,7 +100,7 @@ describe('buildClusterProfile', () => {
       hasAwsKeys: true,
       bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'],
     };
-    assert.deepEqual((await buildClusterProfile(withKeys, secrets, readFakeFile)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(withKeys, secrets)).security?.sasl, {
       mechanism,
       keys: secrets,
       region,
@@ -117,12 +116,11 @@ describe('buildClusterProfile', () => {
       headerUrlencode: false,
       extensions,
     };
-    const pasted = await buildClusterProfile(oauth, { token: 't' }, readFakeFile);
+    const pasted = await buildClusterProfile(oauth, { token: 't' });
     assert.deepEqual(pasted.security?.sasl, { mechanism: 'OAUTHBEARER', token: 't', extensions });
     const fetched = await buildClusterProfile(
       { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' },
       {},
-      readFakeFile,
     );
     assert.deepEqual(fetched.security?.sasl, {
       mechanism: 'OAUTHBEARER',

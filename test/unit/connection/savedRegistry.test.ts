@@ -1,6 +1,5 @@
 /** Tests that a broken registry configuration does not affect the brokers. */
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 
@@ -14,7 +13,7 @@ describe('saved schema registry', () => {
       protocol: 'PLAINTEXT',
       schemaRegistry: { url: 'https://127.0.0.1:0', caFile: 'gone.pem' },
     };
-    const { schemaRegistry } = await buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8'));
+    const { schemaRegistry } = await buildClusterProfile(saved, {});
     assert.ok(schemaRegistry);
     await assert.rejects(new RegistryClient(schemaRegistry).subjects(), /Cannot read gone\.pem: ENOENT/);
   });

@@ -1,6 +1,5 @@
 /** Tests that a connection test attributes a failure to a file, the editor or the cluster. */
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { testCluster } from '../../../src/connection/testCluster.ts';
@@ -18,7 +17,7 @@ const connected = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
 
 describe('testCluster', () => {
   it('names the file that cannot be read', async () => {
-    const results = await testCluster(() => buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8')));
+    const results = await testCluster(() => buildClusterProfile(saved, {}));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
     assert.match(
       results.map((finding) => formatFinding(finding, l10n)).join(),

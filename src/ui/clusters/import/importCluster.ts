@@ -16,6 +16,7 @@ import {
   isConnectionKey,
 } from '../../../connection/import/clientProperties.ts';
 import type { ImportCandidate } from '../../../connection/import/configFile.ts';
+import { readProviderValues } from '../../../connection/import/configProviders.ts';
 import { formatImportNote } from '../../../connection/import/formatImportNote.ts';
 import { importRegistry, isRegistryKey, withRegistry } from '../../../connection/import/importRegistry.ts';
 import { type FileSearchPaths, locateFiles } from '../../../connection/import/locateFiles.ts';
@@ -52,7 +53,7 @@ export async function importFromFile(
   if (config === undefined) return undefined;
   const candidate = await pickCandidate(config.candidates, file);
   if (candidate === undefined) return undefined;
-  const settings = await fillPlaceholders(candidate, l10n);
+  const settings = await fillPlaceholders(candidate, searchPaths, l10n);
   if (settings === undefined) return undefined;
   const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
   const getFileKind = (path: string) => statKind(uriWithPath(uri, path));
@@ -171,11 +172,15 @@ const secretSettingPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.inf
 
 async function fillPlaceholders(
   { settings, file }: ImportCandidate,
+  searchPaths: FileSearchPaths,
   l10n: Localizer,
 ): Promise<ClientSettings | undefined> {
-  const enteredValues = new Map<string, string>();
-  // An untrusted file could send environment variables to an attacker's server.
-  const environment = vscode.workspace.isTrusted ? process.env : {};
+  // An untrusted file could send environment variables or other files to an attacker's server.
+  const { isTrusted } = vscode.workspace;
+  const environment = isTrusted ? process.env : {};
+  const enteredValues = new Map(
+    isTrusted ? await readProviderValues(settings, searchPaths, environment) : [],
+  );
   for (;;) {
     const resolveName = (name: string) =>
       lookUpPlaceholder(name, { typed: enteredValues, environment, file });

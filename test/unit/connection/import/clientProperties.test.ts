@@ -90,31 +90,25 @@ ssl.keystore.type=PEM`);
     assert.deepEqual([secrets, notes], [{}, []]);
   });
 
-  it('explains how to convert Java key stores to PEM', () => {
+  it('imports Java stores, with their passwords as secrets', () => {
     const { connection, secrets, notes } = read(`
 bootstrap.servers=kafka:9093
 security.protocol=SSL
 ssl.truststore.location=/etc/kafka/truststore.jks
-ssl.truststore.password=changeit
+ssl.truststore.password=trust 
 ssl.keystore.location=/etc/kafka/client.p12
 ssl.keystore.type=PKCS12
-ssl.keystore.password=changeit
-ssl.key.password=changeit`);
-    assert.deepEqual(connection, { bootstrapServers: ['kafka:9093'], protocol: 'SSL' });
-    assert.deepEqual(secrets, {});
-    assert.deepEqual(notes, [
-      'Cannot read trust store /etc/kafka/truststore.jks (JKS). Convert it to a PEM file and select that file as the CA: keytool -list -rfc -keystore /etc/kafka/truststore.jks > ca.pem',
-      'Cannot read key store /etc/kafka/client.p12 (PKCS12). Convert it to a PEM file and select that file as the certificate and key: openssl pkcs12 -in /etc/kafka/client.p12 -out client.pem',
-    ]);
-    const named = read(
-      'security.protocol=SSL\nbootstrap.servers=a:1\nssl.truststore.location=file:/my certs/t.jks',
-    );
-    assert.match(named.notes.join(), /-keystore "\/my certs\/t\.jks" > ca\.pem/);
-    const keyStore = read('security.protocol=SSL\nbootstrap.servers=a:1\nssl.keystore.location=client.jks');
-    assert.match(
-      keyStore.notes.join(),
-      /-srckeystore client\.jks -destkeystore client\.p12 .* -in client\.p12/,
-    );
+ssl.keystore.password=store
+ssl.key.password=key`);
+    assert.deepEqual(connection, {
+      bootstrapServers: ['kafka:9093'],
+      protocol: 'SSL',
+      caFile: '/etc/kafka/truststore.jks',
+      certFile: '/etc/kafka/client.p12',
+      keyFile: '/etc/kafka/client.p12',
+    });
+    assert.deepEqual(secrets, { trustStorePassword: 'trust', keyStorePassword: 'store', passphrase: 'key' });
+    assert.deepEqual(notes, []);
   });
 
   it('imports SCRAM and reports unused JAAS options', () => {
@@ -212,7 +206,7 @@ enable.ssl.certificate.verification=false`);
     const { connection, notes } = read('bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.ca.location=probe');
     assert.deepEqual(connection, { bootstrapServers: ['a:1'], protocol: 'SSL' });
     assert.deepEqual(notes, [
-      'ssl.ca.location=probe was not imported because it is not a PEM file. The CAs that Node.js trusts are used instead. If the cluster has its own CA, select its PEM file.',
+      'ssl.ca.location=probe was not imported because it is not a file. The CAs that Node.js and the system trust are used instead. If the cluster has its own CA, select its file.',
     ]);
   });
 

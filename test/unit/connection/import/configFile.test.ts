@@ -252,6 +252,19 @@ spring.kafka.ssl.keyStoreLocation=client.pem`,
     });
   });
 
+  it('imports the stores of an SSL bundle', async () => {
+    const { connection, secrets, notes } = await importSingle(`
+spring:
+  kafka: { bootstrap-servers: 'a:1', security.protocol: SSL, ssl.bundle: kafka }
+  ssl.bundle.jks.kafka:
+    truststore: { location: 'classpath:trust.jks', password: t }
+    keystore: { location: client.p12, password: s }
+    key.password: k`);
+    assert.partialDeepStrictEqual(connection, { caFile: 'classpath:trust.jks', certFile: 'client.p12' });
+    assert.deepEqual(secrets, { trustStorePassword: 't', keyStorePassword: 's', passphrase: 'k' });
+    assert.deepEqual(notes, []);
+  });
+
   it('applies spring.config.import after the importing document, in the same profile', async () => {
     const requested: string[] = [];
     const files: Readonly<Record<string, string>> = {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { readClientConfig } from '../../../../src/cli/clientConfig.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { findSpringClients } from '../../../../src/connection/import/springConfig.ts';
+import { fixture } from '../keyStore/support.ts';
 
 const url = 'schema.registry.url=https://registry.example';
 
@@ -13,7 +14,7 @@ async function read(...lines: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-registry-'));
   const file = join(folder, 'client.properties');
   writeFileSync(file, ['bootstrap.servers=kafka.example:9092', ...lines].join('\n'));
-  writeFileSync(join(folder, 'ca.pem'), 'the authority');
+  writeFileSync(join(folder, 'ca.pem'), '-----BEGIN CERTIFICATE-----');
   const warnings: string[] = [];
   const profile = await readClientConfig(file, undefined, (warning) => warnings.push(warning)).finally(() =>
     rmSync(folder, { recursive: true }),
@@ -55,7 +56,21 @@ describe('schema registry import', () => {
       'schema.registry.ssl.truststore.location=ca.pem',
     );
     assert.deepEqual(registry?.login, { mechanism: 'OAUTHBEARER', token: 't' });
-    assert.deepEqual(registry?.tls, { ca: 'the authority' });
+    assert.deepEqual(registry?.tls, { ca: '-----BEGIN CERTIFICATE-----' });
+  });
+
+  it('reads Java stores, and reports a wrong password only when the registry is used', async () => {
+    const stores = (password: string) =>
+      [
+        `truststore.location=${fixture('trust-pkcs12.jks').replaceAll('\\', '/')}`,
+        `truststore.password=${password}`,
+        `keystore.location=${fixture('rsa.jks').replaceAll('\\', '/')}`,
+        'keystore.password=changeit',
+      ].map((setting) => `schema.registry.ssl.${setting}`);
+    const { registry, warnings } = await read(url, ...stores('changeit'));
+    assert.deepEqual([Object.keys(registry?.tls ?? {}), warnings], [['ca', 'cert', 'key'], '']);
+    const rejected = await read(url, ...stores('x'));
+    assert.match(rejected.registry?.tlsProblem ?? '', /^Cannot read trust store .* password is wrong/);
   });
 
   it('imports a token endpoint', async () => {
@@ -74,7 +89,7 @@ describe('schema registry import', () => {
 
   for (const [line, reason] of [
     ['schema.registry.url=https://me:12/secret@registry.example', /not a valid HTTP/],
-    ['schema.registry.ssl.truststore.location=trust.jks', /keytool/],
+    ['schema.registry.ssl.truststore.location=trust.jks', /trust\.jks was not found/],
     [`basic.auth.user.info=\${EDDY_NOT_SET}`, /Set the variable/],
     ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
   ] as const) {

@@ -35,6 +35,37 @@ describe('placeholders', () => {
     assert.deepEqual(missing, [{ name: 'user', key: 'user' }]);
   });
 
+  for (const [key, text, expected = text, missing = []] of [
+    ['sasl.jaas.config', 'M required username="a" password="p${x}w";'],
+    ['sasl.jaas.config', "M required clientSecret = 'p\\'${x:y}${}';"],
+    [
+      'sasl.jaas.config',
+      'M required username="${u}" password="a${SET}";',
+      'M required username="" password="a1";',
+      [undefined],
+    ],
+    ['ssl.truststore.password', 'p${x}w'],
+    ['basic.auth.user.info', '${u:me}:p${x}w', 'me:p${x}w'],
+    ['ssl.key.password', '${x:default}', 'default'],
+    ['ssl.key.password', '${x}', '${x}', ['password']],
+    ['ssl.key.password', '@x@', '@x@', ['password']],
+    ['ssl.key.password', 'a${vault:path:key}', 'a', ['provider']],
+  ] as const) {
+    it(`resolves the password in ${key}=${text}`, () => {
+      const result = resolvePlaceholders(toDocument({ [key]: text }), (name) => ({ SET: '1' })[name]);
+      assert.deepEqual(
+        [result.settings.get(key), result.missing.map(({ kind }) => kind)],
+        [expected, missing],
+      );
+    });
+  }
+
+  it('reports a placeholder inside a password of a Spring file', () => {
+    const key = 'ssl.key.password';
+    const { missing } = resolvePlaceholders(toDocument({ [key]: 'p${x}w' }), () => undefined, 'spring');
+    assert.deepEqual(missing, [{ name: 'x', key }]);
+  });
+
   it('reports a missing placeholder only if its value is needed', () => {
     assert.deepEqual(resolve('${A:${B}}', { A: '1' }), ['1']);
     assert.deepEqual(resolve('${A:${B}} ${C} ${C}'), ['  ', 'B', 'C']);

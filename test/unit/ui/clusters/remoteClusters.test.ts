@@ -41,6 +41,10 @@ const saved: SavedCluster = {
   username: 'me',
 };
 const allSecrets: Required<SecretChanges> = {
+  trustStorePassword: 'hidden-trust',
+  keyStorePassword: 'hidden-store',
+  'registry.trustStorePassword': 'hidden-registry-trust',
+  'registry.keyStorePassword': 'hidden-registry-store',
   'registry.password': 'hidden-registry-password',
   'registry.token': 'hidden-registry-token',
   'registry.clientSecret': 'hidden-registry-clientSecret',
@@ -74,7 +78,10 @@ describe('RemoteClusters', () => {
         'sasl.jaas.config': `${module}.plain.PlainLoginModule required username="me" password="hidden-1";`,
         'ssl.keystore.key': '-----BEGIN PRIVATE KEY-----hidden2-----END PRIVATE KEY-----',
         'ssl.key.password': 'hidden-3',
+        'ssl.truststore.location': 'trust.jks',
         'ssl.truststore.password': 'hidden-4',
+        'ssl.keystore.location': 'client.p12',
+        'ssl.keystore.password': 'hidden-8',
       },
       {
         'sasl.mechanism': 'OAUTHBEARER',
@@ -143,7 +150,7 @@ describe('RemoteClusters', () => {
     writeFileSync(caFile, '\uFEFF-----BEGIN CERTIFICATE-----\r\n', 'utf16le');
     assert.equal((await profile()).security?.tls?.ca, '-----BEGIN CERTIFICATE-----\r\n');
     writeFileSync(caFile, Buffer.from([0x30, 0x82, 0, 1]));
-    await assert.rejects(profile, { message: 'it is not in PEM format', path: caFile });
+    await assert.rejects(profile, /ca\.pem is not a PEM, JKS or PKCS12 file/);
     rmSync(directory, { recursive: true });
   });
 });
