@@ -112,11 +112,13 @@ function buildChain(leaf: X509Certificate, all: readonly X509Certificate[]): rea
 
 /**
  * Java selects a key during the handshake, by the CAs that the server accepts. Node needs the key earlier, so
- * this prefers a current certificate, then one from a CA that the client trusts, then one that is not a CA.
+ * this prefers a current certificate, then one from a CA that the client trusts, then one that is not
+ * self-signed.
  */
 function rank(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): number {
   const isTrusted = chain.some((link) => authorities.some((authority) => link.checkIssued(authority)));
-  return (chain.slice(0, 1).every(isCurrent) ? 4 : 0) + (isTrusted ? 2 : 0) + (chain[0]?.ca ? 0 : 1);
+  const isSelfSigned = chain[0]?.checkIssued(chain[0]);
+  return (chain.slice(0, 1).every(isCurrent) ? 4 : 0) + (isTrusted ? 2 : 0) + (isSelfSigned ? 0 : 1);
 }
 
 function isCurrent({ validFrom, validTo }: X509Certificate): boolean {

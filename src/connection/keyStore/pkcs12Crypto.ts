@@ -1,8 +1,8 @@
 /**
  * The password-based encryption and integrity check of one PKCS12 file (RFC 7292 and RFC 8018). node-forge
- * provides the parts that Node lacks: PKCS12's own key derivation, and the RC2 cipher.
+ * provides the RC2 cipher, which Node lacks.
  */
-import { createDecipheriv, createHmac, pbkdf2Sync } from 'node:crypto';
+import { createDecipheriv, createHmac, hash, pbkdf2Sync } from 'node:crypto';
 import forge from 'node-forge';
 import { type Asn1, childrenOf, parseAsn1, readObjectId, readOctets, readUnsigned } from './asn1.ts';
 import { StoreError } from './storeContents.ts';
@@ -13,6 +13,12 @@ const maxIterations = 2_000_000;
 interface Cipher {
   readonly name: string;
   readonly keyBytes: number;
+}
+
+interface Digest {
+  readonly name: string;
+  readonly sizeBytes: number;
+  readonly blockBytes: number;
 }
 
 const pbes2 = '1.2.840.113549.1.5.13';
@@ -36,11 +42,13 @@ const pbkdf2Digests: Readonly<Record<string, string>> = {
   '1.2.840.113549.2.10': 'sha384',
   '1.2.840.113549.2.11': 'sha512',
 };
-const macDigests: Readonly<Record<string, 'sha1' | 'sha256' | 'sha384' | 'sha512'>> = {
-  '1.3.14.3.2.26': 'sha1',
-  '2.16.840.1.101.3.4.2.1': 'sha256',
-  '2.16.840.1.101.3.4.2.2': 'sha384',
-  '2.16.840.1.101.3.4.2.3': 'sha512',
+const sha1: Digest = { name: 'sha1', sizeBytes: 20, blockBytes: 64 };
+const macDigests: Readonly<Record<string, Digest>> = {
+  '1.3.14.3.2.26': sha1,
+  '2.16.840.1.101.3.4.2.1': { name: 'sha256', sizeBytes: 32, blockBytes: 64 },
+  '2.16.840.1.101.3.4.2.2': { name: 'sha384', sizeBytes: 48, blockBytes: 128 },
+  '2.16.840.1.101.3.4.2.3': { name: 'sha512', sizeBytes: 64, blockBytes: 128 },
+  '2.16.840.1.101.3.4.2.4': { name: 'sha224', sizeBytes: 28, blockBytes: 64 },
 };
 /** The ID byte of the key derivation (RFC 7292, B.3). */
 const purposes = { key: 1, iv: 2, mac: 3 } as const;
@@ -58,10 +66,9 @@ export class Pkcs12Crypto {
     const [digestInfo, salt, count] = childrenOf(macData);
     const [algorithm, expected] = childrenOf(digestInfo);
     const digest = findAlgorithm(macDigests, childrenOf(algorithm)[0]);
-    const md = forge.md[digest].create();
     const iterations = count === undefined ? 1 : this.#spendIterations(count);
-    const key = deriveKey(password, salt, purposes.mac, iterations, md.digestLength, md);
-    return createHmac(digest, key).update(content).digest().equals(readOctets(expected));
+    const key = deriveKey(password, salt, purposes.mac, iterations, digest.sizeBytes, digest);
+    return createHmac(digest.name, key).update(content).digest().equals(readOctets(expected));
   }
 
   /** Returns undefined if the password is wrong. */
@@ -115,23 +122,35 @@ function findAlgorithm<Value>(algorithms: Readonly<Record<string, Value>>, id: A
   return algorithm;
 }
 
+/** PKCS12's own key derivation (RFC 7292, B.2). node-forge's version takes twice as long. */
 function deriveKey(
   password: string,
   salt: Asn1 | undefined,
   purpose: number,
   iterations: number,
   sizeBytes: number,
-  md: forge.md.MessageDigest = forge.md.sha1.create(),
+  { name, blockBytes }: Digest = sha1,
 ): Buffer {
-  const key = forge.pkcs12.generateKey(
-    password,
-    toForge(readOctets(salt)),
-    purpose,
-    iterations,
-    sizeBytes,
-    md,
-  );
-  return Buffer.from(key.getBytes(), 'latin1');
+  const fillBlocks = (bytes: Buffer) =>
+    Buffer.alloc(Math.ceil(bytes.length / blockBytes) * blockBytes, bytes);
+  const passwordBytes = Buffer.from(`${password}\0`, 'utf16le').swap16();
+  const input = Buffer.concat([fillBlocks(readOctets(salt)), fillBlocks(passwordBytes)]);
+  let key = Buffer.alloc(0);
+  while (key.length < sizeBytes) {
+    const part = hash(name, Buffer.concat([Buffer.alloc(blockBytes, purpose), input]), 'buffer');
+    // A string result avoids the allocation of a buffer, which costs more than the digest.
+    for (let round = 1; round < iterations; round++) part.write(hash(name, part, 'binary'), 'binary');
+    key = Buffer.concat([key, part]);
+    // Adds the repeated part plus one to each block of the input, as big-endian numbers.
+    const addend = Buffer.alloc(blockBytes, part);
+    for (let index = input.length - 1, carry = 0; index >= 0; index--) {
+      if ((index + 1) % blockBytes === 0) carry = 1;
+      const sum = input.readUInt8(index) + addend.readUInt8(index % blockBytes) + carry;
+      input[index] = sum & 0xff;
+      carry = sum >> 8;
+    }
+  }
+  return key.subarray(0, sizeBytes);
 }
 
 function decipher({ cipher, key, iv }: CipherSetup, data: Buffer): Buffer {

@@ -58,9 +58,13 @@ describe('loadTlsOptions', () => {
     });
   }
 
-  it('selects the key from a trusted CA among several entries', async () => {
-    const saved = { caFile: fixture('root.pem'), certFile: fixture('several.p12') };
-    assert.equal(await handshake(saved, { keyStorePassword }), 'rsa');
+  it('prefers a key from a trusted CA, then one that is not self-signed', async () => {
+    const certFile = fixture('several.p12');
+    for (const caFile of ['root.pem', 'trust.jks'].map(fixture))
+      assert.equal(await handshake({ caFile, certFile }, { keyStorePassword }), 'rsa');
+    const { ca: both = '' } = await load({ caFile: fixture('trust.jks') });
+    const ca = both.replace(readFileSync(fixture('root.pem'), 'utf8'), '');
+    assert.equal((await load({ ca, certFile }, { keyStorePassword })).cert, ca);
   });
 
   for (const [file, secrets] of [
