@@ -157,8 +157,8 @@ async function buildRegistryProfile(
 }
 
 /**
- * Converts the error for an unreadable certificate file of the registry to a message. The error is not fatal, because
- * the brokers work without the registry.
+ * Converts the error for an unreadable certificate file of the registry to a message. The error is not fatal,
+ * because the brokers work without the registry.
  */
 function toTlsProblem({ path, code, message }: NodeJS.ErrnoException): Pick<RegistryProfile, 'tlsProblem'> {
   if (path === undefined) return { tlsProblem: message };

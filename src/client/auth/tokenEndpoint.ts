@@ -2,9 +2,9 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
-import { toNodeTlsOptions } from '../connection/tlsOptions.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
+import { trustSystemAuthorities } from './systemAuthorities.ts';
 
 const tooManyRequests = 429;
 const timeoutMs = 10_000;
@@ -69,14 +69,9 @@ async function postForm(
 ): Promise<{ readonly status: number; readonly text: string }> {
   const isSecure = url.protocol === 'https:';
   const { request } = isSecure ? await import('node:https') : await import('node:http');
-  const address = {
-    host: url.hostname.replace(/^\[|\]$/g, ''),
-    port: Number(url.port || (isSecure ? 443 : 80)),
-  };
   const options = {
-    ...(isSecure ? toNodeTlsOptions({}, address) : address),
+    ...(isSecure && trustSystemAuthorities({})),
     method: 'POST',
-    path: url.pathname + url.search,
     headers: {
       authorization,
       accept: 'application/json',
@@ -86,7 +81,7 @@ async function postForm(
     signal: AbortSignal.timeout(timeoutMs),
   };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(options, resolve).on('error', reject).end(String(form));
+    request(url, options, resolve).on('error', reject).end(String(form));
   });
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) {

@@ -1,5 +1,5 @@
 /**
- * Resolves references to Kafka's built-in config providers (KIP-297), such as `${file:/etc/secrets:password}`.
+ * Resolves references to Kafka's built-in config providers (KIP-297), such as `${file:/etc/secrets:key}`.
  * Other providers are Java classes that Eddy cannot run.
  */
 import { readFile, stat } from 'node:fs/promises';

@@ -1,7 +1,7 @@
 /**
  * Resolves `${NAME:default}` placeholders from known values or their defaults. The remaining names are
- * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an unknown
- * name in a password stays literal text there.
+ * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an
+ * unknown name in a password stays literal text there.
  */
 import { listProviders } from './configProviders.ts';
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';

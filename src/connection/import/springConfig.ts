@@ -193,7 +193,7 @@ const bundleNames: Readonly<Record<string, string>> = {
   'key.password': 'ssl.key.password',
 };
 
-/** Replaces `ssl.bundle` with the stores of `spring.ssl.bundle.jks.NAME`. Any other bundle stays unresolved. */
+/** Replaces `ssl.bundle` with the stores of `spring.ssl.bundle.jks.NAME`. Other bundles stay unresolved. */
 function expandSslBundle(settings: ConfigDocument, file: ConfigDocument): ConfigDocument {
   const isBundleKey = (key: string): boolean => /^spring\.kafka\.(\w+\.)?ssl\.bundle$/.test(key);
   const name = [...settings].findLast(([key]) => isBundleKey(key))?.[1].text;

@@ -115,7 +115,7 @@ function hasInlinePem(draft: ClusterDraft, pem: PemField): boolean {
   return pem === 'key' ? hasSecret(draft, 'key') : draft.saved[pem] !== undefined;
 }
 
-/** @param stores receives the file's path if it is a Java store, so that later steps can prompt for passwords */
+/** @param stores receives the file's path if it is a Java store, which enables the password steps */
 function fileStep(
   pem: PemField,
   { placeholder, none }: { readonly placeholder: string; readonly none: string },
