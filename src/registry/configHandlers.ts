@@ -23,7 +23,8 @@ export function getConfig(context: HandlerContext): HandlerResult {
 }
 
 /** Changes the settings that the request contains. An explicit null removes a setting. */
-export function updateConfig({ store, parameters: [subject = null], body }: HandlerContext): HandlerResult {
+export function updateConfig({ store, parameters, body }: HandlerContext): HandlerResult {
+  const subject = parameters[0] ?? null;
   const { compatibility, ...settings } = readFields(body);
   if (hasRules(settings.defaultRuleSet) || hasRules(settings.overrideRuleSet))
     throw new RegistryApiError(
