@@ -15,6 +15,9 @@ const connectionOptions = `  --bootstrap-servers LIST  brokers to connect to, as
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
 
+const formatList = `FORMAT is string, string(hex), string(base64), short, integer, long, float, double, uuid, msgpack, avro,
+protobuf or json-schema.`;
+
 const exitCodes =
   'Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed.';
 
@@ -85,12 +88,20 @@ ${exitCodes}`,
   --search TEXT             print only messages that contain this text in the key, value or headers
   --max N                   stop after N messages
   --follow                  also print new messages, until Ctrl+C
-  --format text             text, json or csv; eddy publish accepts the JSON as input
-  --raw                     do not decode messages with a schema
+  --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
+  --key-format FORMAT       decode keys in this format; --value-format does the same for values
+  --header-format NAME=FORMAT
+                            decode this header in this format; can be repeated
+  --raw                     do not decode messages
   --value-schema SCHEMA     decode with this .avsc, .proto or .json file, or this subject ('orders-value 3');
                             default: the nearest .eddy/schemas.json, or the schema ID in each message
 ${schemaOptions}
 ${connectionOptions}
+
+${formatList}
+For reading, also: auto (detect from a sample), bytes (do not decode), protobuf-raw (field numbers),
+windowed(FORMAT), session-windowed(FORMAT), consumer-offsets, transaction-state.
+Text on a terminal uses auto by default. Other output uses only the formats from options or .eddy/schemas.json.
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).
 ${exitCodes}`,
@@ -99,19 +110,27 @@ ${exitCodes}`,
   publish: {
     summary: 'publish messages from a file or standard input',
     usage: '[options] TOPIC [FILE]',
-    text: `Publishes one message for each line of FILE or of standard input. Each line is a value, unless the first line
-is output of eddy read --format json. Then every line must be, and keys, headers and timestamps are preserved.
+    text: `Publishes the messages in FILE: JSON Lines, a JSON array, one formatted JSON value, CSV with a "value" column,
+or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
+is a value, unless the input is formatted JSON or the JSON or CSV output of eddy read.
 
-  --format json|text        input format; default: detected from the first line
-  --keep-partition          use the partition in each JSON line; default: by key, as in the Java producer
+  --format json|csv|text    input format; text sends each line unchanged as a value; default: detected
+  --keep-partition          use the partition of each message; default: by key, as in the Java producer
+  --key-format FORMAT       encode keys in this format; --value-format does the same for values;
+                            default: the topic's format in the nearest .eddy/schemas.json
   --no-schema-id            encode with the schema file alone, even if there is a registry
   --value-schema SCHEMA     encode JSON with this subject ('orders-value 3'), or this .avsc, .proto or .json
                             file; with a registry, the file must be registered in the subject TOPIC-value
 ${schemaOptions}
 ${connectionOptions}
 
+${formatList}
 ${exitCodes}`,
-    examples: ['orders orders.jsonl', 'orders orders.jsonl --value-schema order.avsc'],
+    examples: [
+      'orders orders.jsonl',
+      'orders orders.csv --key-format long',
+      'orders orders.jsonl --value-schema order.avsc',
+    ],
   },
   groups: {
     summary: 'show the offsets and lag of consumer groups',

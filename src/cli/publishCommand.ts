@@ -1,27 +1,27 @@
 /**
- * The `publish` command: sends one message per line of a file or standard input, in order. It stops at the
- * first failure and reports it.
+ * The `publish` command: sends the messages of a file or of standard input, in order. It validates a whole file
+ * before it sends the first message. It stops at the first failure and reports it.
  */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
+import { type MessageReaderOptions, readMessageBatches } from '../client/produce/messageReader.ts';
+import { checkLimits, fetchTopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
+import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
-import { loadLineEncoders } from './lineEncoders.ts';
-import { type LineError, type LineFormat, LineReader } from './lineReader.ts';
-import { readLineBlocks } from './lines.ts';
 import { printError, writeStdout } from './output.ts';
+import { loadPublishEncoders } from './publishEncoders.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 
 interface PublishArguments extends PublishTarget {
   /** If undefined, standard input is read. */
   readonly file: string | undefined;
-  /** If undefined, the format is detected from the first line. */
-  readonly format: LineFormat | undefined;
 }
 
 /** The exit code that shells use for Ctrl+C. */
@@ -31,6 +31,8 @@ const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
   ...schemaOptions,
+  'key-format': { type: 'string' },
+  'value-format': { type: 'string' },
   'no-schema-id': { type: 'boolean', default: false },
 } as const;
 
@@ -40,21 +42,30 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   if (topic === undefined)
     throw new UsageError('publish requires a topic, for example: publish orders orders.jsonl');
   if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
-  const query = {
-    topic,
-    file: file === '-' ? undefined : file,
-    keepsPartition: values['keep-partition'],
-    format: values.format === undefined ? undefined : parseFormat(values.format, ['json', 'text']),
-  };
-  const regularFile = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
+  const query = { topic, file: file === '-' ? undefined : file, keepsPartition: values['keep-partition'] };
+  const format =
+    values.format === undefined ? undefined : parseFormat(values.format, ['json', 'csv', 'text']);
+  const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   return await withCluster(values, async (service, registry) => {
-    const encoders = await loadLineEncoders(values, topic, registry);
-    const createReader = (): LineReader => new LineReader(query.format, encoders);
-    const lineError =
-      regularFile === undefined ? undefined : await findLineError(regularFile, createReader());
-    if (lineError === undefined) return await publish(service, query, createReader());
-    printError(`${query.file}:${lineError.line}: ${lineError.reason} No message was sent.`);
-    return 1;
+    const reading: MessageReaderOptions = {
+      fileName,
+      format,
+      allowsText: true,
+      encoders: await loadPublishEncoders(values, topic, registry),
+      l10n: englishLocalizer,
+      onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
+    };
+    if (fileName === undefined) return await publish(service, query, reading);
+    try {
+      const limits = await fetchTopicLimits(service, topic);
+      for await (const batch of readMessageBatches(createReadStream(fileName), reading))
+        for (const message of batch) checkLimits(message, limits, query.keepsPartition);
+    } catch (error) {
+      if (!(error instanceof LineError)) throw error;
+      printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
+      return 1;
+    }
+    return await publish(service, query, { ...reading, isValidated: true, onWarning: () => {} });
   });
 }
 
@@ -68,19 +79,16 @@ async function isRegularFile(file: string): Promise<boolean> {
   return stats.isFile();
 }
 
-/** Validates a file before sending, so that nothing is sent from a file with an invalid line. */
-async function findLineError(file: string, reader: LineReader): Promise<LineError | undefined> {
-  for await (const block of readLineBlocks(createReadStream(file))) {
-    const { lineError } = reader.read(block);
-    if (lineError !== undefined) return lineError;
-  }
-  return undefined;
+function formatLineError(error: LineError, { format }: MessageReaderOptions): string {
+  const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
+  const mayBeText = error instanceof FileSyntaxError && format === undefined;
+  return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
 }
 
 async function publish(
   service: ClusterService,
   query: PublishArguments,
-  reader: LineReader,
+  reading: MessageReaderOptions,
 ): Promise<number> {
   const { topic, file } = query;
   const input = file === undefined ? process.stdin : createReadStream(file);
@@ -93,36 +101,29 @@ async function publish(
   });
   if (file === undefined && process.stdin.isTTY)
     printError('enter one message per line; press Ctrl+D to finish');
-  const lineError = await publishAll(input, reader, publisher).catch((error: unknown) => {
+  let lineError: LineError | undefined;
+  try {
+    for await (const batch of readMessageBatches(input, reading)) {
+      await publisher.add(batch);
+      if (publisher.failure !== undefined) break;
+    }
+  } catch (error) {
+    if (error instanceof LineError) lineError = error;
     // Destroying the input on Ctrl+C causes a premature close error, which is expected.
-    if (!interrupt.signal.aborted) throw error;
-    return undefined;
-  });
+    else if (!interrupt.signal.aborted) throw error;
+  }
   await publisher.end();
   const { failure, sent } = publisher;
   const hasRejectedLine = failure?.line !== undefined;
   if (failure !== undefined && !hasRejectedLine && sent === 0 && isUnreachable(failure.error))
     throw failure.error;
   if (failure !== undefined) printError(formatFailure(failure, topic));
-  else if (lineError !== undefined) printError(`line ${lineError.line}: ${lineError.reason}`);
+  else if (lineError !== undefined)
+    printError(`line ${lineError.line}: ${formatLineError(lineError, reading)}`);
   await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
   if (interrupt.signal.aborted) return interruptedExitCode;
   if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
   return failure === undefined && lineError === undefined ? 0 : 1;
-}
-
-/** Returns the invalid line that stopped publishing, if any. */
-async function publishAll(
-  input: AsyncIterable<Buffer>,
-  reader: LineReader,
-  publisher: StreamPublisher,
-): Promise<LineError | undefined> {
-  for await (const block of readLineBlocks(input)) {
-    const { messages, lineError } = reader.read(block);
-    await publisher.add(messages);
-    if (lineError !== undefined || publisher.failure !== undefined) return lineError;
-  }
-  return undefined;
 }
 
 /** Returns true if the topic is invalid or unknown. This is a usage error, as in the `read` command. */

@@ -4,9 +4,9 @@
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
+import type { LineMessage } from '../client/produce/messageReader.ts';
 import { Publisher } from '../client/produce/publisher.ts';
 import type { RecordToSend } from '../messages/message.ts';
-import type { LineMessage } from './lineReader.ts';
 
 /** Reading the input pauses above this limit. */
 const maxBufferedBytes = 2 * 1024 * 1024;

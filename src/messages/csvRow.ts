@@ -3,8 +3,10 @@
  * a formula. An empty cell is null, `""` is an empty string, and binary data is `{"base64":"…"}`.
  */
 import { decodeLosslessText } from './bytes.ts';
-import type { CsvCell, CsvRow } from './csvText.ts';
-import { base64Json, bytesToJson, type MessageParseResult, readMessage, toJsonString } from './jsonLine.ts';
+import { type CsvCell, type CsvTable, findCsvTable } from './csvText.ts';
+import { isJson, type JsonItem } from './jsonDocument.ts';
+import { base64Json, bytesToJson, exactFieldNames, toJsonString } from './jsonLine.ts';
+import { FileSyntaxError } from './lineError.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
 export const csvHeader = 'timestamp,partition,offset,key,value,headers,size';
@@ -90,44 +92,71 @@ function quotedCell(text: string): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
+const knownColumns: ReadonlySet<string> = new Set(
+  `${decodedCsvHeader},topic,transaction`.toLowerCase().split(','),
+);
+
 /**
- * Creates a row parser from the header, whose columns can have any order and case. Returns undefined if there
- * is no `value` column.
+ * Finds the header, which has a `value` column. Below a title, a second known column is required, because the
+ * line could otherwise be data in a file without a header.
  */
-export function createCsvRowReader(
-  header: readonly CsvCell[],
-): ((row: CsvRow) => MessageParseResult) | undefined {
-  const names = header.map(({ text }) => text.trim().toLowerCase());
-  if (!names.includes('value')) return undefined;
-  return ({ cells, isBroken }) => {
-    if (isBroken)
-      return { parseError: { template: 'A quote is not closed, or has text after it.', values: [] } };
-    if (cells.length !== names.length) {
-      const values = [String(cells.length), String(names.length)];
-      return { parseError: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
+export function findMessageTable(text: string): CsvTable | undefined {
+  return findCsvTable(text, (names, hasTitle) => {
+    const known = names.map((name) => name.toLowerCase()).filter((name) => knownColumns.has(name));
+    return known.includes('value') && (!hasTitle || known.length > 1 || names.length === 1);
+  });
+}
+
+export function listUnknownColumns({ names }: CsvTable): readonly string[] {
+  return names.filter((name) => name !== '' && !knownColumns.has(name.toLowerCase()));
+}
+
+/**
+ * Converts each row to the JSON of a message. Columns can have any order and case.
+ * @throws {FileSyntaxError}
+ */
+export function* readCsvMessages(table: CsvTable): Generator<JsonItem> {
+  const names = table.names.map((name) => name.toLowerCase());
+  // Spaces around the column names indicate that the cells are padded too.
+  const isPadded = table.header.cells.some(({ text, isQuoted }) => !isQuoted && /^ +\S|\S +$/.test(text));
+  for (const { line, cells } of table.rows(names.map((name) => (knownColumns.has(name) ? name : '')))) {
+    if (names.length > 1 && table.names.every((name, index) => cells[index]?.text.trim() === name))
+      throw new FileSyntaxError(line, 'This row repeats the header line. Remove it.');
+    const cellOf = (name: string): CsvCell => {
+      const cell = cells[names.indexOf(name)] ?? { text: '', isQuoted: false };
+      return isPadded && !cell.isQuoted ? { ...cell, text: cell.text.trim() } : cell;
+    };
+    const toJson = (name: string, json: string): string => {
+      if (isJson(json)) return json;
+      throw new FileSyntaxError(line, 'The cell in column "{0}" is not valid JSON.', name);
+    };
+    const members = ['partition', 'offset', 'timestamp'].flatMap((name) => {
+      // Quotes are ignored, because a spreadsheet may have added them.
+      const text = cellOf(name).text.trim();
+      return text === ''
+        ? []
+        : `"${name}":${/^\d+$/.test(text) ? Number(text) : text === 'null' ? text : JSON.stringify(text)}`;
+    });
+    for (const side of ['key', 'value'] as const) {
+      const exactName = exactFieldNames[side];
+      const [cell, exact] = [cellOf(side), cellOf(exactName.toLowerCase())];
+      const decodedJson = exact.text === '' ? '' : unescapeCell(cell.text);
+      members.push(
+        `"${side}":${decodedJson !== '' && isJson(decodedJson) ? decodedJson : toJson(side, bytesCellToJson(cell))}`,
+      );
+      if (exact.text !== '') members.push(`"${exactName}":${toJson(exactName, bytesCellToJson(exact))}`);
     }
-    const cellByName = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
-    const findPayloadCell = (side: string): CsvCell | undefined =>
-      cellByName(cellByName(`exact${side}`)?.text ? `exact${side}` : side);
-    return readMessage(() => ({
-      partition: parseScalarCell(cellByName('partition')),
-      timestamp: parseScalarCell(cellByName('timestamp')),
-      key: parseBytesCell(findPayloadCell('key')),
-      value: parseBytesCell(findPayloadCell('value')),
-      headers: cellByName('headers')?.text ? JSON.parse(cellByName('headers')?.text ?? '') : undefined,
-    }));
-  };
+    const headers = cellOf('headers').text;
+    if (headers !== '') members.push(`"headers":${toJson('headers', headers)}`);
+    yield { line, json: `{${members.join(',')}}` };
+  }
 }
 
-function parseBytesCell(csvCell: CsvCell | undefined): unknown {
-  if (csvCell === undefined || (csvCell.text === '' && !csvCell.isQuoted)) return null;
-  if (csvCell.text.startsWith('{"base64":')) return JSON.parse(csvCell.text);
-  return needsEscape.test(csvCell.text) ? csvCell.text.replace(/^'/, '') : csvCell.text;
+function bytesCellToJson({ text, isQuoted }: CsvCell): string {
+  if (text === '' && !isQuoted) return 'null';
+  return text.startsWith('{"base64":') ? text : JSON.stringify(unescapeCell(text));
 }
 
-/** Ignores quotes, which a spreadsheet may have added. */
-function parseScalarCell(csvCell: CsvCell | undefined): unknown {
-  const text = csvCell?.text.trim() ?? '';
-  if (text === '') return undefined;
-  return text === 'null' ? null : /^\d+$/.test(text) ? Number(text) : text;
+function unescapeCell(text: string): string {
+  return needsEscape.test(text) ? text.replace(/^'/, '') : text;
 }

@@ -1,7 +1,8 @@
 /**
- * Parses CSV as spreadsheets write it. Cells are separated by commas, semicolons or tabs, and quoted cells
- * can contain line breaks and doubled quotes.
+ * Parses CSV as spreadsheets write it. Cells are separated by commas, semicolons, tabs or vertical bars, and
+ * quoted cells can contain line breaks and doubled quotes. Excel's `sep=;` line and empty rows are skipped.
  */
+import { FileSyntaxError } from './lineError.ts';
 
 export interface CsvCell {
   readonly text: string;
@@ -16,12 +17,90 @@ export interface CsvRow {
   readonly isBroken: boolean;
 }
 
-/** Yields the rows lazily and skips empty lines. */
-export function* parseCsvRows(text: string): Generator<CsvRow> {
-  const separator = /^(?:"(?:[^"]|"")*"|[^,;\t"\r\n]*)([,;\t])/.exec(text)?.[1] ?? ',';
-  const cellEnd = new RegExp(`${separator}|\\r\\n|\\n|\\r|$`, 'g');
-  let line = 1;
-  let position = 0;
+export interface CsvTable {
+  readonly header: CsvRow;
+  /** The trimmed column names. Unnamed columns at the end are omitted. */
+  readonly names: readonly string[];
+  /** True if there is text above the header. */
+  readonly hasTitle: boolean;
+  /**
+   * Yields the rows below the header lazily.
+   * @param usedNames the name of each column as the caller uses it, or '' if it is ignored
+   * @throws {FileSyntaxError} at an invalid row, or if a used name occurs twice
+   */
+  rows(usedNames?: readonly string[]): Generator<CsvRow>;
+}
+
+/** The maximum number of lines that are searched for the header, not counting empty lines. */
+const maxHeaderCandidates = 20;
+
+/**
+ * Finds the first line that `isHeader` accepts, and detects the separator from it. Line endings must be LF or
+ * CRLF, as `decodeText` returns them.
+ */
+export function findCsvTable(
+  text: string,
+  isHeader: (names: readonly string[], hasTitle: boolean) => boolean = () => true,
+): CsvTable | undefined {
+  const declared = /^"?sep=([^\r\n])"?[,;\t]*\r?\n/i.exec(text);
+  let [line, titleLines] = [0, 0];
+  for (const { 0: lineText, index } of text.matchAll(/[^\n]*\n?/g)) {
+    line += 1;
+    if ((line === 1 && declared !== null) || !/[^\s,;"]/.test(lineText)) continue;
+    const first = /^(?:"(?:[^"]|"")*"|[^,;\t"\r\n]*)([,;\t])/.exec(text.slice(index, index + 4096))?.[1];
+    for (const separator of new Set([declared?.[1] ?? first ?? ',', '|'])) {
+      const parseRows = (): Generator<CsvRow> => parseCsvRows(text, separator, index, line);
+      const [header] = parseRows();
+      const names = header?.cells.slice(0, countCells(header)).map((cell) => cell.text.trim()) ?? [];
+      const hasTitle = titleLines > 0;
+      if (header !== undefined && isHeader(names, hasTitle))
+        return { header, names, hasTitle, rows: (usedNames = names) => validateRows(parseRows(), usedNames) };
+    }
+    if (++titleLines === maxHeaderCandidates) break;
+  }
+  return undefined;
+}
+
+/** Returns the number of cells up to the last one that is not blank. */
+export function countCells({ cells }: CsvRow): number {
+  return cells.findLastIndex(({ text }) => text.trim() !== '') + 1;
+}
+
+/** @param rows the header, followed by the other rows */
+function* validateRows(rows: Iterable<CsvRow>, names: readonly string[]): Generator<CsvRow> {
+  let isHeader = true;
+  for (const row of rows) {
+    const { line, cells } = row;
+    const cellCount = countCells(row);
+    if (row.isBroken)
+      throw new FileSyntaxError(
+        line,
+        'A quoted cell is not closed correctly. Write a quote inside a cell as "".',
+      );
+    if (isHeader) {
+      const duplicate = names.find((name, index) => name !== '' && names.indexOf(name) < index);
+      if (duplicate !== undefined)
+        throw new FileSyntaxError(line, 'Two columns are named "{0}". Rename one of them.', duplicate);
+      isHeader = false;
+    } else if (cellCount <= names.length && cells.length >= names.length) {
+      // A quoted cell is an explicit empty string.
+      if (cellCount > 0 || cells.some(({ isQuoted }) => isQuoted)) yield row;
+    } else if (cellCount > 0) {
+      const template = 'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.';
+      throw new FileSyntaxError(line, template, cells.length, names.length);
+    }
+  }
+}
+
+function* parseCsvRows(
+  text: string,
+  separator: string,
+  offset: number,
+  firstLine: number,
+): Generator<CsvRow> {
+  const cellEnd = new RegExp(`[${separator.replace(/[\\\]^]/, '\\$&')}]|\\r?\\n|$`, 'g');
+  let line = firstLine;
+  let position = offset;
   while (position < text.length) {
     const cells: CsvCell[] = [];
     let isBroken = false;
@@ -40,9 +119,8 @@ export function* parseCsvRows(text: string): Generator<CsvRow> {
       isLast = end?.[0] !== separator;
       position = endIndex + (end?.[0].length ?? 0);
     }
-    const [first, ...others] = cells;
-    if (first?.text !== '' || first.isQuoted || others.length > 0) yield { line, cells, isBroken };
-    line += text.slice(start, position).match(/\r\n|\n|\r/g)?.length ?? 0;
+    yield { line, cells, isBroken };
+    line += text.slice(start, position).match(/\n/g)?.length ?? 0;
   }
 }
 

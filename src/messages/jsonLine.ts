@@ -16,19 +16,20 @@ import { rawJsonMembers } from './rawJson.ts';
  * The reason why a text is not a valid message. `template` is an English string for localization, with
  * placeholders such as `{0}`.
  */
-export interface MessageParseError {
+interface MessageParseError {
   readonly template: string;
   readonly values: readonly string[];
 }
 
-export type MessageParseResult =
-  | { readonly message: MessageToSend }
-  | { readonly parseError: MessageParseError };
+type MessageParseResult = { readonly message: MessageToSend } | { readonly parseError: MessageParseError };
 
 export type JsonLineRecord = Pick<
   ReceivedRecord,
   'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded'
 >;
+
+/** The fields that contain the bytes of a decoded key or value. */
+export const exactFieldNames = { key: 'exactKey', value: 'exactValue' } as const;
 
 /** The result has no line ending. */
 export function writeJsonLine(record: JsonLineRecord): string {
@@ -83,7 +84,14 @@ function escapeUnsafeCharacters(json: string): string {
  * a list of objects, and the timestamp can be a date.
  */
 export function readJsonLine(line: string): MessageParseResult {
-  return readMessage(() => JSON.parse(line), line);
+  try {
+    return { message: toMessage(JSON.parse(line), line) };
+  } catch (error) {
+    if (error instanceof InvalidMessageError) return { parseError: error.parseError };
+    if (error instanceof SyntaxError)
+      return { parseError: { template: 'This is not valid JSON: {0}', values: [error.message] } };
+    throw error;
+  }
 }
 
 /** Returns true if the line is in the message format. Otherwise, the whole line is a value. */
@@ -101,6 +109,12 @@ export function isMessageLine(line: string): boolean {
   }
 }
 
+/** Returns true if a line that is not valid JSON was probably meant to be in the message format. */
+export function looksLikeMessage(line: string): boolean {
+  const firstName = /^\{\s*["']?(\w+)["']?\s*:/.exec(line)?.[1] ?? '';
+  return exportFieldNames.has(firstName) && /\bvalue["']?\s*:/.test(line);
+}
+
 /** The fields that exports write. */
 const exportFieldNames: ReadonlySet<string> = new Set([
   'topic',
@@ -116,18 +130,6 @@ const exportFieldNames: ReadonlySet<string> = new Set([
   'size',
   'transaction',
 ]);
-
-/** Converts the result of `parse` to a message. `line` is its source text, if there is one. */
-export function readMessage(parse: () => unknown, line = ''): MessageParseResult {
-  try {
-    return { message: toMessage(parse(), line) };
-  } catch (error) {
-    if (error instanceof InvalidMessageError) return { parseError: error.parseError };
-    if (error instanceof SyntaxError)
-      return { parseError: { template: 'This is not valid JSON: {0}', values: [error.message] } };
-    throw error;
-  }
-}
 
 /** Thrown and caught only in this file. */
 class InvalidMessageError extends Error {

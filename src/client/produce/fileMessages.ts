@@ -4,37 +4,57 @@
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
-import type { MessageParseError } from '../../messages/jsonLine.ts';
+import {
+  asBuffer,
+  decodeUtf8,
+  formatHex,
+  isReadableText,
+  trimPartialCharacter,
+} from '../../messages/bytes.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
-import { parseMessageFile } from '../../messages/messageFile.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';
 import { Publisher } from './publisher.ts';
+import { checkLimits, type TopicLimits } from './topicLimits.ts';
 
-/** Parsing yields to the event loop after this long. */
-const sliceMs = 20;
+const chunkBytes = 64 * 1024;
 
-/** Stops at the first invalid line. Returns undefined if cancelled. */
+export interface FileMessages {
+  readonly messages: readonly LineMessage[];
+  /** The first messages before encoding, so that they are readable. */
+  readonly preview: readonly LineMessage[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Reads and validates a JSON or CSV file. Returns undefined if cancelled.
+ * @throws {LineError} at the first invalid line
+ */
 export async function readMessages(
-  text: string,
+  bytes: Uint8Array,
+  options: Pick<MessageReaderOptions, 'fileName' | 'encoders' | 'l10n'>,
+  limits: TopicLimits,
   signal: AbortSignal,
-): Promise<
-  | { readonly messages: readonly MessageToSend[] }
-  | { readonly line: number; readonly parseError: MessageParseError }
-  | undefined
-> {
-  const messages: MessageToSend[] = [];
-  let sliceStartMs = performance.now();
-  for (const parsed of parseMessageFile(text)) {
-    if ('parseError' in parsed) return parsed;
-    messages.push(parsed.message);
-    if (performance.now() - sliceStartMs > sliceMs) {
-      await turn();
-      if (signal.aborted) return undefined;
-      sliceStartMs = performance.now();
-    }
+): Promise<FileMessages | undefined> {
+  async function* chunks(): AsyncGenerator<Buffer> {
+    for (let start = 0; start < bytes.length; start += chunkBytes)
+      yield asBuffer(bytes).subarray(start, start + chunkBytes);
   }
-  return { messages };
+  const messages: LineMessage[] = [];
+  const warnings: string[] = [];
+  const onWarning = (text: string): void => void warnings.push(text);
+  for await (const batch of readMessageBatches(chunks(), { ...options, allowsText: false, onWarning })) {
+    for (const message of batch) checkLimits(message, limits, false);
+    messages.push(...batch);
+    await turn();
+    if (signal.aborted) return undefined;
+  }
+  if (options.encoders.size === 0) return { messages, preview: messages, warnings };
+  const preview: LineMessage[] = [];
+  const unencoded = { ...options, encoders: new Map(), allowsText: false, onWarning: () => {} };
+  for await (const batch of readMessageBatches(chunks(), unencoded))
+    if (preview.push(...batch) > maxPreviewRows) break;
+  return { messages, preview, warnings };
 }
 
 export interface SendMessagesOptions {

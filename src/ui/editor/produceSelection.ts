@@ -1,15 +1,17 @@
 /**
  * The Publish Selection to Topic command, which works in any editor. It prompts for a topic and an optional
- * key, and sends each selection as one message.
+ * key, and sends each selection as one message, encoded with the topic's schema or format.
  */
 import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
+import { EncodingError, encodeTexts } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
-import type { RecordToSend } from '../../messages/message.ts';
-import { splitJsonLines } from '../../messages/messageFile.ts';
+import { splitJsonLines } from '../../messages/jsonDocument.ts';
+import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
+import { loadEncodersOrPrompt, noEncoders, offerUnencoded } from '../schemas/topicEncoding.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { FailureNotifier } from './failureNotifier.ts';
 import { pickTopic } from './pickTopic.ts';
@@ -47,9 +49,27 @@ export async function produceSelection(
   });
   if (key === undefined) return;
   const { topic } = picked;
-  const keyBytes = key === '' ? undefined : Buffer.from(key);
-  const records = values.map((value) => ({ topic, key: keyBytes, value: Buffer.from(value) }));
-  await send(connection, topic, new Set(records), failures);
+  const messages = await encodeSelection(connection, topic, key, values);
+  if (messages === undefined) return;
+  await send(connection, topic, new Set(messages.map((message) => ({ ...message, topic }))), failures);
+}
+
+/** Returns undefined if encoding fails and the user does not select to publish the text unchanged. */
+async function encodeSelection(
+  { registry }: ClusterConnection,
+  topic: string,
+  key: string,
+  values: readonly string[],
+): Promise<readonly MessageToSend[] | undefined> {
+  const encoders = await loadEncodersOrPrompt(topic, registry);
+  try {
+    return encoders && encodeTexts(key, values, encoders);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    const reason = error.localize(vscode.l10n);
+    const text = values.length === 1 ? reason : vscode.l10n.t('Message {0}: {1}', error.line, reason);
+    return (await offerUnencoded(text)) ? encodeTexts(key, values, noEncoders) : undefined;
+  }
 }
 
 /**

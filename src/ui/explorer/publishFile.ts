@@ -1,35 +1,50 @@
 /**
- * The Publish Messages from a File command. It reads a file, shows a preview and sends the messages. Nothing
- * is sent unless the whole file is valid.
+ * The Publish Messages from a File command. It reads and encodes a file, shows a preview and sends the
+ * messages. Nothing is sent unless the whole file is valid.
  */
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import {
+  type FileMessages,
   formatPreviewRows,
   readMessages,
   type SendMessagesResult,
   sendMessages,
 } from '../../client/produce/fileMessages.ts';
-import type { MessageParseError } from '../../messages/jsonLine.ts';
+import { maxBufferedMb } from '../../client/produce/lineBlocks.ts';
+import { EncodingError, type PayloadEncoders } from '../../client/produce/payloadEncoders.ts';
+import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import { LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
-
-/** The file is decoded into one string, and 512 MB would exceed the maximum string length. */
-const maxFileSizeMb = 256;
+import {
+  describeEncoders,
+  ensurePeriod,
+  getUnencodedLabel,
+  loadEncodersOrPrompt,
+  noEncoders,
+} from '../schemas/topicEncoding.ts';
 
 interface PublishTarget {
   readonly service: ClusterService;
+  readonly registry: RegistryService | undefined;
   readonly topic: string;
   readonly l10n: FormattingLocalizer;
 }
 
+interface MessageFile {
+  readonly uri: vscode.Uri;
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
 export async function publishFile(target: PublishTarget): Promise<void> {
-  const { topic, l10n } = target;
+  const { topic, registry, l10n } = target;
   const [uri] =
     (await vscode.window.showOpenDialog({
       title: l10n.t('Publish Messages from a File to {0}', topic),
@@ -38,60 +53,72 @@ export async function publishFile(target: PublishTarget): Promise<void> {
     })) ?? [];
   if (uri === undefined) return;
   const name = basename(uri.path);
-  if ((await vscode.workspace.fs.stat(uri)).size > maxFileSizeMb * 1024 * 1024) {
-    return showInfo(l10n.t('{0} is larger than {1} MB. Split it first.', name, maxFileSizeMb));
+  if ((await vscode.workspace.fs.stat(uri)).size > maxBufferedMb * 1024 * 1024) {
+    return showInfo(l10n.t('{0} is larger than {1} MB. Split it first.', name, maxBufferedMb));
   }
-  const decoded = decodeText(await vscode.workspace.fs.readFile(uri));
-  if (decoded === undefined) return showInfo(l10n.t('{0} is not a text file.', name));
-  const parsed = await withProgress(l10n.t('Reading {0}', name), (signal) =>
-    readMessages(decoded.text, signal),
-  );
-  if (parsed === undefined) return;
-  if ('parseError' in parsed) return await showParseError(uri, name, parsed, l10n);
-  const { messages } = parsed;
-  if (messages.length === 0) return showInfo(l10n.t('{0} has no messages.', name));
-  const keepsPartitions = await confirmPublish(target, name, decoded, messages);
-  if (keepsPartitions === undefined) return;
-  notifyResult(await send(target, messages, keepsPartitions), messages.length, target);
+  const file = { uri, name, bytes: await vscode.workspace.fs.readFile(uri) };
+  const encoders = await loadEncodersOrPrompt(topic, registry);
+  if (encoders !== undefined) await readAndPublish(target, file, encoders);
 }
 
-async function showParseError(
-  uri: vscode.Uri,
-  name: string,
-  { line, parseError }: { readonly line: number; readonly parseError: MessageParseError },
-  l10n: FormattingLocalizer,
+async function readAndPublish(
+  target: PublishTarget,
+  file: MessageFile,
+  encoders: PayloadEncoders,
 ): Promise<void> {
-  const reason = l10n.t(parseError.template, ...parseError.values);
-  const open = l10n.t('Open File');
-  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, ensurePeriod(reason));
-  if ((await vscode.window.showErrorMessage(text, open)) !== open) return;
-  const start = new vscode.Position(line - 1, 0);
-  await vscode.window.showTextDocument(uri, { selection: new vscode.Range(start, start) });
+  const { service, topic, l10n } = target;
+  const limits = await fetchTopicLimits(service, topic);
+  let content: FileMessages | undefined;
+  try {
+    content = await withProgress(l10n.t('Reading {0}', file.name), (signal) =>
+      readMessages(file.bytes, { fileName: file.name, encoders, l10n }, limits, signal),
+    );
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    if (await showLineError(file, error, l10n)) await readAndPublish(target, file, noEncoders);
+  }
+  if (content === undefined) return;
+  const { messages } = content;
+  if (messages.length === 0) return showInfo(l10n.t('{0} has no messages.', file.name));
+  const choice = await confirmPublish(target, content, encoders, limits.partitionCount);
+  if (choice === 'unencoded') return await readAndPublish(target, file, noEncoders);
+  if (choice === undefined) return;
+  notifyResult(await send(target, messages, choice === 'keepPartitions'), messages.length, target);
 }
 
-function ensurePeriod(text: string): string {
-  return /[.!?。]$/.test(text) ? text : `${text}.`;
+/** Returns true if the user selects to publish the file without encoding. */
+async function showLineError(
+  { uri, name }: MessageFile,
+  error: LineError,
+  l10n: FormattingLocalizer,
+): Promise<boolean> {
+  const [open, unencoded] = [l10n.t('Open File'), getUnencodedLabel()];
+  const reason = ensurePeriod(error.localize(l10n));
+  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
+  const actions = error instanceof EncodingError ? [open, unencoded] : [open];
+  const choice = await vscode.window.showErrorMessage(text, ...actions);
+  if (choice === open) {
+    const start = new vscode.Position(error.line - 1, 0);
+    await vscode.window.showTextDocument(uri, { selection: new vscode.Range(start, start) });
+  }
+  return choice === unencoded;
 }
 
-/** Returns whether to keep the partitions that the file specifies, or undefined if the user cancels. */
+/** Returns undefined if the user cancels. */
 async function confirmPublish(
   { service, topic, l10n }: PublishTarget,
-  name: string,
-  { encoding, isGuessed }: DecodedText,
-  messages: readonly MessageToSend[],
-): Promise<boolean | undefined> {
-  const partitionCount =
-    (await service.metadata()).topics.find((candidate) => candidate.name === topic)?.partitions.length ?? 0;
-  const canKeepPartitions = messages.every(
-    ({ partition }) => partition !== undefined && partition < partitionCount,
-  );
-  const publish = l10n.t('Publish');
-  const keepPartitionsLabel = l10n.t('Publish, Keep Partitions');
-  const encodingNote = l10n.t(
-    '{0} was read as {1}. If characters look wrong, save it as UTF-8 first.',
-    name,
-    encodingNames[encoding],
-  );
+  { messages, preview, warnings }: FileMessages,
+  encoders: PayloadEncoders,
+  partitionCount = 0,
+): Promise<'publish' | 'keepPartitions' | 'unencoded' | undefined> {
+  const canKeepPartitions =
+    partitionCount > 1 &&
+    messages.every(({ partition }) => partition !== undefined && partition < partitionCount);
+  const choices = new Map<string, 'publish' | 'keepPartitions' | 'unencoded'>([
+    [l10n.t('Publish'), 'publish'],
+  ]);
+  if (canKeepPartitions) choices.set(l10n.t('Publish, Keep Partitions'), 'keepPartitions');
+  if (encoders.size > 0) choices.set(getUnencodedLabel(), 'unencoded');
   const question =
     messages.length === 1
       ? l10n.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
@@ -101,10 +128,13 @@ async function confirmPublish(
           topic,
           service.profile.name,
         );
-  const detail = [formatPreviewRows(messages, l10n), ...(isGuessed ? [encodingNote] : [])].join('\n\n');
-  const actions = canKeepPartitions && partitionCount > 1 ? [publish, keepPartitionsLabel] : [publish];
-  const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
-  return choice === undefined ? undefined : choice === keepPartitionsLabel;
+  const detail = [formatPreviewRows(preview, l10n), ...describeEncoders(encoders), ...warnings].join('\n\n');
+  const label = await vscode.window.showInformationMessage(
+    question,
+    { modal: true, detail },
+    ...choices.keys(),
+  );
+  return label === undefined ? undefined : choices.get(label);
 }
 
 async function send(

@@ -35,7 +35,7 @@ export function topicActions(clusters: ClusterAccess) {
       editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': deleteRecords,
-    'eddy.topic.publishFile': publishFile,
+    'eddy.topic.publishFile': (target) => publishFile({ ...target, registry: clusters.current?.registry }),
     'eddy.topic.clone': (target) => runCloneWizard(clusters, target),
     async 'eddy.topic.copyAsCommand'(target) {
       const { profile } = target.service;

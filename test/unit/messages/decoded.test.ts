@@ -4,7 +4,7 @@ import { writeRecords } from '../../../src/dashboard/messages/exportRecords.ts';
 import { compileFilter, type MessageFilter } from '../../../src/messages/filter.ts';
 import { isMessageLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { parseMessageFile } from '../../../src/messages/messageFile.ts';
+import { readInput } from '../client/produce/readInput.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 
 const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';
@@ -51,10 +51,10 @@ describe('decoded messages', () => {
       const text = pieces.join('');
       assert.ok(text.replaceAll('""', '"').includes(json) && !text.includes('/home'));
       assert.deepEqual(
-        Array.from(
-          parseMessageFile(text),
-          (parsed) => 'message' in parsed && [parsed.message.key, parsed.message.value],
-        ),
+        (await readInput(text, { fileName: `export.${format}` })).messages.map(({ key, value }) => [
+          key,
+          value,
+        ]),
         records.map(({ key, value }) => [key, value]),
       );
     });

@@ -1,7 +1,6 @@
 /** Tests that the key, the value and the headers of a message survive a round trip through every format. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { decodeText } from '../../../src/base/decodeText.ts';
 import { formatRecordJson } from '../../../src/dashboard/messages/exportRecords.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/plan.ts';
@@ -14,13 +13,15 @@ import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { csvHeader, writeCsvRow } from '../../../src/messages/csvRow.ts';
 import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { parseMessageFile } from '../../../src/messages/messageFile.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
+import { readInput } from '../client/produce/readInput.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { anyMessage, type RandomMessage, toComparable } from './randomMessages.ts';
 
-const roundTrips: Readonly<Record<string, (message: RandomMessage) => Parameters<typeof toComparable>[0]>> = {
+type Comparable = Parameters<typeof toComparable>[0];
+
+const roundTrips: Readonly<Record<string, (message: RandomMessage) => Comparable | Promise<Comparable>>> = {
   'a JSON line': (message) => {
     const line = writeJsonLine(message);
     assert.doesNotMatch(line, /[\r\n\x85\u2028\u2029]/);
@@ -58,16 +59,12 @@ const roundTrips: Readonly<Record<string, (message: RandomMessage) => Parameters
 };
 
 /** Reads an export back from its bytes, including encoding detection. */
-function readFromFile({ partition, timestamp }: RandomMessage, text: string) {
-  const decoded = decodeText(Buffer.from(text));
-  assert.equal(decoded?.encoding, 'utf8', text);
-  const [result, ...others] = parseMessageFile(decoded.text);
-  assert.ok(
-    result !== undefined && 'message' in result && others.length === 0,
-    `${text}\n${JSON.stringify(result)}`,
-  );
-  assert.deepEqual([result.message.partition, result.message.timestamp], [partition, timestamp]);
-  return result.message;
+async function readFromFile({ partition, timestamp }: RandomMessage, text: string) {
+  const { messages, error } = await readInput(text, { fileName: 'export' });
+  const [message, ...others] = messages;
+  assert.ok(message !== undefined && others.length === 0, `${text}\n${error}`);
+  assert.deepEqual([message.partition, message.timestamp], [partition, timestamp]);
+  return message;
 }
 
 function stored(message: RandomMessage): StoredRecord {
@@ -85,10 +82,10 @@ describe('message round trip', () => {
   const extraSeed = Number(process.env.EDDY_SEED ?? 1_000);
   for (const [form, roundTrip] of Object.entries(roundTrips)) {
     for (const seed of [4711, extraSeed]) {
-      it(`preserves a message in ${form}, seed ${seed}`, () => {
-        fc.assert(
-          fc.property(anyMessage, (message) => {
-            assert.deepEqual(toComparable(roundTrip(message)), toComparable(message));
+      it(`preserves a message in ${form}, seed ${seed}`, async () => {
+        await fc.assert(
+          fc.asyncProperty(anyMessage, async (message) => {
+            assert.deepEqual(toComparable(await roundTrip(message)), toComparable(message));
           }),
           { numRuns: 1000, seed },
         );

@@ -10,6 +10,7 @@ import {
   readMessages,
   sendMessages,
 } from '../../../../src/client/produce/fileMessages.ts';
+import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
 const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
@@ -43,6 +44,12 @@ async function send(
   return { outcome, batches };
 }
 
+function readFile(text: string, encoders: PayloadEncoders = new Map()) {
+  const options = { fileName: 'a.txt', encoders, l10n: englishLocalizer };
+  const limits = { maxMessageBytes: 1000, requiresKey: false, partitionCount: 1 };
+  return readMessages(Buffer.from(text), options, limits, new AbortController().signal);
+}
+
 describe('publishing messages from a file', () => {
   const many = Array.from({ length: 1_200 }, (_, index) => message(String(index), { partition: index % 3 }));
 
@@ -73,10 +80,17 @@ describe('publishing messages from a file', () => {
   });
 
   it('rejects the whole file if one line is invalid', async () => {
-    const { signal } = new AbortController();
-    const read = await readMessages('{"value":"1"}\n{"value":"2"}\n{', signal);
-    assert.ok(read !== undefined && 'parseError' in read);
-    assert.equal(read.line, 3);
+    await assert.rejects(readFile('{"value":"1"}\n{"value":"2"}\n{'), { line: 3 });
+    await assert.rejects(readFile(`value\na\n${'x'.repeat(1000)}`), {
+      line: 3,
+      message: /max.message.bytes/,
+    });
+  });
+
+  it('encodes the messages, and previews their text', async () => {
+    const encoder = { format: { name: 'short' }, isExplicit: false } as const;
+    const { messages = [], preview = [] } = (await readFile('value\n7', new Map([['value', encoder]]))) ?? {};
+    assert.deepEqual([messages[0]?.value, preview[0]?.value], [Buffer.of(0, 7), Buffer.from('7')]);
   });
 
   it('previews the first rows', () => {

@@ -1,0 +1,85 @@
+/** Loads the formats and schemas that the options of `publish` select for keys and values. */
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { PayloadEncoder, PayloadEncoders } from '../client/produce/payloadEncoders.ts';
+import { findTopicFormat } from '../client/produce/topicEncoders.ts';
+import { loadEncoder } from '../client/schemas/encoder.ts';
+import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
+import { type DataFormat, readFormat } from '../kafkaFile/formats.ts';
+import { toEnglish } from '../naming/sentence.ts';
+import { parseSchemaOrigin, type RequestedSchema } from '../schema/origin.ts';
+import type { RecordSide } from '../schema/wire.ts';
+import { UsageError } from '../server/usageError.ts';
+import { findNearestChoices } from './schemaOptions.ts';
+
+type EncoderOptions = {
+  readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
+} & { readonly 'no-schema-id': boolean };
+
+/**
+ * Without an option, a side uses the topic's `format` in `.eddy/schemas.json`, or else is sent unchanged.
+ * @throws {UsageError} if the options are invalid or a schema does not exist
+ * @throws {RegistryError} if the registry does not respond
+ */
+export async function loadPublishEncoders(
+  options: EncoderOptions,
+  topic: string,
+  registry: RegistryService | undefined,
+): Promise<PayloadEncoders> {
+  const choices = await findNearestChoices();
+  const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };
+  const encoders = new Map<RecordSide, PayloadEncoder>();
+  for (const side of ['key', 'value'] as const) {
+    const isExplicit = (options[`${side}-format`] ?? options[`${side}-schema`]) !== undefined;
+    const format = isExplicit ? parseFormatOption(options, side) : findTopicFormat(choices, topic, side);
+    const requested = chooseSchema(options, side, format, registry !== undefined);
+    if (requested === undefined) {
+      if (format !== undefined) encoders.set(side, { format, isExplicit });
+      continue;
+    }
+    const loaded = await loadEncoder({ ...requested, topic, side }, context);
+    if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
+    if (loaded.failure !== undefined) throw new UsageError(escapeUnprintable(loaded.failure.message));
+    const schema = loaded.encoder;
+    encoders.set(side, { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit });
+  }
+  return encoders;
+}
+
+function parseFormatOption(options: EncoderOptions, side: RecordSide): DataFormat | undefined {
+  const text = options[`${side}-format`];
+  const parsed = text === undefined ? undefined : readFormat(text, false);
+  if (parsed === undefined || 'value' in parsed) return parsed?.value;
+  throw new UsageError(`--${side}-format: ${toEnglish(parsed.problem)}`);
+}
+
+/** Returns undefined if the side uses no schema. */
+function chooseSchema(
+  options: EncoderOptions,
+  side: RecordSide,
+  format: DataFormat | undefined,
+  hasRegistry: boolean,
+): RequestedSchema | undefined {
+  const schemaFormat = format?.name === 'schema' ? format : undefined;
+  const [schema, message = schemaFormat?.message] = [options[`${side}-schema`], options[`${side}-message`]];
+  if (schema === undefined) {
+    if (schemaFormat === undefined && message !== undefined)
+      throw new UsageError(`--${side}-message requires --${side}-schema`);
+    if (options['no-schema-id'] && schemaFormat?.origin.type === 'subject')
+      throw new UsageError('--no-schema-id requires a schema file');
+    return schemaFormat && { ...schemaFormat, message };
+  }
+  if (format !== undefined && schemaFormat?.origin.type !== 'subject')
+    throw new UsageError(
+      `--${side}-schema requires --${side}-format avro, protobuf or json-schema, or no format`,
+    );
+  let origin = parseSchemaOrigin(schema);
+  if (!hasRegistry || options['no-schema-id']) {
+    const problem = options['no-schema-id']
+      ? '--no-schema-id requires a schema file'
+      : 'a subject requires --schema-registry URL';
+    if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${problem}`);
+    origin = { type: 'file', path: origin.path };
+  }
+  return { kind: schemaFormat?.kind, origin, message };
+}

@@ -1,0 +1,210 @@
+/**
+ * Reads the messages of a file or a stream, for the command line and the editor. It accepts JSON Lines, JSON
+ * documents, CSV and plain lines. Layouts with one message per line are read with bounded memory.
+ */
+import type { Localizer } from '../../base/localizer.ts';
+import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../messages/csvRow.ts';
+import {
+  detectFileLayout,
+  detectStreamLayout,
+  type FileLayout,
+  formatOfName,
+  hasLaterMessages,
+  isMessageArray,
+} from '../../messages/fileLayout.ts';
+import { findJsonError, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { isMessageLine, readJsonLine } from '../../messages/jsonLine.ts';
+import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
+import type { MessageToSend } from '../../messages/message.ts';
+import { InputText, notTextError } from './inputText.ts';
+import { splitLines } from './lineBlocks.ts';
+import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
+
+export interface LineMessage extends MessageToSend {
+  /** The first line of the message, starting at 1. */
+  readonly line: number;
+}
+
+export interface MessageReaderOptions {
+  /** Undefined for a stream, such as standard input. */
+  readonly fileName: string | undefined;
+  /** If undefined, the format is detected. With `json`, each item must be in the message format. */
+  readonly format?: 'json' | 'csv' | 'text' | undefined;
+  /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
+  readonly allowsText: boolean;
+  /** If true, the same input was read before, so values are not checked for valid JSON again. */
+  readonly isValidated?: boolean;
+  readonly encoders: PayloadEncoders;
+  readonly l10n: Localizer;
+  /** Called at most once for each kind of warning. */
+  onWarning(text: string): void;
+}
+
+const maxBatchMessages = 2000;
+
+/**
+ * Yields the messages in batches.
+ * @throws {LineError} after it has yielded the messages before the invalid line
+ */
+export async function* readMessageBatches(
+  chunks: AsyncIterable<Buffer>,
+  options: MessageReaderOptions,
+): AsyncGenerator<readonly LineMessage[]> {
+  const reader = new MessageReader(chunks, options);
+  let batch: LineMessage[] = [];
+  try {
+    for await (const messages of reader.read()) {
+      for (const message of messages) {
+        if (batch.push(message) < maxBatchMessages) continue;
+        yield batch;
+        batch = [];
+      }
+      yield batch;
+      batch = [];
+    }
+  } catch (error) {
+    if (error instanceof LineError) yield batch;
+    throw error;
+  }
+}
+
+class MessageReader {
+  readonly #input: InputText;
+  readonly #options: MessageReaderOptions;
+  readonly #warnings = new Set<'json' | 'seconds'>();
+
+  constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
+    const { fileName, l10n, onWarning } = options;
+    this.#options = options;
+    this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
+      onWarning(l10n.t('The input was read as {0}. If characters look wrong, save it as UTF-8.', encoding)),
+    );
+  }
+
+  /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
+  async *read(): AsyncGenerator<Iterable<LineMessage>> {
+    const input = this.#input;
+    try {
+      const layout = this.#chooseLayout(await input.readSample());
+      if (layout === 'json') return yield this.#readDocument(await input.readAll());
+      if (layout === 'csv') return yield this.#readCsv(await input.readAll());
+      const isRaw = this.#options.format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
+      for await (const block of isRaw ? input.readBytes() : input.readUtf8())
+        yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
+    } finally {
+      await input.close();
+    }
+  }
+
+  /** @param sample undefined if the input cannot be text */
+  #chooseLayout(sample: string | undefined): FileLayout {
+    const { fileName, format, allowsText, l10n, onWarning } = this.#options;
+    if (format === 'text') return format;
+    if (sample === undefined) throw notTextError();
+    if (format === 'csv') return format;
+    if (format === 'json') return detectFileLayout(sample, format) === 'json' ? 'json' : 'messageLines';
+    const layout =
+      fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
+    if (layout !== 'text' && layout !== 'valueLines') return layout;
+    const [first = ''] = /\S[^\n]*/.exec(sample) ?? [];
+    if (fileName !== undefined && hasLaterMessages(sample)) {
+      const template =
+        'This line is not a message with "key" and "value", but the next lines are. Fix or remove it.';
+      throw new FileSyntaxError(sample.slice(0, sample.indexOf(first)).split('\n').length, template);
+    }
+    if (layout === 'valueLines') return layout;
+    if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
+    const isCsv = (findMessageTable(sample)?.names.length ?? 0) > 1;
+    if (isCsv || isMessageArray(first) || hasLaterMessages(sample)) {
+      const template =
+        'Each line is sent as a value, without a key. To read keys and values, add --format {0}.';
+      onWarning(l10n.t(template, isCsv ? 'csv' : 'json'));
+    }
+    return layout;
+  }
+
+  *#readMessageLines(block: Buffer): Generator<LineMessage> {
+    // Decoding the block in one call is twice as fast as decoding each line.
+    const lines = block.toString().split(/\r?\n/);
+    if (lines.at(-1) === '') lines.pop();
+    for (const json of lines) {
+      const line = this.#input.line++;
+      if (/\S/.test(json)) yield this.#toMessage({ line, json });
+    }
+  }
+
+  *#readValues(block: Buffer, layout: 'text' | 'valueLines'): Generator<LineMessage> {
+    const { encoders, isValidated } = this.#options;
+    for (const value of splitLines(block)) {
+      const line = this.#input.line++;
+      if (layout === 'valueLines') {
+        if (value[0] !== 0x7b && value.toString().trim() === '') continue;
+        if (!isValidated) this.#checkJson(value.toString(), line);
+      }
+      if (encoders.size === 0) yield { line, value };
+      else if (value.length > 0) yield { line, value: encodeValue(value, encoders, line) };
+    }
+  }
+
+  /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
+  #checkJson(text: string, line: number): void {
+    const { fileName = '', allowsText, l10n } = this.#options;
+    const error = this.#warnings.has('json') ? undefined : findJsonError(text);
+    if (error === undefined) return;
+    if (!allowsText || formatOfName(fileName) !== undefined)
+      throw new FileSyntaxError(line, 'This is not valid JSON: {0}', error);
+    this.#warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
+  }
+
+  /** The first item decides whether the items are messages or values. */
+  *#readDocument(text: string): Generator<LineMessage> {
+    const { format, encoders } = this.#options;
+    let hasMessages = format === 'json' ? true : undefined;
+    for (const item of splitJsonDocument(text)) {
+      const { line, json } = item;
+      hasMessages ??= isMessageLine(json);
+      if (hasMessages) yield this.#toMessage(item);
+      else if (json.startsWith('"')) yield this.#toMessage({ line, json: `{"value":${json}}` });
+      else yield { line, value: encodeValue(Buffer.from(json), encoders, line) };
+    }
+  }
+
+  *#readCsv(text: string): Generator<LineMessage> {
+    const { l10n, onWarning } = this.#options;
+    if (text.trim() === '') return;
+    const table = findMessageTable(text);
+    if (table === undefined)
+      throw new FileSyntaxError(
+        1,
+        'A CSV file needs a first line that names its columns, one of them "value".',
+      );
+    const unknown = listUnknownColumns(table);
+    if (table.hasTitle)
+      onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
+    if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
+    for (const item of readCsvMessages(table)) yield this.#toMessage(item);
+  }
+
+  #toMessage({ line, json }: JsonItem): LineMessage {
+    const { encoders, l10n } = this.#options;
+    const parsed = readJsonLine(json);
+    if ('parseError' in parsed)
+      throw new FileSyntaxError(line, parsed.parseError.template, ...parsed.parseError.values);
+    const { timestamp = 0 } = parsed.message;
+    // As seconds, this range is 2001 to 2286. As milliseconds, it ends in April 1970.
+    if (timestamp >= 1e9 && timestamp < 1e10 && !this.#warnings.has('seconds')) {
+      const text = l10n.t(
+        'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
+        timestamp,
+        line,
+      );
+      this.#warn('seconds', text);
+    }
+    return { line, ...encodeMessage(json, parsed.message, encoders, line) };
+  }
+
+  #warn(kind: 'json' | 'seconds', text: string): void {
+    this.#warnings.add(kind);
+    this.#options.onWarning(text);
+  }
+}

@@ -1,0 +1,69 @@
+/** Finds the messages that a topic would reject, so that a file is not published in part. */
+import { LineError } from '../../messages/lineError.ts';
+import type { MessageToSend } from '../../messages/message.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { LineMessage } from './messageReader.ts';
+
+export interface TopicLimits {
+  readonly maxMessageBytes: number;
+  readonly requiresKey: boolean;
+  /** Undefined if the topic does not exist yet. */
+  readonly partitionCount: number | undefined;
+}
+
+/**
+ * Reads the topic's configs. A topic that does not exist yet gets the defaults of a broker. If the configs
+ * cannot be read, for example without the DescribeConfigs permission, they impose no limit.
+ */
+export async function fetchTopicLimits(service: ClusterService, topic: string): Promise<TopicLimits> {
+  const { topics, brokers } = await service.metadata();
+  const partitionCount = topics.find(({ name }) => name === topic)?.partitions.length;
+  const described = await (partitionCount === undefined
+    ? service.admin.describeBrokerConfigs(brokers.slice(0, 1).map(({ id }) => id))
+    : service.admin.describeTopicConfigs([topic])
+  ).catch(() => undefined);
+  const [configs = []] = described?.values.values() ?? [];
+  const find = (...names: readonly string[]) => configs.find(({ name }) => names.includes(name))?.value;
+  return {
+    maxMessageBytes: Number(find('max.message.bytes', 'message.max.bytes') ?? Number.POSITIVE_INFINITY),
+    requiresKey: find('cleanup.policy', 'log.cleanup.policy')?.includes('compact') === true,
+    partitionCount,
+  };
+}
+
+/** @throws {LineError} if the topic would reject the message */
+export function checkLimits(message: LineMessage, limits: TopicLimits, keepsPartition: boolean): void {
+  const { line, key, partition } = message;
+  const { maxMessageBytes, requiresKey, partitionCount = Number.POSITIVE_INFINITY } = limits;
+  const sizeBytes = measureBatch(message);
+  if (sizeBytes > maxMessageBytes) {
+    const template = 'The message has {0} bytes, but the topic allows {1} (max.message.bytes).';
+    throw new LineError(line, template, sizeBytes, maxMessageBytes);
+  }
+  if (requiresKey && key === undefined)
+    throw new LineError(line, 'The message has no key, but a compacted topic requires one.');
+  if (keepsPartition && partition !== undefined && partition >= partitionCount)
+    throw new LineError(line, 'The topic has no partition {0}. Partitions: {1}.', partition, partitionCount);
+}
+
+const batchHeaderBytes = 61;
+/** The attributes, the timestamp delta and the offset delta of the first record in a batch. */
+const recordPrefixBytes = 3;
+
+/** Returns the size of an uncompressed batch with only this message. Brokers apply the limit to a batch. */
+function measureBatch({ key, value, headers = [] }: MessageToSend): number {
+  let size =
+    recordPrefixBytes + withLength(key?.length) + withLength(value?.length) + varintBytes(headers.length);
+  for (const header of headers)
+    size += withLength(Buffer.byteLength(header.key)) + withLength(header.value?.length);
+  return batchHeaderBytes + withLength(size);
+}
+
+function withLength(sizeBytes = 0): number {
+  return varintBytes(sizeBytes) + sizeBytes;
+}
+
+/** Zigzag encoding needs one more bit, and each byte holds seven. */
+function varintBytes(value: number): number {
+  return Math.ceil((33 - Math.clz32(value)) / 7);
+}

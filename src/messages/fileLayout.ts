@@ -1,0 +1,89 @@
+/** Detects how the messages of a file or a stream are laid out, from its name and its first lines. */
+import { parseJson } from '../schema/exactJson.ts';
+import { csvHeader, findMessageTable } from './csvRow.ts';
+import { isJson } from './jsonDocument.ts';
+import { isMessageLine, looksLikeMessage } from './jsonLine.ts';
+import { topLevelRanges } from './rawJson.ts';
+
+/**
+ * - `text`: each line is a value, also an empty line.
+ * - `valueLines`: each line is a JSON value. Blank lines are skipped.
+ * - `messageLines`: each line is a JSON message with the fields of an export. Blank lines are skipped.
+ * - `json`: an array, or values that span several lines.
+ * - `csv`: a header, and one message per row.
+ */
+export type FileLayout = 'text' | 'valueLines' | 'messageLines' | 'json' | 'csv';
+
+/** Returns the format that the extension of a file name indicates. */
+export function formatOfName(name: string): 'json' | 'jsonl' | 'csv' | undefined {
+  if (/\.[ct]sv$/i.test(name)) return 'csv';
+  if (/\.(?:jsonl|ndjson)$/i.test(name)) return 'jsonl';
+  return /\.json$/i.test(name) ? 'json' : undefined;
+}
+
+/**
+ * Detects the layout from the content. The format of the name decides only if the content is ambiguous or
+ * invalid, so that an invalid JSON or CSV file is rejected and not sent as text.
+ * @param sample the first lines of the file
+ */
+export function detectFileLayout(sample: string, format: ReturnType<typeof formatOfName>): FileLayout {
+  const [first = '', ...others] = listSampleLines(sample);
+  if (isMessageLine(first)) return 'messageLines';
+  if (isJson(first) && /^[[{]/.test(first)) {
+    const isOneArray = first.startsWith('[') && others.length === 0;
+    return isOneArray && (format !== 'jsonl' || isMessageArray(first)) ? 'json' : 'valueLines';
+  }
+  if (spansLines(sample.trim(), first)) return 'json';
+  if (looksLikeMessage(first)) return 'messageLines';
+  const table = findMessageTable(sample);
+  if (table !== undefined && !table.hasTitle && table.names.some((name) => /^key$/i.test(name))) return 'csv';
+  if (format === 'csv') return 'csv';
+  if (format !== undefined) return first.startsWith('[') && others.length === 0 ? 'json' : 'valueLines';
+  return 'text';
+}
+
+/**
+ * Detects the layout of a stream from its first line, because the next line may not arrive for a long time.
+ * A stream is plain text unless that line is clearly the start of something else.
+ */
+export function detectStreamLayout(sample: string): FileLayout {
+  const [first = ''] = listSampleLines(sample);
+  if (isJson(first) ? isMessageLine(first) : looksLikeMessage(first)) return 'messageLines';
+  if (first === '[' || first === '{') return 'json';
+  return first.startsWith(csvHeader) ? 'csv' : 'text';
+}
+
+/**
+ * Returns true if the lines after the first are messages with keys. Sending these lines as values would lose
+ * the keys.
+ */
+export function hasLaterMessages(sample: string): boolean {
+  const others = listSampleLines(sample)
+    .slice(1)
+    .filter((line) => !/^(?:#|\/\/)/.test(line));
+  return others.length > 0 && others.every((line) => isMessageLine(line) && line.includes('"key"'));
+}
+
+export function isMessageArray(text: string): boolean {
+  if (!text.startsWith('[') || !isJson(text)) return false;
+  const [first] = topLevelRanges(text);
+  return first !== undefined && isMessageLine(text.slice(first.start, first.end));
+}
+
+const maxSampleLines = 20;
+
+/** Returns the first lines that are not blank. */
+function listSampleLines(sample: string): readonly string[] {
+  const lines: string[] = [];
+  for (const [line] of sample.matchAll(/\S[^\n]*/g)) if (lines.push(line.trim()) === maxSampleLines) break;
+  return lines;
+}
+
+/** Returns true if a JSON value starts in the first line and continues in the second. */
+function spansLines(text: string, firstLine: string): boolean {
+  if (firstLine === '[' || firstLine === '{') return true;
+  if (!/^[[{]/.test(firstLine)) return false;
+  const secondLineStart = text.length - text.slice(firstLine.length).trimStart().length;
+  const { problem } = parseJson(text.slice(0, secondLineStart + 4096));
+  return problem === undefined || (problem.start > secondLineStart && secondLineStart < text.length);
+}

@@ -1,0 +1,63 @@
+/** Splits JSON text into the items that become messages. */
+import { errorMessage } from '../base/errors.ts';
+import { LineIndex } from '../base/lineIndex.ts';
+import { parseJson } from '../schema/exactJson.ts';
+import { FileSyntaxError } from './lineError.ts';
+import { topLevelRanges } from './rawJson.ts';
+
+/** The JSON of one message or value. */
+export interface JsonItem {
+  /** The first line of the item, starting at 1. */
+  readonly line: number;
+  readonly json: string;
+}
+
+/**
+ * Yields the items of an array, a single value, or several formatted values in a row, as `jq` prints them.
+ * @throws {FileSyntaxError}
+ */
+export function* splitJsonDocument(document: string): Generator<JsonItem> {
+  // A value is sent as written, and must not depend on the line endings of the file.
+  const text = document.replaceAll('\r\n', '\n');
+  const lines = new LineIndex(text);
+  const firstStart = text.length - text.trimStart().length;
+  for (let start = firstStart; start < text.length; ) {
+    const rest = text.slice(start);
+    const error = findJsonError(rest);
+    const trailing = /after JSON at position (\d+)/.exec(error ?? '')?.[1];
+    if (error !== undefined && trailing === undefined) {
+      // The error of `JSON.parse` does not always contain a position.
+      const { start: offset = 0, message = error } = parseJson(rest).problem ?? {};
+      const reason = message.replace(/^Invalid JSON: /, '');
+      throw new FileSyntaxError(lines.lineAt(start + offset) + 1, 'This is not valid JSON: {0}', reason);
+    }
+    const json = rest.slice(0, Number(trailing ?? rest.length));
+    const isOnlyArray = json.startsWith('[') && start === firstStart && trailing === undefined;
+    for (const range of isOnlyArray ? topLevelRanges(json) : [{ start: 0, end: json.trimEnd().length }])
+      yield { line: lines.lineAt(start + range.start) + 1, json: json.slice(range.start, range.end) };
+    start += json.length;
+  }
+}
+
+/** Returns the syntax error, or undefined if the text is valid JSON. */
+export function findJsonError(text: string): string | undefined {
+  try {
+    JSON.parse(text);
+    return undefined;
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
+export function isJson(text: string): boolean {
+  return findJsonError(text) === undefined;
+}
+
+/** Returns the lines if there are at least two and each is a JSON object. Otherwise returns undefined. */
+export function splitJsonLines(text: string): readonly string[] | undefined {
+  const lines = text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  return lines.length > 1 && lines.every((line) => line.startsWith('{') && isJson(line)) ? lines : undefined;
+}
