@@ -5,11 +5,13 @@
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
-import { decodedText } from '../messages/decoded.ts';
+import { type DecodedPayload, decodedSummary, decodedText } from '../messages/decoded.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import type { TerminalInfo } from './output.ts';
 
 const maxKeyWidth = 24;
+/** The width of a decoded key is limited to this share of the line instead, if that is wider. */
+const maxDecodedKeyShare = 0.35;
 /** Narrower terminals show the time without the date, to leave room for the value. */
 const minColumnsForDate = 60;
 /** The maximum number of bytes shown for a binary value. */
@@ -22,12 +24,16 @@ export function createTextFormatter(
   terminal: TerminalInfo | undefined,
 ): (records: readonly StoredRecord[]) => string {
   const formatLine = terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal);
-  return (records) => records.map((record) => `${formatLine(withDecodedText(record))}\n`).join('');
+  const toText = terminal === undefined ? decodedText : decodedSummary;
+  return (records) => records.map((record) => `${formatLine(withDecodedText(record, toText))}\n`).join('');
 }
 
 /** Replaces a decoded key or value with its text. */
-function withDecodedText(record: StoredRecord): StoredRecord {
-  const [key, value] = [decodedText(record.decoded?.key), decodedText(record.decoded?.value)];
+function withDecodedText(
+  record: StoredRecord,
+  toText: (decoded: DecodedPayload | undefined) => string | undefined,
+): StoredRecord {
+  const [key, value] = [toText(record.decoded?.key), toText(record.decoded?.value)];
   if (key === undefined && value === undefined) return record;
   return {
     ...record,
@@ -57,12 +63,13 @@ function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
   let keyWidth = 0;
   const styled = (style: 'dim' | 'cyan', text: string): string =>
     terminal.isColoured ? styleText(style, text, { validateStream: false }) : text;
-  return ({ timestamp, partition, offset, key, value }) => {
+  return ({ timestamp, partition, offset, key, value, decoded }) => {
     const { columns } = terminal;
     const time = columns < minColumnsForDate ? formatClockTime(timestamp) : formatDateTime(timestamp);
     const position = `${partition}:${offset}`;
     positionWidth = Math.max(positionWidth, position.length);
-    const keyText = truncateToWidth(formatKeyOrValue(key, columns), maxKeyWidth);
+    const decodedKeyWidth = decoded?.key?.json === undefined ? 0 : Math.floor(columns * maxDecodedKeyShare);
+    const keyText = truncateToWidth(formatKeyOrValue(key, columns), Math.max(maxKeyWidth, decodedKeyWidth));
     keyWidth = Math.max(keyWidth, displayWidth(keyText));
     const prefix = truncateToWidth(`${time}  ${padToWidth(position, positionWidth)}  `, columns);
     const keyColumn = truncateToWidth(`${padToWidth(keyText, keyWidth)}  `, columns - prefix.length);

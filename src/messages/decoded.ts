@@ -2,6 +2,7 @@
 import type { SchemaKind } from '../schema/schema.ts';
 import type { RecordHeader, RecordSide } from '../schema/wire.ts';
 import { decodeUtf8 } from './bytes.ts';
+import { summarizeWindowedKey } from './formats/windowedKey.ts';
 
 /**
  * Describes a schema. Most fields are optional, because a schema from a file has no ID, and some registries
@@ -61,6 +62,12 @@ export function headerText(
 export function decodedText(decoded: DecodedPayload | undefined): string | undefined {
   const isFormatString = decoded?.format !== undefined && decoded.json?.startsWith('"');
   return isFormatString ? (JSON.parse(decoded.json ?? '') as string) : decoded?.json;
+}
+
+/** Returns the text for a column of limited width. */
+export function decodedSummary(decoded: DecodedPayload | undefined): string | undefined {
+  const text = decodedText(decoded);
+  return text !== undefined && decoded?.format?.includes('windowed') ? summarizeWindowedKey(text) : text;
 }
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {

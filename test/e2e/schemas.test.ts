@@ -1,10 +1,11 @@
 /**
  * Tests Avro in the packaged VSIX: registering and evolving a schema, and publishing, reading and filtering
- * with it. The tests depend on each other.
+ * with it. Also tests formats without a schema. The tests depend on each other.
  */
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
@@ -39,10 +40,11 @@ describe('schemas in the workbench', function () {
   let page: Page;
   let dashboard: FrameLocator;
   let registry: string;
+  let port: number;
 
   before('start a cluster with a registry and a topic', async function () {
     this.timeout(600_000);
-    const port = await findFreePortRange(4);
+    port = await findFreePortRange(4);
     const registryPort = port + 3;
     registry = `http://127.0.0.1:${registryPort}`;
     workbench = await openWorkbench(
@@ -185,6 +187,40 @@ describe('schemas in the workbench', function () {
     await page.locator('.tab', { hasText: `${subject} v1 ↔ v2` }).waitFor();
     await page.locator('.monaco-diff-editor .modified .view-line', { hasText: 'KRW' }).waitFor();
     await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
+  });
+
+  it('detects long keys and dead-letter headers, and saves another format for the team', async () => {
+    const long = (value: bigint): Buffer => Buffer.from(value.toString(16).padStart(16, '0'), 'hex');
+    const producer = new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING }).producer({
+      createPartitioner: Partitioners.DefaultPartitioner,
+    });
+    await producer.connect();
+    const headers = { 'kafka_dlt-original-offset': long(1234n) };
+    await producer.send({
+      topic: 'payments-dlt',
+      messages: [41n, 42n].map((id) => ({ key: long(id), value: `order ${id}`, headers })),
+    });
+    await producer.disconnect();
+    await page.locator('.tab', { hasText: 'Eddy' }).click();
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
+    await dashboard.getByRole('combobox', { name: 'Topic' }).fill('payments-dlt');
+    await page.keyboard.press('Enter');
+    await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('key == 42');
+    await dashboard.getByText('1 of 2 messages shown').waitFor();
+    await dashboard.locator('.records .rows .tr', { hasText: 'order 42' }).click();
+    const detail = dashboard.locator('.detail');
+    await detail.getByText('long, detected').waitFor();
+    await detail.getByText('1234').click();
+    await detail.getByText('00 00 00 00 00 00 04 d2').waitFor();
+    await assertAccessible(dashboard, 'Messages');
+    for (const item of ['double', 'Save the current selection']) {
+      await detail.locator('#key-schema-line').getByRole('button', { name: 'Decode as…' }).click();
+      await pickItem(page, 'Select a format', item);
+      if (item === 'double') await detail.getByText('2.08e-322').waitFor();
+    }
+    await page.locator('.tab', { hasText: 'schemas.json' }).waitFor();
+    const saved = readFileSync(join(workbench.workspace, '.eddy/schemas.json'), 'utf8');
+    assert.deepEqual(JSON.parse(saved), { topics: [{ topic: 'payments-dlt', key: 'double' }] });
   });
 
   function saveSchema(...extraFields: readonly object[]): void {

@@ -5,7 +5,7 @@ import type { DashboardStrings, MessagesOrder } from '../../src/dashboard/dashbo
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
-import { type ColumnName, type FixedColumn, widths } from './messagesState.ts';
+import { type ColumnName, type FixedColumn, longestCells, widths } from './messagesState.ts';
 
 const maxColumnWidthPx = 800;
 /** The editor's default font size. */
@@ -18,13 +18,25 @@ const minValueWidthPx = 150;
 const columnGapPx = 12;
 /** The default width of a custom column, in multiples of the editor's font size. */
 const customColumnSize = 9;
+/** The width of a monospace character, in multiples of the font size. */
+const characterSize = 0.61;
+/** Enough for the column's title and the placeholder for a missing key. */
+const minKeyCharacters = 6;
+const maxShortValueCharacters = 12;
 
 /**
  * Returns the default widths in multiples of the editor's font size. The time column is wider if it shows the
  * date.
  */
 function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, number>> {
-  return { time: showsDate ? 11.4 : 7.7, partition: 2, offset: 5, key: 9, size: 5 };
+  return { time: showsDate ? 11.4 : 7.7, partition: 2, offset: 5, key: getKeySize(), size: 5 };
+}
+
+/** The key column fits its content. Long keys get more space only if the values do not need it. */
+function getKeySize(): number {
+  const { key, value } = longestCells.value;
+  const characters = Math.max(minKeyCharacters, Math.min(key, value <= maxShortValueCharacters ? 40 : 15));
+  return characters * characterSize;
 }
 
 export function buildColumnStyles(

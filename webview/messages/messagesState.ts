@@ -41,6 +41,8 @@ export const order = signal<MessagesOrder>('time');
 /** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
+/** The longest key and value among the topic's rows so far. They only grow, so that the columns stay still. */
+export const longestCells = signal({ topic: '', key: 0, value: 0 });
 export const detail = signal<RecordDetail | null>(null);
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
@@ -81,6 +83,16 @@ export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
 
+function measureCells(items: readonly RecordRow[]): void {
+  const { topic } = query.value;
+  const previous = longestCells.value.topic === topic ? longestCells.value : { key: 0, value: 0 };
+  longestCells.value = {
+    topic,
+    key: Math.max(previous.key, ...items.map(({ key }) => key?.length ?? 0)),
+    value: Math.max(previous.value, ...items.map(({ value }) => value.length)),
+  };
+}
+
 /** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
@@ -89,6 +101,7 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'recordRows':
       rows.value = message.rows;
+      measureCells(message.rows.items);
       break;
     case 'recordDetail':
       detail.value = message.detail;

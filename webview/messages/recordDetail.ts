@@ -37,6 +37,9 @@ export interface DetailInput {
 }
 
 const maxKeyBytes = 4_000;
+/** Longer header values, such as stack traces, are collapsed. */
+const maxInlineHeaderLength = 200;
+const headerPreviewLength = 38;
 
 export function renderRecordDetail(input: DetailInput): TemplateResult {
   const { strings, detail, selected, total } = input;
@@ -87,16 +90,12 @@ function renderKey({ strings, numbers, detail }: DetailInput): TemplateResult {
       <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : formatTypeAndSize(key, false, strings, numbers)}</span></h3>
       ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copySelected('key') })}
     </div>
-    ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${key.decoding?.json ? renderWithBytes(formatKey(key.decoding.json), formatKey({ ...key, text: false }), strings) : formatKey(key)}</div>`}`;
+    ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${key.decoding?.json ? renderExpandable(formatKey(key.decoding.json), formatKey({ ...key, text: false }), strings.showBytes) : formatKey(key)}</div>`}`;
 }
 
-/** Renders decoded text that reveals its bytes when it is clicked. */
-function renderWithBytes(
-  text: string,
-  bytes: string | TemplateResult,
-  strings: DashboardStrings,
-): TemplateResult {
-  return html`<details class="with-bytes"><summary title=${strings.showBytes}>${text}</summary><span class="muted">${bytes}</span></details>`;
+/** Renders a text that reveals more, such as its bytes, when it is clicked. */
+function renderExpandable(text: string, more: string | TemplateResult, tooltip: string): TemplateResult {
+  return html`<details class="expandable"><summary title=${tooltip}>${text}</summary><span class="muted">${more}</span></details>`;
 }
 
 function renderHeaderValue(
@@ -104,9 +103,12 @@ function renderHeaderValue(
   strings: DashboardStrings,
 ): TemplateResult | string {
   if (value === null) return html`<span class="muted">null</span>`;
-  if (hex === undefined) return value;
+  if (hex === undefined) {
+    const preview = `${value.slice(0, headerPreviewLength)}…`;
+    return value.length > maxInlineHeaderLength ? renderExpandable(preview, value, strings.showAll) : value;
+  }
   const bytes = html`${hex} ${renderDecodeAs(`header:${key}`, strings)}`;
-  return value === hex ? bytes : renderWithBytes(value, bytes, strings);
+  return value === hex ? bytes : renderExpandable(value, bytes, strings.showBytes);
 }
 
 function renderHeaders({ strings, detail }: DetailInput): TemplateResult {

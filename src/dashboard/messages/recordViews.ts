@@ -1,7 +1,7 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
 import { findOriginalTopic } from '../../messages/deadLetter.ts';
-import { type DecodedPayload, decodedText } from '../../messages/decoded.ts';
+import { type DecodedPayload, decodedSummary, decodedText } from '../../messages/decoded.ts';
 import type { RecordHeader, StoredRecord } from '../../messages/message.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
@@ -96,7 +96,7 @@ export function toRecordDetail(
 }
 
 function previewDecoded(decoded: DecodedPayload | undefined): Uint8Array | undefined {
-  const text = decodedText(decoded);
+  const text = decodedSummary(decoded);
   return text === undefined ? undefined : Buffer.from(text.slice(0, maxValueLength));
 }
 

@@ -37,6 +37,12 @@ export function splitWindowedKey(bytes: Uint8Array, kind: WindowKind): WindowedK
   return isValid ? { key: bytes.subarray(0, keyLength), startMs, endMs } : undefined;
 }
 
+/** Shortens the JSON of a windowed key to `u1 @ 2023-11-14T22:13:20Z`. Other text is returned unchanged. */
+export function summarizeWindowedKey(text: string): string {
+  const [, key, start] = /^\{"key":(.*),"windowStart":"([^"]+)"(?:,"windowEnd":"[^"]+")?\}$/.exec(text) ?? [];
+  return key === undefined ? text : `${key.startsWith('"') ? JSON.parse(key) : key} @ ${start}`;
+}
+
 /** @param keyJson the decoded key of the application */
 export function formatWindowedKey(keyJson: string, { startMs, endMs }: WindowedKey): string {
   const formatTime = (timeMs: number): string => `"${new Date(timeMs).toISOString().replace('.000', '')}"`;

@@ -95,6 +95,14 @@ describe('format detection', () => {
     assert.deepEqual([sameSize, otherSize], ['long 2314885530818453536', '']);
   });
 
+  it('shortens a windowed key in a row', async () => {
+    const records = await createDecoder('auto').decode([record(0, { key: bytes(text('u1') + start) })]);
+    assert.deepEqual(
+      records.map((decoded) => toRecordRow(decoded).key),
+      ['u1 @ 2023-11-14T22:13:20Z'],
+    );
+  });
+
   it('requests no schema for an internal topic', async () => {
     const key = bytes(`0001 0001${text('g')} 0001${text('t')} 00000000`);
     const commit = { ...record(0, { key, value: null }), topic: '__consumer_offsets' };
