@@ -4,6 +4,7 @@
  * what to change.
  */
 import { arrayNode, getMember, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
+import { stringValue } from '../jsonText.ts';
 import { anySchema, type Subschema } from './subschema.ts';
 import { JsonSchemaValidator } from './validate.ts';
 import { stringFormats } from './values.ts';
@@ -68,7 +69,7 @@ class ExampleBuilder {
       yield this.#buildArray(schema);
       yield arrayNode([]);
     } else if (type === 'string') {
-      const format = stringFormats.get(schema.strings('format').join());
+      const format = stringFormats.get(stringValue(getMember(schema.node, 'format')) ?? '');
       const length = Math.min(Number(schema.number('minLength') ?? 0), maxLength);
       yield stringNode(format?.example ?? ''.padEnd(length, 'a'));
       yield* ['a', 'A', '0'].flatMap((character) =>

@@ -4,11 +4,10 @@ import { getMember, parseJson, printJson } from '../exactJson.ts';
 import { parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';
 import type { SchemaKindHandler } from '../kind.ts';
 import { type EncodeResult, SchemaError, type SchemaSource } from '../schema.ts';
-import { findJsonIncompatibilities } from './compatibility.ts';
+import { findJsonIncompatibilities } from './compatibility/findIncompatibilities.ts';
 import { createJsonSchemaExample } from './example.ts';
 import { jsonSchemaFieldsAt } from './fields.ts';
 import { ParsedJsonSchema } from './parseSchema.ts';
-import type { Subschema } from './subschema.ts';
 import { JsonSchemaValidator } from './validate.ts';
 
 export const jsonSchema: SchemaKindHandler = {
@@ -20,12 +19,12 @@ export const jsonSchema: SchemaKindHandler = {
       decode,
       encode: (json) => encode(parsed, json),
       fieldsAt: (path) => jsonSchemaFieldsAt(parsed.root, path),
-      example: () => printJson(createJsonSchemaExample(requireValidRoot(parsed)), 'lines'),
+      example: () => printJson(createJsonSchemaExample(requireValid(parsed).root), 'lines'),
     };
   },
   problems: (source) => parse(source).problems,
   incompatibilities: (reader, writer) =>
-    findJsonIncompatibilities(requireValidRoot(parse(reader)), requireValidRoot(parse(writer))),
+    findJsonIncompatibilities(requireValid(parse(reader)), requireValid(parse(writer))),
   canonicalText: ({ text }) => printJson(withSortedNames(parseJsonOrThrow(text))),
   readableText: readableJson,
   referencedNames: (text) => new ParsedJsonSchema(text, []).missingDocuments,
@@ -35,9 +34,10 @@ function parse({ text, references }: SchemaSource): ParsedJsonSchema {
   return new ParsedJsonSchema(text, references);
 }
 
-function requireValidRoot({ root, problems: [problem] }: ParsedJsonSchema): Subschema {
+function requireValid(parsed: ParsedJsonSchema): ParsedJsonSchema {
+  const [problem] = parsed.problems;
   if (problem !== undefined) throw new SchemaError(`Invalid JSON Schema: ${problem.message}`, problem);
-  return root;
+  return parsed;
 }
 
 function decode(bytes: Uint8Array): string {
@@ -52,7 +52,7 @@ function encode(parsed: ParsedJsonSchema, json: string): EncodeResult {
   const { node, problem } = parseJson(json);
   if (problem !== undefined) return { problems: [problem] };
   try {
-    const problems = new JsonSchemaValidator().problems(requireValidRoot(parsed), node);
+    const problems = new JsonSchemaValidator().problems(requireValid(parsed).root, node);
     return problems.length > 0 ? { problems } : { bytes: new TextEncoder().encode(printJson(node)) };
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;

@@ -1,5 +1,6 @@
 /** The validation keywords of JSON Schema, the values that they accept, and their forms in older drafts. */
 import { getMember, type JsonMember, type JsonNode, type JsonObject } from '../exactJson.ts';
+import { type Dialect, isLegacyDraft } from './dialect.ts';
 import { bounds, typeNames } from './subschema.ts';
 
 export interface KeywordRule {
@@ -25,7 +26,7 @@ export const referenceKeywords: readonly string[] = ['$ref', '$dynamicRef', '$re
 
 export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
   ...sameRuleFor(
-    'not if then else items contains propertyNames additionalProperties unevaluatedProperties unevaluatedItems',
+    'not if then else items additionalItems contains propertyNames additionalProperties unevaluatedProperties unevaluatedItems',
     { holds: 'one', expected: 'a schema', isValid: () => true },
   ),
   ...sameRuleFor('allOf anyOf oneOf prefixItems', {
@@ -67,14 +68,10 @@ export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
   ],
 ]);
 
-/**
- * Returns the keywords of a schema, renamed to their draft 2020-12 equivalents.
- * @param isLegacyDraft True for drafts before 2019-09. In those drafts, the keywords next to a `$ref` are
- * ignored.
- */
-export function normalizeKeywords(node: JsonObject, isLegacyDraft: boolean): ReadonlyMap<string, JsonMember> {
+/** Returns the keywords of a schema that apply in its dialect, renamed to their draft 2020-12 equivalents. */
+export function normalizeKeywords(node: JsonObject, dialect: Dialect): ReadonlyMap<string, JsonMember> {
   const members = new Map(node.members.map((member) => [member.name.value, member]));
-  if (isLegacyDraft && members.has('$ref')) {
+  if (isLegacyDraft(dialect) && members.has('$ref')) {
     return new Map([...members].filter(([name]) => ['$ref', '$defs', 'definitions'].includes(name)));
   }
   const rename = (from: string, to: string): void => {
@@ -86,11 +83,21 @@ export function normalizeKeywords(node: JsonObject, isLegacyDraft: boolean): Rea
     rename('items', 'prefixItems');
     rename('additionalItems', 'items');
   }
+  // Without a tuple, `additionalItems` validates nothing and may hold anything. Confluent still compares it.
+  if (!['object', 'boolean'].includes(members.get('additionalItems')?.value.type ?? ''))
+    members.delete('additionalItems');
   for (const end of ['Minimum', 'Maximum']) {
     const flag = getMember(node, `exclusive${end}`);
     if (flag?.type !== 'boolean') continue;
     members.delete(`exclusive${end}`);
     if (flag.value) rename(end.toLowerCase(), `exclusive${end}`);
   }
-  return members;
+  if (!dialect.checksFormats) members.delete('format');
+  return dialect.checksValues ? members : new Map([...members].filter(([name]) => !validatesValue(name)));
+}
+
+/** Returns true for the keywords of the vocabulary `validation`. */
+function validatesValue(name: string): boolean {
+  if (name === 'format' || referenceKeywords.includes(name)) return false;
+  return name === 'dependentRequired' || keywords.get(name)?.holds === undefined;
 }

@@ -13,7 +13,9 @@ import {
 } from '../exactJson.ts';
 import { parseJsonOrThrow, stringValue } from '../jsonText.ts';
 import type { SchemaProblem, SchemaReference, TextRange } from '../schema.ts';
+import { type Dialect, isLegacyDraft, readDialect } from './dialect.ts';
 import { dependentKeywords, keywords, normalizeKeywords, referenceKeywords } from './keywords.ts';
+import { metaSchemaNode } from './metaSchema.ts';
 import { anySchema, Subschema } from './subschema.ts';
 
 /** A document, or a part of a document that has its own `$id`. */
@@ -21,14 +23,14 @@ interface Resource {
   readonly uri: string;
   readonly node: JsonNode;
   readonly anchors: Map<string, JsonNode>;
-  /** True before draft 2019-09. Registries treat a schema without `$schema` as draft 7. */
-  readonly isLegacyDraft: boolean;
+  readonly dialect: Dialect;
   /** The name of the reference that contains the resource. Undefined for the main schema. */
   readonly reference: string | undefined;
 }
 
 export class ParsedJsonSchema {
   readonly root: Subschema;
+  readonly dialect: Dialect;
   readonly problems: SchemaProblem[] = [];
   /** The documents that a `$ref` points to but that were not provided. */
   readonly missingDocuments: string[] = [];
@@ -44,11 +46,17 @@ export class ParsedJsonSchema {
 
   /** @throws {SchemaError} If the text is not valid JSON. */
   constructor(text: string, references: readonly SchemaReference[]) {
-    this.root = this.#parseDocument(parseJsonOrThrow(text), undefined);
-    for (const reference of references) {
-      const { node, problem } = parseJson(reference.text);
-      if (node === undefined) this.#report(problem, reference.name, problem.message);
-      else this.#parseDocument(node, reference.name);
+    const rootNode = parseJsonOrThrow(text);
+    const parsedReferences = references.map(({ name, text }) => ({ name, ...parseJson(text) }));
+    const documents = new Map<string, JsonNode>();
+    for (const { name, node } of parsedReferences) {
+      if (node) documents.set(name, node).set(stringValue(getMember(node, '$id')) || name, node);
+    }
+    this.dialect = readDialect(rootNode, documents);
+    this.root = this.#parseDocument(rootNode, undefined, this.dialect);
+    for (const { name, node, problem } of parsedReferences) {
+      if (node === undefined) this.#report(problem, name, problem.message);
+      else this.#parseDocument(node, name, readDialect(node, documents));
     }
     // `#links` can grow during this loop. A `$ref` may point to a part of the document that has not been
     // parsed yet, and that part may contain another `$ref`.
@@ -57,10 +65,9 @@ export class ParsedJsonSchema {
     }
   }
 
-  #parseDocument(node: JsonNode, reference: string | undefined): Subschema {
-    const isLegacyDraft = !/\/draft\/20/.test(stringValue(getMember(node, '$schema')) ?? '');
+  #parseDocument(node: JsonNode, reference: string | undefined, dialect: Dialect): Subschema {
     const uri = resolveUri(reference ?? '', 'schema:/');
-    const resource: Resource = { uri, node, anchors: new Map(), isLegacyDraft, reference };
+    const resource: Resource = { uri, node, anchors: new Map(), dialect, reference };
     this.#resources.set(uri, resource).set(reference ?? uri, resource);
     return this.#parseSubschema(node, { start: node.start, end: node.start + 1 }, resource);
   }
@@ -72,7 +79,7 @@ export class ParsedJsonSchema {
     this.#parsed.set(node, schema);
     if (node.type === 'object') {
       const resource = this.#registerIdentifiers(node, parentResource);
-      for (const [name, member] of normalizeKeywords(node, resource.isLegacyDraft))
+      for (const [name, member] of normalizeKeywords(node, resource.dialect))
         this.#parseKeyword(schema, name, member, resource);
       schema.parts.delete('$defs');
       schema.parts.delete('definitions');
@@ -97,7 +104,10 @@ export class ParsedJsonSchema {
     ]) {
       if (anchor) resource.anchors.set(anchor, node);
     }
-    return resource;
+    // In a legacy draft, an `$id` next to a `$ref` does not change the base URI. It still names a document.
+    const isIdIgnored =
+      isLegacyDraft(resource.dialect) && node !== parentResource.node && getMember(node, '$ref');
+    return isIdIgnored ? parentResource : resource;
   }
 
   #parseKeyword(schema: Subschema, name: string, member: JsonMember, within: Resource): void {
@@ -122,7 +132,12 @@ export class ParsedJsonSchema {
 
   #resolveReference(target: JsonString, within: Resource): Subschema {
     const [name = '', fragment = ''] = target.value.split('#');
-    if (/^https?:\/\/json-schema\.org\/draft/.test(name)) return anySchema;
+    if (/^https?:\/\/json-schema\.org\/draft/.test(name)) {
+      const isWholeMetaSchema = name.endsWith('/schema') && fragment === '';
+      return isWholeMetaSchema
+        ? this.#parseDocument(metaSchemaNode, 'meta-schema', readDialect(metaSchemaNode, new Map()))
+        : anySchema;
+    }
     const resource =
       name === '' ? within : (this.#resources.get(name) ?? this.#resources.get(resolveUri(name, within.uri)));
     const node = resource && this.#nodeIn(resource, fragment);

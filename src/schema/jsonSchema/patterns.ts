@@ -4,13 +4,12 @@
  */
 import { RE2JS } from 're2js';
 import type { StepBudget } from './budget.ts';
+import { toRe2Syntax } from './re2Syntax.ts';
 
 /** Limits the pattern length, because repetitions multiply the size of the compiled program. */
 const maxLength = 2000;
 
 export class PatternMatcher {
-  /** True if a pattern was skipped because RE2 does not support it. */
-  hasSkipped = false;
   readonly #compiled = new Map<string, RE2JS | undefined>();
   readonly #budget: StepBudget;
 
@@ -27,9 +26,8 @@ export class PatternMatcher {
   }
 
   #compile(pattern: string): void {
-    const compiled = pattern.length > maxLength ? undefined : compile(pattern);
+    const compiled = pattern.length > maxLength ? undefined : compile(toRe2Syntax(pattern, this.#budget));
     this.#compiled.set(pattern, compiled);
-    this.hasSkipped ||= compiled === undefined;
     this.#budget.spend(100 + 30 * pattern.length + 8 * (compiled?.programSize() ?? 0));
   }
 }

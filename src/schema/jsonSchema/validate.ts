@@ -64,7 +64,7 @@ class ValidationResult {
  */
 export class JsonSchemaValidator {
   readonly budget = new StepBudget();
-  readonly patterns = new PatternMatcher(this.budget);
+  readonly #patterns = new PatternMatcher(this.budget);
   readonly #enums = new Map<Subschema, ReadonlySet<string>>();
 
   problems(schema: Subschema, node: JsonNode): readonly SchemaProblem[] {
@@ -75,7 +75,7 @@ export class JsonSchemaValidator {
     return this.#check(schema, node).isValid;
   }
 
-  identity(node: JsonNode): string {
+  #identity(node: JsonNode): string {
     const identity = equalityKey(node);
     this.budget.spend(1 + identity.length / 4);
     return identity;
@@ -100,13 +100,13 @@ export class JsonSchemaValidator {
 
   #checkChoices(schema: Subschema, node: JsonNode, result: ValidationResult): void {
     const constant = schema.values.get('const');
-    if (constant && this.identity(constant) !== this.identity(node))
+    if (constant && this.#identity(constant) !== this.#identity(node))
       result.reject(node, `Expected ${printJson(constant)}.`);
     if (!schema.values.has('enum')) return;
     const choices = schema.items('enum');
     const allowed = this.#enums.get(schema) ?? new Set(choices.map(equalityKey));
     this.#enums.set(schema, allowed);
-    if (allowed.has(this.identity(node))) return;
+    if (allowed.has(this.#identity(node))) return;
     const labels = choices.map((choice) => printJson(choice));
     this.budget.spend(labels.join().length / 4);
     result.reject(
@@ -155,7 +155,7 @@ export class JsonSchemaValidator {
   #checkString(schema: Subschema, node: JsonString, result: ValidationResult): void {
     this.budget.spend(node.value.length / 20);
     const [pattern] = schema.strings('pattern');
-    if (pattern !== undefined && this.patterns.matches(pattern, node.value) === false) {
+    if (pattern !== undefined && this.#patterns.matches(pattern, node.value) === false) {
       result.reject(node, `Expected a string that matches ${pattern}`);
     }
     const [name = ''] = schema.strings('format');
@@ -174,7 +174,7 @@ export class JsonSchemaValidator {
       const part = schema.part('prefixItems', String(index)) ?? schema.part('items') ?? unevaluatedSchema;
       if (part) this.#checkChild(part, item, result);
       if (unique?.type !== 'boolean' || !unique.value) continue;
-      const identity = this.identity(item);
+      const identity = this.#identity(item);
       if (seen.has(identity)) result.reject(item, 'This item appears twice. Items must be unique.');
       seen.add(identity);
     }
@@ -222,7 +222,7 @@ export class JsonSchemaValidator {
 
   #declaredSchemas(schema: Subschema, name: string): readonly Subschema[] {
     const matching = [...(schema.parts.get('patternProperties') ?? [])].flatMap(([pattern, part]) => {
-      const matches = this.patterns.matches(pattern, name);
+      const matches = this.#patterns.matches(pattern, name);
       return matches === undefined ? anySchema : matches ? part : [];
     });
     return matching.concat(schema.part('properties', name) ?? []);

@@ -1,29 +1,12 @@
-/** Tests JSON Schema validation, drafts, references, examples, limits and compatibility. */
+/** Tests JSON Schema validation, drafts, references, patterns, examples and limits. */
 import assert from 'node:assert/strict';
-import { findIncompatibilities, findSchemaProblems, readSchema } from '../../../../src/schema/kinds.ts';
-import type { SchemaSource } from '../../../../src/schema/schema.ts';
-
-function source(schema: object | string, references: Readonly<Record<string, object>> = {}): SchemaSource {
-  return {
-    kind: 'JSON',
-    text: typeof schema === 'string' ? schema : JSON.stringify(schema),
-    references: Object.entries(references).map(([name, referenced]) => ({
-      name,
-      text: JSON.stringify(referenced),
-    })),
-  };
-}
+import { findSchemaProblems, readSchema } from '../../../../src/schema/kinds.ts';
+import { $schema, closed, nullable, open, source, string } from './schemas.ts';
 
 function problems(schema: object | string, value: string, references = {}): string {
   const reported = readSchema(source(schema, references)).encode(value).problems ?? [];
   return reported.map(({ start, end, message }) => `${value.slice(start, end)} ${message}`).join('\n');
 }
-
-const string = { type: 'string' };
-const open = (properties: object, keywords = {}) => ({ type: 'object', properties, ...keywords });
-const closed = (properties: object, keywords = {}) =>
-  open(properties, { additionalProperties: false, ...keywords });
-const nullable = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
 
 describe('JSON Schema validation', () => {
   it('reports each problem at its range', () => {
@@ -65,7 +48,6 @@ describe('JSON Schema validation', () => {
       unevaluatedProperties: false,
     };
     assert.equal(problems(refWithSiblings, '{"a": 1, "b": 2}'), '');
-    const $schema = 'https://json-schema.org/draft/2020-12/schema';
     assert.match(problems({ $schema, ...refWithSiblings }, '{"a": 1, "b": 2}'), /^"b" /);
     assert.match(
       problems({ $schema, allOf: [{ prefixItems: [true] }], unevaluatedItems: false }, '[1, 2]'),
@@ -80,6 +62,55 @@ describe('JSON Schema validation', () => {
     }
     assert.match(problems({ $ref: 'c.json' }, '1'), /"c.json" was not found/);
     assert.match(findSchemaProblems(source({ $ref: '#/%' }))[0]?.message ?? '', /not found/);
+  });
+
+  it('resolves a reference to the ID of the schema itself', () => {
+    const schema = {
+      $id: 'https://example.com/span.json',
+      items: { $ref: 'span.json#/definitions/id' },
+      definitions: { id: string },
+    };
+    assert.equal(problems(schema, '[1]'), '1 Expected string, found number.');
+  });
+
+  it('ignores an ID next to a reference before draft 2019-09', () => {
+    const schema = {
+      $id: 'https://example.com/a/',
+      items: { $id: 'https://example.com/b/', $ref: 'id.json' },
+    };
+    const references = {
+      'https://example.com/a/id.json': string,
+      'https://example.com/b/id.json': { type: 'null' },
+    };
+    assert.match(problems(schema, '[1]', references), /Expected string/);
+    assert.match(problems({ $schema, ...schema }, '[1]', references), /Expected null/);
+  });
+
+  it('validates a value against the meta-schema of a draft', () => {
+    for (const $ref of [$schema, 'http://json-schema.org/draft-04/schema#']) {
+      const schema = open({ first: { $ref }, second: { $ref } });
+      assert.equal(problems(schema, '{"first": {"items": [true], "required": ["a"], "other": 1}}'), '');
+      assert.match(problems(schema, '{"first": {"properties": {"a": {"type": "text"}}}}'), /^"text" /);
+      assert.match(problems(schema, '{"second": {"maxItems": -2}}'), /^-2 /);
+    }
+  });
+
+  it('applies only the vocabularies of a custom meta-schema', () => {
+    const schema = { $schema: 'urn:meta', properties: { a: { maxLength: 1, format: 'date' }, b: false } };
+    const check = (vocabulary: string, value: string) => {
+      const $vocabulary = { [`https://json-schema.org/draft/2020-12/vocab/${vocabulary}`]: true };
+      return problems(schema, value, { 'meta.json': { $schema, $id: 'urn:meta', $vocabulary } });
+    };
+    assert.equal(check('applicator', '{"a": "today"}'), '');
+    assert.match(check('applicator', '{"b": 1}'), /no property "b"/);
+    assert.match(check('validation', '{"a": "today"}'), /^"today" The length must be at most 1.$/);
+    assert.match(check('format-assertion', '{"a": "today"}'), /^"today" Expected the format date/);
+  });
+
+  it('uses a format of draft 2020-12 only for examples', () => {
+    const schema = { $schema, ...string, format: 'date' };
+    assert.equal(problems(schema, '"today"'), '');
+    assert.equal(readSchema(source(schema)).example(), '"2025-01-31"');
   });
 
   it('limits recursion, regular expressions and evaluation steps', () => {
@@ -114,36 +145,37 @@ describe('JSON Schema validation', () => {
   });
 });
 
-describe('JSON Schema compatibility', () => {
-  const next = nullable({ $ref: '#' });
-  const cases: readonly (readonly [what: string, older: object, newer: object, expected: RegExp])[] = [
-    ['adds to a closed, recursive object', closed({ next }), closed({ next, a: string }), /^$/],
-    ['adds to an open object', open({}), open({ a: string }), /"a": .*additionalProperties/],
-    ['removes from an open object', open({ a: string }), open({}), /^$/],
-    ['removes from a closed object', closed({ a: string }), closed({}), /"a": The writer allows/],
-    ['closes an object', open({}), closed({}), /Only the reader has "additionalProperties"/],
-    ['requires a property', open({}), open({}, { required: ['a'] }), /"a": The reader requires/],
-    ['widens a type', { type: 'integer' }, nullable({ type: 'number' }), /^$/],
-    ['drops null', nullable(string), string, /null cannot be read as string/],
-    ['drops a symbol', { enum: [1, 2] }, { enum: [1, 3] }, /does not allow 2/],
-    ['narrows a bound', { maxLength: 5 }, { maxLength: 4 }, /"maxLength" is 4/],
-    ['changes a pattern', { pattern: 'a' }, { pattern: 'b' }, /"pattern".*NONE/],
-    ['changes a description', { not: string }, { not: { ...string, description: 'a' } }, /^$/],
-    [
-      'changes what "not" refers to',
-      { not: { $ref: '#/a' }, a: string },
-      { not: { $ref: '#/a' }, a: {} },
-      /"not"/,
-    ],
-  ];
-  for (const [change, older, newer, expected] of cases) {
-    it(`checks a schema that ${change}`, () => {
-      assert.match(
-        findIncompatibilities(source(newer), source(older))
-          .map(({ message }) => message)
-          .join(),
-        expected,
+describe('JSON Schema patterns', () => {
+  const matches = (pattern: string, text: string) => problems({ pattern }, JSON.stringify(text)) === '';
+  const texts = [...'aZé7٣ .-\t\v\r\n\b\u00a0\u2028\ufeffλ한😀', '', '\\s', 'Anna\u00a0Berg', '123'];
+  const patterns =
+    String.raw`\s \S [\s] [^\s] [\S] [^\S\n] [a\s.-] \\s . \. [.] [^] [] [\b] [\]\s] \w \d \S+\s\S+
+    \p{Letter}+ \P{Letter} \p{Lu} [^\p{Letter}\d] \p{Script=Greek} \p{sc=Hang} \p{gc=Nd} \p{Emoji_Presentation}
+    \uD83D\uDE00 [\uD83D\uDE00-\uD83D\uDE4F] \u{1F600} \u00e9`.split(/\s+/);
+
+  for (const pattern of patterns) {
+    it(`matches ${pattern} as JavaScript does`, () => {
+      const expected = new RegExp(`^${pattern}$`, 'u');
+      assert.deepEqual(
+        texts.filter((text) => matches(expected.source, text)),
+        texts.filter((text) => expected.test(text)),
       );
     });
   }
+
+  it('supports the inline flags and script names of RE2', () => {
+    assert.deepEqual(
+      ['\n', 'ab'].map((text) => matches('(?s)^.$', text)),
+      [true, false],
+    );
+    assert.deepEqual(
+      ['λ', 'a'].map((text) => matches('\\p{Greek}', text)),
+      [true, false],
+    );
+  });
+
+  it('counts the size of Unicode properties against the limit', () => {
+    const allOf = ['a', 'b'].map((prefix) => ({ pattern: prefix + '\\p{Letter}'.repeat(190) }));
+    assert.match(problems({ allOf }, '"a"'), /2000000 steps/);
+  });
 });

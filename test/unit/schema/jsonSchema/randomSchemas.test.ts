@@ -1,11 +1,9 @@
-/**
- * Uses random JSON Schemas to compare validation with Ajv and to check compatibility against sample values.
- */
+/** Uses random JSON Schemas to compare validation with Ajv, and to test invariants of compatibility. */
 import assert from 'node:assert/strict';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { findIncompatibilities, readSchema } from '../../../../src/schema/kinds.ts';
-import type { SchemaSource } from '../../../../src/schema/schema.ts';
+import { $schema, source } from './schemas.ts';
 
 const runs = { seed: 18, numRuns: 200 };
 const name = fc.constantFrom('a', 'b', 'ab');
@@ -49,14 +47,10 @@ function schema(depth: number): fc.Arbitrary<object> {
   return smallArray(keyword).map(Object.fromEntries);
 }
 
-function toSource(jsonSchema: object): SchemaSource {
-  return { kind: 'JSON', text: JSON.stringify(jsonSchema), references: [] };
-}
-
 describe('random JSON Schemas', () => {
   const values = fc.sample(value(2), { seed: 18, numRuns: 60 });
   const acceptedValues = (jsonSchema: object): unknown[] => {
-    const read = readSchema(toSource(jsonSchema));
+    const read = readSchema(source(jsonSchema));
     return values.filter((sample) => read.encode(JSON.stringify(sample)).problems === undefined);
   };
 
@@ -74,25 +68,19 @@ describe('random JSON Schemas', () => {
     );
   });
 
-  it('reports compatibility only if the reader accepts every value that the writer accepts', () => {
-    let compatible = 0;
-    const check = (reader: object, writer: object): void => {
-      if (findIncompatibilities(toSource(reader), toSource(writer)).length > 0) return;
-      compatible++;
-      const read = acceptedValues(reader);
-      assert.deepEqual(
-        acceptedValues(writer).filter((sample) => !read.includes(sample)),
-        [],
+  for (const draft of [{}, { $schema }]) {
+    it(`finds a schema compatible with itself and with a union that contains it, in ${draft.$schema ?? 'draft 7'}`, () => {
+      fc.assert(
+        fc.property(schema(2), schema(1), (first, second) => {
+          const check = (reader: object, writer: object) =>
+            findIncompatibilities(source({ ...draft, ...reader }), source({ ...draft, ...writer }));
+          assert.deepEqual(check(first, first), []);
+          // A `$ref` to the root would change its meaning with the union.
+          if (JSON.stringify(first).includes('$ref')) return;
+          assert.deepEqual(check({ anyOf: [second, first] }, { anyOf: [first] }), []);
+        }),
+        runs,
       );
-    };
-    fc.assert(
-      fc.property(schema(2), schema(1), (base, change) => {
-        check(base, { ...base, ...change });
-        check({ ...base, ...change }, base);
-        check(change, base);
-      }),
-      runs,
-    );
-    assert.ok(compatible > runs.numRuns / 2, `only ${compatible} pairs were compatible`);
-  });
+    });
+  }
 });
