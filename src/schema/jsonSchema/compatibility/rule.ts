@@ -7,7 +7,7 @@ import type { Shape } from './shape.ts';
 export interface Violation {
   readonly type: string;
   readonly message: string;
-  /** The property name or item index of the value. `*` stands for all other properties or items. */
+  /** The property name or item index of the value. `*` means all other properties or items. */
   readonly step?: string;
   /** The part of the reader to mark in the editor. */
   readonly marked?: Shape | undefined;

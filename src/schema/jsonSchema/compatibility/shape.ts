@@ -54,7 +54,7 @@ export type ShapeKind =
 export class Shape {
   readonly kind: ShapeKind;
   readonly schema: Subschema;
-  /** The name in `type` that this shape stands for. */
+  /** The entry of `type` that selected this kind. */
   readonly typeName: string | undefined;
   /** The branches of a combinator that the schema implies, but does not spell out. */
   readonly impliedBranches: readonly Shape[] | undefined;
