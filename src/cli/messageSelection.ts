@@ -1,7 +1,11 @@
 /**
  * Applies the time range, the filters and `--max` to the messages of `read`. It counts the messages that a
- * filter could not evaluate.
+ * filter could not evaluate, and collects the warnings about `--where`.
  */
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { FilterWarning } from '../messages/evaluationFailure.ts';
+import { describeFilterWarning, FilterWarningCollector } from '../messages/filterWarnings.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import type { ReadArguments } from './readArguments.ts';
 
@@ -11,6 +15,8 @@ const maxReasons = 5;
 export class MessageSelection {
   readonly #query: ReadArguments;
   readonly #filterErrorCounts = new Map<string, number>();
+  readonly #warningCollector: FilterWarningCollector;
+  readonly #reportedParts = new Set<string>();
   #remaining: number;
   #isPastEnd = false;
   #isFollowing = false;
@@ -18,6 +24,7 @@ export class MessageSelection {
   constructor(query: ReadArguments) {
     this.#query = query;
     this.#remaining = query.max;
+    this.#warningCollector = new FilterWarningCollector(query.where?.trim() ? [query.where] : []);
   }
 
   /** True if no more messages will be selected. */
@@ -42,6 +49,13 @@ export class MessageSelection {
     return selected;
   }
 
+  /** Returns the warnings about missing fields and binary data that no earlier call has returned. */
+  takeFieldWarnings(): readonly string[] {
+    const warnings = this.#warningCollector.warnings.filter(({ part }) => !this.#reportedParts.has(part));
+    for (const { part } of warnings) this.#reportedParts.add(part);
+    return warnings.map((warning) => escapeUnprintable(describeWarning(warning)));
+  }
+
   /** Returns one warning per error reason. */
   filterWarnings(): readonly string[] {
     return [...this.#filterErrorCounts].map(
@@ -62,6 +76,7 @@ export class MessageSelection {
       this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime';
       return false;
     }
+    this.#warningCollector.add(record);
     for (const test of tests) {
       const result = test(record);
       if (result === false) return false;
@@ -75,4 +90,11 @@ export class MessageSelection {
     }
     return true;
   }
+}
+
+function describeWarning(warning: FilterWarning): string {
+  const problem = `--where: ${describeFilterWarning(warning, englishLocalizer)}`;
+  if (warning.kind !== 'binary') return problem;
+  const { side, format = 'auto' } = warning;
+  return `${problem} Add ${side === undefined ? '--header-format auto' : `--${side}-format ${format}`}.`;
 }

@@ -19,6 +19,8 @@ export interface ReadArguments {
   readonly partitions: ReadonlySet<number> | undefined;
   /** A message must pass all of these filters. */
   readonly tests: readonly RecordTest[];
+  /** The expression of `--where`, which is also one of the `tests`. */
+  readonly where: string | undefined;
   readonly max: number;
   readonly follow: boolean;
   readonly format: 'text' | 'json' | 'csv';
@@ -81,6 +83,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
       ...compileTests(values.where, 'expression', '--where'),
       ...compileTests(values.search, 'text', '--search'),
     ],
+    where: values.where,
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount(values.max),
     follow: values.follow,
     format: parseFormat(values.format, ['text', 'json', 'csv']),

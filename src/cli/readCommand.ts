@@ -40,9 +40,11 @@ async function read(
   };
   const isComplete = await readInOrder(service, ranges, print);
   if (!isComplete) printError('some messages were removed from the topic before they could be read');
+  for (const warning of selection.takeFieldWarnings()) printError(warning);
   selection.follow();
   if (query.follow && !selection.isFull) await followRanges(service, ranges, print, decoding?.forgetSchemas);
-  for (const warning of selection.filterWarnings()) printError(warning);
+  for (const warning of [...selection.takeFieldWarnings(), ...selection.filterWarnings()])
+    printError(warning);
   for (const partition of leaderless) printError(`partition ${partition} has no leader, and was not read`);
   return leaderless.length === 0 ? 0 : 3;
 }

@@ -5,6 +5,7 @@
 
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { errorMessage } from '../base/errors.ts';
+import type { RecordSide } from '../schema/wire.ts';
 
 /** The type of a subexpression's value in a message. */
 export type ValueType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
@@ -21,6 +22,25 @@ export interface EvaluationFailure {
   /** The operands with unexpected types. Empty for other errors, such as a division by zero. */
   readonly parts: readonly TypedOperand[];
 }
+
+/** A probable mistake in an expression that shows only after reading messages. */
+export type FilterWarning =
+  | {
+      readonly kind: 'missingField';
+      /** The path up to the first name that no message has, such as `value.ammount`. */
+      readonly part: string;
+      /** The closest path that a message has. */
+      readonly suggestion: string | undefined;
+    }
+  | {
+      readonly kind: 'binary';
+      /** `key`, `value`, or the path of a header. */
+      readonly part: string;
+      /** Undefined for a header. */
+      readonly side: RecordSide | undefined;
+      /** The number format that has the size of the data, such as `long`. */
+      readonly format: string | undefined;
+    };
 
 /** Thrown when one of Eddy's own operations receives an operand of the wrong type. */
 export class WrongTypeError extends Error {

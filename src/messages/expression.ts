@@ -11,7 +11,14 @@ import { arithmetic } from './exactNumbers.ts';
 import { type CelNode, inexactNumberError, rewriteAst } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
 import type { StoredRecord } from './message.ts';
-import { EveryHeader, everyHeader, keyAsJson, RecordFields } from './recordFields.ts';
+import {
+  EveryHeader,
+  everyHeader,
+  headersAsNumbers,
+  keyAsJson,
+  keyAsNumber,
+  RecordFields,
+} from './recordFields.ts';
 
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;
@@ -131,9 +138,11 @@ function createEnvironment(): Environment {
     .registerType('EveryHeader', EveryHeader)
     .registerVariable('key', 'dyn')
     .registerVariable(keyAsJson, 'dyn')
+    .registerVariable(keyAsNumber, 'dyn')
     .registerVariable('value', 'dyn')
     .registerVariable('schema', 'dyn')
     .registerVariable('headers', 'map')
+    .registerVariable(headersAsNumbers, 'map')
     .registerVariable(everyHeader, 'EveryHeader')
     .registerVariable('offset', 'int')
     .registerVariable('partition', 'int')

@@ -2,7 +2,7 @@
  * Rewrites a CEL AST before type checking:
  * - A missing field evaluates to null.
  * - `key` is parsed as JSON where the expression uses it as JSON, as in `key.id`.
- * - Numeric strings in decoded data are converted to numbers.
+ * - Numeric strings in decoded data, and decoded keys and headers, are converted to numbers.
  *
  * Two more rules limit the run time:
  * - Regular expressions use RE2.
@@ -12,7 +12,7 @@
 
 import { WrongTypeError } from './evaluationFailure.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
-import { everyHeader, keyAsJson } from './recordFields.ts';
+import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber } from './recordFields.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
@@ -46,8 +46,8 @@ interface Macro {
   readonly evaluate: (evaluator: Evaluator, macro: Macro, context: Context) => unknown;
 }
 
-const loopMacros: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
-const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
+export const loopMacros: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
+export const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
 const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
 
@@ -103,19 +103,25 @@ function expectsNumbers({ op, args }: CelNode): boolean {
  * Returns true if the node is known to be a number without evaluating it, or is a list that contains such a
  * node.
  */
-function isNumber({ op, args }: CelNode): boolean {
+export function isNumber({ op, args }: CelNode): boolean {
   if (op === 'value') return typeof args === 'number' || typeof args === 'bigint';
   if (op === 'id') return args === 'offset' || args === 'partition' || args === 'size';
   return op === 'list' || op === '+' ? childNodes(args).some(isNumber) : numberOperators.includes(op);
 }
 
 function coerceToNumber(node: CelNode, expression: string, variables: readonly string[]): void {
-  const isJsonField = ['value', keyAsJson, ...variables].includes(rootVariable(node) ?? '');
-  if (!isJsonField || !['id', '.', '[]'].includes(node.op)) return;
+  const root = rootVariable(node) ?? '';
+  if (!['id', '.', '[]'].includes(node.op)) return;
+  if (!['value', keyAsJson, ...variables].includes(root)) {
+    rename(node, 'key', keyAsNumber);
+    rename(childNodes(node.args)[0], 'headers', headersAsNumbers);
+    return;
+  }
+  const condition = root === keyAsJson ? 'keyQuotesNumbers' : 'quotesNumbers';
   const read = requireExact(node.op === 'id' ? readVariable : nullSafeAccess(expression));
   const evaluate: Evaluate = (evaluator, self, context) => {
     const result = read(evaluator, self, context);
-    return context.getValue('quotesNumbers') === true ? unquoteNumbers(result) : result;
+    return context.getValue(condition) === true ? unquoteNumbers(result) : result;
   };
   node.setMeta('evaluate', evaluate);
 }

@@ -7,10 +7,12 @@ const maxPaths = 200;
 /** CEL keywords cannot follow a dot. */
 const plainName = /^(?!(?:in|true|false|null)$)[A-Za-z_]\w*$/;
 
-/** The first name is `key`, `value` or `headers`. */
-export function formatFieldPath([root, ...names]: readonly (string | number)[]): string {
+/** The first name is `key`, `value` or `headers`. Null stands for any item, and is shown as `[*]`. */
+export function formatFieldPath([root, ...names]: readonly (string | number | null)[]): string {
   const rest = names.map((name) =>
-    typeof name === 'string' && plainName.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`,
+    typeof name === 'string' && plainName.test(name)
+      ? `.${name}`
+      : `[${name === null ? '*' : JSON.stringify(name)}]`,
   );
   return `${root}${rest.join('')}`;
 }

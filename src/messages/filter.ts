@@ -7,7 +7,7 @@
 import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
 import { decodeUtf8 } from './bytes.ts';
-import type { DecodedPayload } from './decoded.ts';
+import { type DecodedPayload, decodedText } from './decoded.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
 import type { StoredRecord } from './message.ts';
@@ -82,10 +82,14 @@ function matchesAnyField(
   return (
     (value !== null && test(searchedText(value, decoded?.value))) ||
     (key !== null && test(searchedText(key, decoded?.key))) ||
-    headers.some((header) => test(header.key) || (header.value !== null && test(searchedText(header.value))))
+    headers.some(
+      (header, index) =>
+        test(header.key) ||
+        (header.value !== null && test(decoded?.headers?.[index] ?? searchedText(header.value))),
+    )
   );
 }
 
 function searchedText(bytes: Uint8Array, decoded?: DecodedPayload): string {
-  return decoded?.json?.slice(0, maxSearchedBytes) ?? decodeUtf8(bytes.subarray(0, maxSearchedBytes));
+  return decodedText(decoded)?.slice(0, maxSearchedBytes) ?? decodeUtf8(bytes.subarray(0, maxSearchedBytes));
 }

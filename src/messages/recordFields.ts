@@ -3,9 +3,9 @@
  * JSON parsing.
  */
 import { decodeUtf8 } from './bytes.ts';
-import { type DecodedPayload, isDecoded, schemaFields } from './decoded.ts';
-import { parseExactJson } from './json.ts';
-import type { RecordHeader, StoredRecord } from './message.ts';
+import { type DecodedPayload, headerText, schemaFields } from './decoded.ts';
+import { parseExactJson, unquoteNumbers } from './json.ts';
+import type { StoredRecord } from './message.ts';
 
 /**
  * The maximum size of a value that is parsed as JSON. Expressions treat larger values, and invalid JSON, as
@@ -15,18 +15,22 @@ export const maxJsonBytes = 256 * 1024;
 
 /** Internal variable names that users cannot type. `expressionTree.ts` inserts them. */
 export const keyAsJson = 'key as JSON';
+export const keyAsNumber = 'key as number';
+export const headersAsNumbers = 'headers as numbers';
 export const everyHeader = 'every header';
 
 /** Gives access to repeated headers. `headers` holds only the last value of each name. */
 export class EveryHeader {
-  readonly #headers: readonly RecordHeader[];
+  readonly #record: StoredRecord;
 
-  constructor(headers: readonly RecordHeader[]) {
-    this.#headers = headers;
+  constructor(record: StoredRecord) {
+    this.#record = record;
   }
 
   named(name: string): readonly (string | null)[] {
-    return this.#headers.filter(({ key }) => key === name).map(({ value }) => value && decodeUtf8(value));
+    return this.#record.headers.flatMap(({ key }, index) =>
+      key === name ? [headerText(this.#record, index)] : [],
+    );
   }
 }
 
@@ -52,6 +56,11 @@ export class RecordFields {
     return parseJsonOrText(this.#record.key, this.#record.decoded?.key, this.isExact);
   }
 
+  /** The key as a number if it was decoded to one. A text key stays text, even if it has only digits. */
+  get [keyAsNumber](): unknown {
+    return this.#record.decoded?.key?.json === undefined ? this.key : unquoteNumbers(this.key);
+  }
+
   get value(): unknown {
     this.#value ??= parseJsonOrText(this.#record.value, this.#record.decoded?.value, this.isExact);
     return this.#value;
@@ -64,21 +73,38 @@ export class RecordFields {
   }
 
   /**
-   * True if the record was decoded with a schema. Its JSON may then contain numbers as strings, namely
-   * Protobuf's 64-bit integers and Avro's decimals.
+   * True if the JSON of the value may contain numbers as strings, namely Protobuf's 64-bit integers and
+   * Avro's decimals.
    */
   get quotesNumbers(): boolean {
-    return isDecoded(this.#record);
+    const { key, value } = this.#record.decoded ?? {};
+    return mayQuoteNumbers(value, key);
+  }
+
+  get keyQuotesNumbers(): boolean {
+    const { key, value } = this.#record.decoded ?? {};
+    return mayQuoteNumbers(key, value);
   }
 
   get headers(): Readonly<Record<string, string | null>> {
     return Object.fromEntries(
-      this.#record.headers.map(({ key, value }) => [key, value && decodeUtf8(value)]),
+      this.#record.headers.map(({ key }, index) => [key, headerText(this.#record, index)]),
+    );
+  }
+
+  /** Like `headers`, but a header that was decoded to a number is a number. */
+  get [headersAsNumbers](): Readonly<Record<string, unknown>> {
+    const { headers, decoded } = this.#record;
+    return Object.fromEntries(
+      headers.map(({ key }, index) => [
+        key,
+        unquoteNumbers(decoded?.headers?.[index]) ?? headerText(this.#record, index),
+      ]),
     );
   }
 
   get [everyHeader](): EveryHeader {
-    return new EveryHeader(this.#record.headers);
+    return new EveryHeader(this.#record);
   }
 
   get offset(): bigint {
@@ -102,6 +128,14 @@ export class RecordFields {
   get tombstone(): boolean {
     return this.#record.value === null;
   }
+}
+
+/**
+ * A schema on either side applies to the whole message. A format applies only to its own side, so that
+ * detecting `long` keys does not change how a filter treats the values.
+ */
+function mayQuoteNumbers(own: DecodedPayload | undefined, other: DecodedPayload | undefined): boolean {
+  return own?.json !== undefined || (other?.json !== undefined && other.schema !== undefined);
 }
 
 function parseJsonOrText(

@@ -6,6 +6,8 @@ import { type DataFormat, decodeWithFormat, plainText } from '../kafkaFile/forma
 import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
 import { formatHex, isReadableText } from '../messages/bytes.ts';
+import { decodedText, headerText } from '../messages/decoded.ts';
+import { decodeHeaders } from '../messages/formats/headers.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
@@ -64,7 +66,8 @@ function formatKeyOrValue(
   const decoded = record.decoded?.[side];
   if (bytes === null) return undefined;
   if (decoded === undefined && format.name !== 'schema') return formatBytes(bytes, format, l10n);
-  if (decoded?.json !== undefined) return formatBytes(Buffer.from(decoded.json), plainText, l10n);
+  const text = decodedText(decoded);
+  if (text !== undefined) return formatBytes(Buffer.from(text), plainText, l10n);
   const reason =
     decoded?.reason ??
     l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side);
@@ -83,11 +86,12 @@ function formatBytes(bytes: Uint8Array, format: DataFormat, l10n: Localizer): st
     : result.value;
 }
 
-function formatHeaders({ headers }: DisplayRecord): string | undefined {
+function formatHeaders({ headers, decoded }: DisplayRecord): string | undefined {
+  const record = { headers, decoded: { headers: decoded?.headers ?? decodeHeaders(headers) } };
   return headers.length === 0
     ? undefined
     : headers
-        .map(({ key, value }) => (value === null ? key : `${key}=${Buffer.from(value).toString()}`))
+        .map(({ key, value }, index) => (value === null ? key : `${key}=${headerText(record, index)}`))
         .join(', ');
 }
 

@@ -2,7 +2,7 @@
  * Formats run results as JUnit XML. Each file is a suite. Each expectation, and each error that ended a run,
  * is a test case.
  */
-import { type ActionResult, countTests, isTestResult, resultLines } from './outcome.ts';
+import { type ActionResult, countTests, isTestResult, resultLines, resultText } from './outcome.ts';
 
 export interface FileResults {
   readonly path: string;
@@ -26,12 +26,16 @@ export function formatJunitXml(files: readonly FileResults[]): string {
   ].join('\n');
 }
 
-function testCase(path: string, { state, title, line, ms, text }: ActionResult): string {
+function testCase(path: string, result: ActionResult): string {
+  const { state, title, line, ms, text, warnings = [] } = result;
   const openingTag = `    <testcase ${attributes({ name: title, classname: path, file: path, line: line + 1, time: formatSeconds(ms) })}`;
-  if (state === 'passed') return `${openingTag}/>`;
+  if (state === 'passed') {
+    if (warnings.length === 0) return `${openingTag}/>`;
+    return `${openingTag}>\n      <system-out>${escapeXml(warnings.join('\n'))}</system-out>\n    </testcase>`;
+  }
   const element = elementByState[state];
   const message = attributes({ message: text.split('\n')[0] ?? '' });
-  return `${openingTag}>\n      <${element} ${message}>${escapeXml(text)}</${element}>\n    </testcase>`;
+  return `${openingTag}>\n      <${element} ${message}>${escapeXml(resultText(result))}</${element}>\n    </testcase>`;
 }
 
 type Attributes = Readonly<Record<string, string | number>>;

@@ -6,7 +6,7 @@ import type { Localizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import { decodeUtf8, isReadableText } from '../messages/bytes.ts';
-import type { DecodedPayload } from '../messages/decoded.ts';
+import { type DecodedPayload, decodedText } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import type { RunAction } from './actions.ts';
 
@@ -18,6 +18,8 @@ export interface ActionOutcome {
   readonly state: 'passed' | 'failed' | 'errored' | 'skipped';
   /** The description. Its first line is a complete summary. */
   readonly text: string;
+  /** Probable mistakes in the block, one line each. They do not affect the state. */
+  readonly warnings?: readonly string[];
   /** Some of the published or matching messages, formatted by `messageLines`. */
   readonly messages: readonly (readonly string[])[];
 }
@@ -57,10 +59,13 @@ export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly s
   // Binary data is not shown as hex, because `maskSecrets` would not find a secret in hex text.
   const format = (bytes: Uint8Array | null, decoded?: DecodedPayload): string | null =>
     bytes &&
-    (decoded?.json ??
+    (decodedText(decoded) ??
       (isReadableText(bytes) ? decodeUtf8(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
   const { key, value, decoded } = record;
-  const headers = record.headers.map((header) => ({ ...header, value: format(header.value) }));
+  const headers = record.headers.map((header, index) => ({
+    ...header,
+    value: decoded?.headers?.[index] ?? format(header.value),
+  }));
   return messageLines(
     { ...record, key: format(key, decoded?.key), value: format(value, decoded?.value), headers },
     l10n,
@@ -69,8 +74,15 @@ export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly s
 
 const stateSymbols = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
 
+/** Returns the description, followed by the warnings. */
+export function resultText({ text, warnings = [] }: ActionOutcome): string {
+  return [text, ...warnings].join('\n');
+}
+
 /** Formats a result for a terminal, with the control characters of messages made printable. */
-export function resultLines({ state, title, text, ms }: ActionResult): readonly string[] {
+export function resultLines(result: ActionResult): readonly string[] {
+  const { state, title, ms } = result;
+  const text = resultText(result);
   const titleLine = `${stateSymbols[state]} ${title}${ms === 0 ? '' : ` (${formatSeconds(ms)})`}`;
   return [titleLine, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
     escapeUnprintable(line),

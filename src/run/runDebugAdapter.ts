@@ -4,7 +4,7 @@
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { RunAction } from './actions.ts';
-import { type ActionResult, resultLines } from './outcome.ts';
+import { type ActionResult, resultLines, resultText } from './outcome.ts';
 
 export interface DebugRequest {
   readonly seq: number;
@@ -73,7 +73,7 @@ export class RunDebugAdapter {
     this.#results.push(this.#createVariable(title, text.split('\n')[0] ?? '', children));
     this.#sendEvent('output', { category: 'stdout', output: `${resultLines(result).join('\n')}\n` });
     if (kind !== 'problem' && (state === 'failed' || state === 'errored'))
-      await this.#stop(result, 'exception', text);
+      await this.#stop(result, 'exception', resultText(result));
   }
 
   end(): void {

@@ -122,8 +122,9 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
       : await checkExpectation(block, scope, run.startOffsets, context);
   const warnings = diagnoseBlock(block, variables.functions)
     .filter(({ severity }) => severity === 'warning')
-    .map(({ template, values }) => l10n.t('Warning: {0}', l10n.t(template, ...values)));
-  return { ...outcome, text: [outcome.text, ...new Set(warnings)].join('\n') };
+    .map(({ template, values }) => l10n.t(template, ...values))
+    .concat(outcome.warnings ?? []);
+  return { ...outcome, warnings: [...new Set(warnings)].map((warning) => l10n.t('Warning: {0}', warning)) };
 }
 
 async function produce(
@@ -153,6 +154,7 @@ function sanitizeResult(result: ActionResult, { variables }: RunContext): Action
   return {
     ...result,
     text: sanitize(result.text),
+    warnings: result.warnings?.map(sanitize) ?? [],
     messages: result.messages.map((lines) => lines.map(sanitize)),
   };
 }

@@ -10,7 +10,7 @@ import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
 import { changeDraft } from '../publish/publishActions.ts';
 import { changeFilter, changeQuery, startFrom } from './messagesActions.ts';
-import { describeUnevaluated, showUnevaluated } from './unevaluated.ts';
+import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(
   records: MessagesState,
@@ -26,11 +26,12 @@ export function renderEmptyList(
 
 /** Explains the case in which messages were read but the filter hides them all. */
 function explainFilter(
-  { unevaluated, retained }: MessagesState,
+  { unevaluated, filterWarnings, retained }: MessagesState,
   strings: DashboardStrings,
   numbers: NumberFormatter,
 ): EmptyStateOptions | undefined {
-  if (unevaluated !== null && !unevaluated.only) {
+  const warnings = describeWarnings(filterWarnings, strings);
+  if (warnings === '' && unevaluated !== null && !unevaluated.only) {
     return {
       message: strings.noFilterMatches,
       detail: describeUnevaluated(unevaluated, strings, numbers),
@@ -41,7 +42,7 @@ function explainFilter(
     ? undefined
     : {
         message: strings.noFilterMatches,
-        detail: fillPlaceholders(strings.noFilterMatchesWhy, numbers.count(retained)),
+        detail: warnings || fillPlaceholders(strings.noFilterMatchesWhy, numbers.count(retained)),
         action: { label: strings.clearFilter, icon: 'close', onPress: () => changeFilter({ text: '' }) },
       };
 }

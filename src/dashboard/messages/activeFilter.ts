@@ -1,9 +1,11 @@
 /**
- * The active filter of the Messages view, its validation error, and the records that it could not evaluate.
+ * The active filter of the Messages view, its validation error, its warnings, and the records that it could
+ * not evaluate.
  */
 
-import type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
+import type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
+import { FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { FilterError, MessageFilter, UnevaluatedRecords } from './messagesProtocol.ts';
 
@@ -15,6 +17,9 @@ export class ActiveFilter {
   /** True while the filter is being applied to the records that were already read. */
   isFiltering = false;
   #test: RecordTest | undefined;
+  /** The text of the filter, if it is an expression. */
+  #expressions: readonly string[] = [];
+  #warningCollector = new FilterWarningCollector([]);
   #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
   #hasUnevaluated = false;
@@ -30,14 +35,20 @@ export class ActiveFilter {
    * The predicate that selects the records to show. It normally accepts the records that match the filter.
    * After `showUnevaluated(true)`, it accepts only the records that the filter could not evaluate. undefined
    * means that all records are shown.
+   *
+   * Each access resets the warnings, because the caller applies the new predicate to all records, which may
+   * belong to another topic.
    */
   get test(): RecordTest | undefined {
+    const warningCollector = new FilterWarningCollector(this.#expressions);
+    this.#warningCollector = warningCollector;
     const test = this.#test;
     const reasons = this.#reasons;
     const onlyUnevaluated = this.#onlyUnevaluated;
     return (
       test &&
       ((record) => {
+        warningCollector.add(record);
         const result = test(record);
         if (typeof result === 'object') {
           reasons.set(record, result);
@@ -49,12 +60,18 @@ export class ActiveFilter {
     );
   }
 
+  /** Empty while the filter is being applied, because a later record can disprove a warning. */
+  get warnings(): readonly FilterWarning[] {
+    return this.isFiltering ? [] : this.#warningCollector.warnings;
+  }
+
   /** Activates a filter. Returns false and keeps the previous filter if the new one is invalid. */
   change(filter: MessageFilter): boolean {
     const compiled = compileFilter(filter);
     this.error = 'error' in compiled ? compiled.error : null;
     if ('error' in compiled) return false;
     this.#test = compiled.test;
+    this.#expressions = filter.mode === 'expression' && compiled.test !== undefined ? [filter.text] : [];
     this.#reset(false);
     return true;
   }

@@ -3,7 +3,7 @@
  */
 import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
-import type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
+import type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 import type { FilterError } from '../../messages/filter.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
@@ -11,7 +11,7 @@ import type { MessagesQuery, RecordPart, RecordPosition } from './messagesReques
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
-export type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
+export type { EvaluationFailure, FilterWarning } from '../../messages/evaluationFailure.ts';
 export type { FilterError, MessageFilter } from '../../messages/filter.ts';
 export type { RecordSide } from '../../schema/wire.ts';
 
@@ -86,6 +86,7 @@ export interface MessagesState {
   readonly filtering: boolean;
   /** null if the filter could evaluate all retained records. */
   readonly unevaluated: UnevaluatedRecords | null;
+  readonly filterWarnings: readonly FilterWarning[];
   /** The earliest and latest timestamps in the list. */
   readonly span: TimeRange | null;
   /** Read errors, at most one per partition. */

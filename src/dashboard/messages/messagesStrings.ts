@@ -161,6 +161,11 @@ function states(l10n: Localizer) {
     follow: l10n.t('Go to latest'),
     filteringNow: l10n.t('Filtering…'),
     unevaluated: l10n.t('{0} could not be evaluated: {1}'),
+    missingField: l10n.t('No message that was read has {0}.'),
+    misspeltField: l10n.t('No message that was read has {0}. Did you mean {1}?'),
+    filterOnBinary: l10n.t(
+      'Cannot filter by {0} because it is binary data. Clear the filter, select a message, and select Decode as….',
+    ),
     showUnevaluated: l10n.t('Show them'),
     showMatching: l10n.t('Back to the filter'),
     partIsNull: l10n.t('{0} is null'),

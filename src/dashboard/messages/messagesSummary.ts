@@ -50,6 +50,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     filterError: filter.error,
     filtering: filter.isFiltering,
     unevaluated: filter.summarizeUnevaluated(list.all),
+    filterWarnings: reader?.phase === 'loading' ? [] : filter.warnings,
     span: getTimeSpan(list),
     problems: reader?.problems ?? [],
     schemaProblem,

@@ -2,6 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type ExpressionCondition, formatFieldValue } from '../../messages/conditions.ts';
+import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { maxJsonBytes } from '../../messages/recordFields.ts';
 import { formatSeconds, maxReportedMessages, recordLines } from '../outcome.ts';
@@ -11,6 +12,7 @@ type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 export class MatchCounter {
   readonly #conditions: readonly ExpressionCondition[];
   readonly #expected: ExpectedCount;
+  readonly #warningCollector: FilterWarningCollector;
   readonly #matches: StoredRecord[] = [];
   #readCount = 0;
   #matchCount = 0;
@@ -25,10 +27,12 @@ export class MatchCounter {
   constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
     this.#conditions = conditions;
     this.#expected = expected;
+    this.#warningCollector = new FilterWarningCollector(conditions.map(({ text }) => text));
   }
 
   add(record: StoredRecord): void {
     this.#readCount += 1;
+    this.#warningCollector.add(record);
     const results = this.#conditions.map((condition) => evaluate(condition, record));
     if (results.every((result) => result === true)) {
       this.#matchCount += 1;
@@ -82,6 +86,19 @@ export class MatchCounter {
       title,
       ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`),
     ].join('\n');
+  }
+
+  describeWarnings(l10n: Localizer): readonly string[] {
+    return this.#warningCollector.warnings.map((warning) => {
+      const problem = describeFilterWarning(warning, l10n);
+      if (warning.kind !== 'binary' || warning.side === undefined) return problem;
+      const { side, format } = warning;
+      const advice =
+        format === undefined
+          ? l10n.t('Add "{0}-format:" with the format of the data.', side)
+          : l10n.t('Add "{0}-format: {1}".', side, format);
+      return `${problem} ${advice}`;
+    });
   }
 
   #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {

@@ -5,10 +5,11 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
 import { listActions } from '../../run/actions.ts';
 import { getDebugVariables } from '../../run/debugVariables.ts';
 import type { BrokerControl } from '../../run/faults.ts';
-import { type ActionResult, countTests, resultLines } from '../../run/outcome.ts';
+import { type ActionResult, countTests, resultLines, resultText } from '../../run/outcome.ts';
 import type { RunContext } from '../../run/runContext.ts';
 import { notRunResult, runFile } from '../../run/runFile.ts';
 import { filesToRun, planFile } from '../../run/testPlan.ts';
@@ -166,15 +167,17 @@ function reportResult(
   tests: readonly vscode.TestItem[],
   result: ActionResult,
 ): void {
-  const { state, title, text, line, ms } = result;
+  const { state, title, line, ms, warnings = [] } = result;
   const child = file.children.get(title);
   const test = child !== undefined && tests.includes(child) ? child : undefined;
   if (test !== child && state !== 'errored') return;
-  run.appendOutput(`${resultLines(result).join('\r\n')}\r\n`);
+  const location = file.uri && new vscode.Location(file.uri, new vscode.Position(line, 0));
+  run.appendOutput(`${resultLines({ ...result, warnings: [] }).join('\r\n')}\r\n`);
+  // VS Code shows output that has a location in the editor, even if the test passed.
+  for (const warning of warnings) run.appendOutput(`    ${escapeUnprintable(warning)}\r\n`, location, test);
   if (state === 'failed' || state === 'errored') {
-    const message = new vscode.TestMessage(text);
-    if (file.uri !== undefined)
-      message.location = new vscode.Location(file.uri, new vscode.Position(line, 0));
+    const message = new vscode.TestMessage(resultText(result));
+    if (location !== undefined) message.location = location;
     run[state](test ?? file, message, ms);
   } else if (test !== undefined) {
     run[state](test, ms);

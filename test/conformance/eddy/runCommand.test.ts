@@ -66,6 +66,43 @@ describe('run', () => {
     assert.match(stdout, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
   });
 
+  it('warns about a misspelt field and a binary key, and keeps the verdicts', async () => {
+    const topic = `topic: ${await createTestTopic(clean, openClient(clean), 1)}\n`;
+    const consumer = `CONSUMER\n${topic}-- @within: 0s\n`;
+    const file = write(
+      'a.kafka',
+      `PRODUCER\n${topic}key-format: long\nkey: -2\n{"status": "FAILED"}`,
+      `${consumer}-- @expect: value.staus == "FAILED"\n-- @expect-none`,
+      `${consumer}-- @expect: key == -2\n-- @expect-none`,
+    );
+    const { code, stdout } = await run(['run', file, '--junit', join(folder, 'junit.xml')]);
+    assert.equal(code, 0, stdout);
+    for (const output of [stdout, readFileSync(join(folder, 'junit.xml'), 'utf8')]) {
+      assert.match(output, /Warning: No message that was read has value.staus. Did you mean value.status\?/);
+      assert.match(output, /Warning: Cannot filter by key because it is binary data. Add .*key-format: long/);
+    }
+  });
+
+  it('evaluates conditions on the decoded keys, values and headers', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const hex = (digits: string) => Buffer.from(digits, 'hex');
+    const headers = [{ key: 'kafka_dlt-original-offset', value: hex('00000000000004d2') }];
+    await client.produce([{ topic, key: hex('0020000000000001'), value: hex('81a16e07'), headers }]);
+    await client.produce([{ topic, key: hex('ab'.repeat(16)), value: null }]);
+    const consumer = `CONSUMER\ntopic: ${topic}\nfrom: earliest\n-- @within: 0s\n`;
+    const file = write(
+      'a.kafka',
+      `${consumer}key-format: long\n-- @expect: key in [9007199254740993] && key == "9007199254740993"`,
+      `${consumer}key-format: uuid\n-- @expect: key == "abababab-abab-abab-abab-abababababab"`,
+      `${consumer}value-format: msgpack\n-- @expect: value.n == 7`,
+      `${consumer}-- @expect: headers["kafka_dlt-original-offset"] == 1234`,
+    );
+    const { stdout } = await run(['run', file]);
+    assert.match(stdout, /^4 passed$/m);
+    assert.doesNotMatch(stdout, /Warning/);
+  });
+
   it('suggests --env for a named cluster, and accepts a name that only one file uses', async () => {
     write('a.kafka', '-- @cluster: staging\n-- @do: wait 0s');
     write('b.kafka', '-- @do: wait 0s');

@@ -60,6 +60,24 @@ describe('MessageSelection', () => {
     assert.equal(selection.isFull, true);
   });
 
+  it('warns once about a misspelt field, also if --search excludes every message', () => {
+    const selection = select('--where', 'has(value.ta)', '--search', 'absent');
+    assert.deepEqual(selection.takeFieldWarnings(), []);
+    selection.select(records('CreateTime', 1, 2));
+    assert.deepEqual(selection.takeFieldWarnings(), [
+      '--where: No message that was read has value.ta. Did you mean value.at?',
+    ]);
+    assert.deepEqual(selection.takeFieldWarnings(), []);
+  });
+
+  it('suggests a format option for a binary key that is compared with a number', () => {
+    const selection = select('--where', 'key == 42');
+    selection.select(records('CreateTime', 1).map((record) => ({ ...record, key: Buffer.alloc(8) })));
+    assert.deepEqual(selection.takeFieldWarnings(), [
+      '--where: Cannot filter by key because it is binary data. Add --key-format long.',
+    ]);
+  });
+
   it('counts the messages that the filter could not evaluate, by reason', () => {
     const selection = select('--where', 'value.at > 1');
     assert.deepEqual(timestamps(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);

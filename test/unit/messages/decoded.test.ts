@@ -38,6 +38,42 @@ describe('decoded messages', () => {
 
   it('searches the decoded JSON', () => assert.equal(evaluate('"name":"kim"', decoded, 'text'), true));
 
+  describe('with formats', () => {
+    const header = 'headers["kafka_dlt-original-offset"]';
+    const withKey = (keyJson: string, format: string): StoredRecord => ({
+      ...record(0, {
+        key: Buffer.alloc(8),
+        value: { code: '7' },
+        headers: { 'kafka_dlt-original-offset': '\0\u0004', text: '5' },
+      }),
+      decoded: { key: { json: keyJson, format }, headers: ['1234', undefined] },
+    });
+
+    for (const [keyJson, format, expression] of [
+      ['3', 'long', 'key == 3 && key > 2 && key == "3" && key in [2, 3] && key % 2 == 1 && key > offset'],
+      ['-3', 'long', 'key == -3 && key < 0 && -key == 3'],
+      ['9007199254740993', 'long', 'key == 9007199254740993 && key > 9007199254740992'],
+      ['9007199254740993', 'long', 'key == "9007199254740993" && !(key in [9007199254740992])'],
+      ['"0a-1b"', 'uuid', 'key == "0a-1b" && key.startsWith("0a")'],
+      ['{"key":"u1","windowStart":"2026"}', 'windowed', 'key.key == "u1"'],
+      ['3', 'long', `${header} == 1234 && ${header} == "1234" && ${header} > 999 && ${header} in [1234]`],
+      ['3', 'long', 'headers.all("kafka_dlt-original-offset") == ["1234"]'],
+      ['3', 'long', 'headers.text == "5" && headers.text != 5 && value.code != 7'],
+    ] as const) {
+      it(`matches ${expression}`, () => assert.equal(evaluate(expression, withKey(keyJson, format)), true));
+    }
+
+    it('searches decoded keys and headers', () => {
+      assert.equal(evaluate('1234', withKey('3', 'long'), 'text'), true);
+      assert.equal(evaluate('^0a-1b$', withKey('"0a-1b"', 'uuid'), 'regex'), true);
+    });
+
+    it('does not affect a text key with digits', () => {
+      const expression = 'key == 3 && key == "3" && key in ["3"] && !(key in [3])';
+      assert.equal(evaluate(expression, record(0, { key: '3' })), true);
+    });
+  });
+
   it('does not affect plain JSON messages', () => {
     assert.equal(evaluate('value.low != 9 && schema.id == null', record(0, { value: json })), true);
     assert.equal(isMessageLine('{"schema":"v1","value":3}'), false);

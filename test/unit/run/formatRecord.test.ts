@@ -29,6 +29,12 @@ const record: ReceivedRecord = {
 const formats = { keyFormat: plainText, valueFormat: plainText };
 
 describe('formatRecord', () => {
+  it('shows a well-known binary header as a number', () => {
+    const headers = [{ key: 'kafka_dlt-original-offset', value: Buffer.from('00000000000004d2', 'hex') }];
+    const text = formatRecord({ ...record, headers }, formats, englishLocalizer);
+    assert.match(text, /^ {4}headers: kafka_dlt-original-offset=1234$/m);
+  });
+
   it('shows the position, timestamp, key, headers and value', () => {
     assert.equal(
       formatRecord(record, formats, englishLocalizer),

@@ -29,6 +29,14 @@ describe('formatJunitXml', () => {
     assert.match(xml, / line="1" time="0.250">\s*<failure message="first">first\nsecond<\/failure>/);
   });
 
+  it('adds the warnings to the test case, whether it passed or failed', () => {
+    const warnings = ['Warning: a < b'];
+    const results = [result('passed'), result('failed', 'first')].map((item) => ({ ...item, warnings }));
+    const xml = formatJunitXml([{ path: 'a.kafka', results }]);
+    assert.match(xml, /name="passed"[^>]*>\s*<system-out>Warning: a &lt; b<\/system-out>\s*<\/testcase>/);
+    assert.match(xml, /<failure message="first">first\nWarning: a &lt; b<\/failure>/);
+  });
+
   it('escapes markup, and replaces characters that XML cannot contain', () => {
     const xml = formatJunitXml([
       { path: 'a.kafka', results: [result('errored', '<a b="&">\u0000\ud800한😀')] },

@@ -412,6 +412,7 @@ function messagesState(): MessagesState {
     filterError: null,
     filtering: false,
     unevaluated: null,
+    filterWarnings: [],
     schemaProblem: null,
     columns: [],
     span: { from: 1, until: 1 },

@@ -180,6 +180,22 @@ describe('MessagesSession', () => {
     assert.deepEqual([rows(), state().unevaluated], [[2], null]);
   });
 
+  it('warns about a field until a message has it', async () => {
+    await cluster.add([record(0, { value: { status: 'PAID' } })]);
+    await read();
+    const filter = { text: 'has(value.staus)', mode: 'expression', matchCase: false } as const;
+    await send({ type: 'filterRecords', filter });
+    assert.deepEqual(state().filterWarnings, [
+      { kind: 'missingField', part: 'value.staus', suggestion: 'value.status' },
+    ]);
+    await send({ type: 'filterRecords', filter: { ...filter, mode: 'text' } });
+    assert.deepEqual(state().filterWarnings, []);
+    await send({ type: 'filterRecords', filter });
+    await cluster.add([record(1, { value: { staus: 'NEW' } })]);
+    await settle();
+    assert.deepEqual([rows(), state().filterWarnings], [[1], []]);
+  });
+
   it('shows fields as columns and remembers them per topic', async () => {
     const cells = () => last('recordRows').rows.items.map((row) => row.cells);
     await cluster.add([
