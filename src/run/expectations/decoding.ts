@@ -1,12 +1,15 @@
 /**
  * Decodes keys and values for conditions according to the block's formats: JSON for a schema, a number for
- * `long`, and text for a string encoding.
+ * `long`, and text for a string encoding. Well-known binary headers are decoded too. No format is detected,
+ * because the result of a test must not depend on a guess.
  */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
+import { decodeToJson } from '../../messages/formats/decodeToJson.ts';
+import { decodeHeaders } from '../../messages/formats/headers.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { consumerSchemaChoices } from '../consumerChoices.ts';
@@ -19,7 +22,13 @@ export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWat
   return async (records) =>
     (await decoder.decode(records))
       .map((record) => applyFormat(record, 'key', plan.keyFormat, l10n))
-      .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n));
+      .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n))
+      .map(decodeKnownHeaders);
+}
+
+function decodeKnownHeaders(record: StoredRecord): StoredRecord {
+  const headers = decodeHeaders(record.headers);
+  return headers === undefined ? record : { ...record, decoded: { ...record.decoded, headers } };
 }
 
 function applyFormat(
@@ -29,8 +38,9 @@ function applyFormat(
   l10n: Localizer,
 ): StoredRecord {
   const bytes = record[side];
-  const isPlain = format.name === 'none' || (format.name === 'string' && format.encoding === 'utf8');
-  if (bytes === null || isPlain || record.decoded?.[side] !== undefined) return record;
+  const isUtf8 = format.name === 'string' && format.encoding === 'utf8';
+  if (bytes === null || format.name === 'none' || isUtf8 || record.decoded?.[side] !== undefined)
+    return record;
   const markUndecoded = (reason: string): StoredRecord => ({
     ...record,
     decoded: { ...record.decoded, [side]: { reason } },
@@ -40,8 +50,10 @@ function applyFormat(
       l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side),
     );
   }
-  const result = decodeWithFormat(bytes, format);
-  return 'value' in result
+  const result = format.name === 'string' ? decodeWithFormat(bytes, format) : decodeToJson(bytes, format);
+  if ('problem' in result) return markUndecoded(l10n.t(result.problem.template, ...result.problem.values));
+  // Text in another encoding replaces the bytes, so that conditions parse it like UTF-8 text.
+  return format.name === 'string'
     ? { ...record, [side]: Buffer.from(result.value) }
-    : markUndecoded(l10n.t(result.problem.template, ...result.problem.values));
+    : { ...record, decoded: { ...record.decoded, [side]: { json: result.value, format: format.name } } };
 }
