@@ -42,7 +42,7 @@ function joinPair(token: string): string {
   return halves ? String.fromCharCode(...halves.map((half) => Number.parseInt(half, 16))) : token;
 }
 
-/** Lists the code points that JavaScript matches with a class escape. Returns undefined for an unknown name. */
+/** Lists the code points that JavaScript matches with an escape. Returns undefined for an unknown name. */
 function scanRanges(classEscape: string, budget: StepBudget): string | undefined {
   let matcher: RegExp;
   try {

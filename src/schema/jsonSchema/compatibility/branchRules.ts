@@ -6,8 +6,8 @@ import type { Shape } from './shape.ts';
 const maxExplainedBranches = 10;
 
 /**
- * Returns the pairs that can replace the comparison of a combinator with a plain schema. One compatible pair is
- * enough.
+ * Returns the pairs that can replace the comparison of a combinator with a plain schema. One compatible
+ * pair is enough.
  */
 export function listAlternatives(reader: Shape, writer: Shape): readonly { reader: Shape; writer: Shape }[] {
   if (reader.isCombinator && (reader.kind !== 'allOf' || reader.isSingleton))

@@ -94,7 +94,7 @@ interface SchemaLocation {
   readonly range: TextRange | undefined;
 }
 
-/** Lists the violations below a pair. A schema that is used in several places is reported at its shortest path. */
+/** Lists the violations below a pair. A shared schema is reported once, at its shortest path. */
 function explain(graph: PairGraph, root: ShapePair): readonly Incompatibility[] {
   const locations = new Map<ShapePair, SchemaLocation>([
     [root, { path: [], range: root.reader.schema.range }],

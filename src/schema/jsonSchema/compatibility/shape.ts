@@ -1,7 +1,7 @@
 /**
  * Classifies subschemas for the compatibility check. Confluent's registry compares the structure of two
- * schemas, not the values that they allow. It gives each subschema exactly one kind. A list of types counts as
- * `anyOf`, and a subschema with keywords of several kinds counts as `allOf`.
+ * schemas, not the values that they allow. It gives each subschema exactly one kind. A list of types counts
+ * as `anyOf`, and a subschema with keywords of several kinds counts as `allOf`.
  */
 import { getMember, type JsonNode } from '../../exactJson.ts';
 import type { StepBudget } from '../budget.ts';

@@ -243,6 +243,11 @@ describe('JSON Schema compatibility', () => {
     );
   });
 
+  it('follows only one reference of a chain, as Confluent does', () => {
+    const schema = (id: object) => open({ a: { $ref: '#/alias' } }, { alias: { $ref: '#/id' }, id });
+    assert.deepEqual(messages(schema(number), schema(string)), []);
+  });
+
   it('compares the schemas of references', () => {
     const schema = (id: object) => source(open({ id: { $ref: 'id.json' } }), { 'id.json': id });
     assert.equal(findIncompatibilities(schema(integer), schema(number))[0]?.location, '#/id');
