@@ -31,7 +31,9 @@ export function detectFileLayout(sample: string, format: ReturnType<typeof forma
   if (isMessageLine(first)) return 'messageLines';
   if (isJson(first) && /^[[{]/.test(first)) {
     const isOneArray = first.startsWith('[') && others.length === 0;
-    return isOneArray && (format !== 'jsonl' || isMessageArray(first)) ? 'json' : 'valueLines';
+    // One line with an array can also be one value.
+    const isList = format === 'jsonl' ? isMessageArray(first) : format === 'json' || /^\[\s*\{/.test(first);
+    return isOneArray && isList ? 'json' : 'valueLines';
   }
   if (spansLines(sample.trim(), first)) return 'json';
   if (looksLikeMessage(first)) return 'messageLines';

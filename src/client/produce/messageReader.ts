@@ -142,7 +142,8 @@ class MessageReader {
         if (!isValidated) this.#checkJson(value.toString(), line);
       }
       if (encoders.size === 0) yield { line, value };
-      else if (value.length > 0) yield { line, value: encodeValue(value, encoders, line) };
+      else if (value.length > 0 || !encoders.has('value'))
+        yield { line, value: encodeValue(value, encoders, line) };
     }
   }
 

@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
 import { EncodingError, encodeTexts } from '../../client/produce/payloadEncoders.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { splitJsonLines } from '../../messages/jsonDocument.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
@@ -49,14 +50,14 @@ export async function produceSelection(
   });
   if (key === undefined) return;
   const { topic } = picked;
-  const messages = await encodeSelection(connection, topic, key, values);
+  const messages = await encodeSelection(connection.registry, topic, key, values);
   if (messages === undefined) return;
   await send(connection, topic, new Set(messages.map((message) => ({ ...message, topic }))), failures);
 }
 
 /** Returns undefined if encoding fails and the user does not select to publish the text unchanged. */
-async function encodeSelection(
-  { registry }: ClusterConnection,
+export async function encodeSelection(
+  registry: RegistryService | undefined,
   topic: string,
   key: string,
   values: readonly string[],

@@ -33,7 +33,7 @@ describe('message files in JSON', () => {
     for (const name of ['a.jsonl', 'a.json', 'a.txt'])
       assert.deepEqual(await read(name, `${event}\n${event}\n\n \n`), [`1 none=${event}`, `2 none=${event}`]);
     assert.deepEqual(await read('a.json', '[1]\n"a"\n2'), ['1 none=[1]', '2 none="a"', '3 none=2']);
-    assert.deepEqual(await read('a.jsonl', '[1,2]\n'), ['1 none=[1,2]']);
+    for (const name of ['a.jsonl', 'a.txt']) assert.deepEqual(await read(name, '[1,2]\n'), ['1 none=[1,2]']);
   });
 
   it('reads an array, whatever the name of the file', async () => {

@@ -1,0 +1,66 @@
+/** Tests that Publish Messages from a File and Publish Selection encode with the topic's schema. */
+import assert from 'node:assert/strict';
+import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import type { RecordToSend } from '../../../../src/messages/message.ts';
+import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
+import { resetUser, stub, user, window, withStubs, workspace } from '../fakeVscode.ts';
+
+const { publishFile } = await import('../../../../src/ui/explorer/publishFile.ts');
+const { encodeSelection } = await import('../../../../src/ui/editor/produceSelection.ts');
+
+const encodedOrder = Uint8Array.of(0, 0, 0, 0, 7, 2);
+
+describe('publishing from the editor to a topic with a schema', () => {
+  const { withProgress } = window;
+
+  beforeEach(resetUser);
+  after(() => {
+    Object.assign(window, { withProgress, showOpenDialog: stub });
+    Object.assign(workspace, { fs: stub });
+  });
+
+  /** Returns the values that were sent. */
+  async function publish(text: string, button: string): Promise<readonly unknown[]> {
+    const sent: RecordToSend[] = [];
+    const service = withStubs({
+      profile: { name: 'local' },
+      metadata: async () => ({ topics: [{ name: 'orders', partitions: [0] }] }),
+      admin: { describeTopicConfigs: () => Promise.reject(new Error('Access denied.')) },
+      async produce(records: readonly RecordToSend[]) {
+        sent.push(...records);
+        return [];
+      },
+    }) as never;
+    Object.assign(window, {
+      showOpenDialog: async () => [{ path: '/orders.jsonl' }],
+      withProgress: (_: unknown, run: (...args: unknown[]) => unknown) => run(stub, stub),
+    });
+    Object.assign(workspace, {
+      fs: { stat: async () => ({ size: 1 }), readFile: async () => Buffer.from(text) },
+    });
+    user.selects = button;
+    const l10n = createFormattingLocalizer(englishLocalizer, 'en');
+    await publishFile({ service, registry: listedRegistry, topic: 'orders', l10n });
+    return sent.map(({ value }) => value);
+  }
+
+  it('encodes a file', async () => {
+    assert.deepEqual(await publish('{"id":1}\n', 'Publish'), [encodedOrder]);
+  });
+
+  it('sends nothing from a file that does not match, and offers to publish it without encoding', async () => {
+    assert.deepEqual(await publish('{"id":1}\n{"id":"x"}', 'Publish Without Encoding'), []);
+    assert.match(user.messages[0] ?? '', /^error: orders.jsonl, line 2: The value cannot be encoded/);
+    assert.equal(user.messages[1], 'information: Publish 2 messages to orders on local?');
+  });
+
+  it('encodes a selection, or sends text that does not match only on request', async () => {
+    const encode = async (text: string) =>
+      (await encodeSelection(listedRegistry, 'orders', '', [text]))?.[0]?.value;
+    assert.deepEqual(await encode('{"id":1}'), encodedOrder);
+    assert.equal(await encode('text'), undefined);
+    user.selects = 'Publish Without Encoding';
+    assert.deepEqual(await encode('text'), Buffer.from('text'));
+  });
+});
