@@ -1,6 +1,6 @@
 /**
- * The `publish` command: sends the messages of a file or of standard input, in order. It validates a whole file
- * before it sends the first message. It stops at the first failure and reports it.
+ * The `publish` command: sends the messages of a file or of standard input, in order. It validates a whole
+ * file before it sends the first message. It stops at the first failure and reports it.
  */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';

@@ -21,5 +21,5 @@ export class LineError extends Error {
   }
 }
 
-/** An error that does not occur if the input is published as plain lines. */
+/** The input is not valid JSON, CSV or text. The user may have meant to publish it as plain lines. */
 export class FileSyntaxError extends LineError {}

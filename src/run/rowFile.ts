@@ -1,6 +1,6 @@
 /**
- * Reads the data file of `-- @messages:`: CSV with a header line, JSON Lines or a JSON document. If any row is
- * invalid, the whole file is rejected.
+ * Reads the data file of `-- @messages:`: CSV with a header line, JSON Lines or a JSON document. If any row
+ * is invalid, the whole file is rejected.
  */
 
 import { basename, resolve } from 'node:path';

@@ -10,7 +10,7 @@ import { maxBufferedMb, readLineBlocks, splitLines } from './lineBlocks.ts';
 
 const sampleBytes = 32 * 1024;
 const utf8Bom = Buffer.from('\uFEFF');
-/** The first bytes of gzip, ZIP (also Excel workbooks), older Excel files, Avro container files and Parquet. */
+/** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
 
 export class InputText {
@@ -23,7 +23,7 @@ export class InputText {
   #encoding: TextEncoding | undefined;
 
   /**
-   * @param isStream if true, the sample ends with the first line that is not blank, and no encoding is guessed
+   * @param isStream if true, the sample ends with the first non-blank line, and no encoding is guessed
    * @param onGuess called if the input is not Unicode
    */
   constructor(chunks: AsyncIterable<Buffer>, isStream: boolean, onGuess: (encodingName: string) => void) {

@@ -12,7 +12,7 @@ import {
   hasLaterMessages,
   isMessageArray,
 } from '../../messages/fileLayout.ts';
-import { findJsonError, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
+import { findJsonError, isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, readJsonLine } from '../../messages/jsonLine.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
@@ -189,8 +189,12 @@ class MessageReader {
   #toMessage({ line, json }: JsonItem): LineMessage {
     const { encoders, l10n } = this.#options;
     const parsed = readJsonLine(json);
-    if ('parseError' in parsed)
-      throw new FileSyntaxError(line, parsed.parseError.template, ...parsed.parseError.values);
+    if ('parseError' in parsed) {
+      const { template, values } = parsed.parseError;
+      throw isJson(json)
+        ? new LineError(line, template, ...values)
+        : new FileSyntaxError(line, template, ...values);
+    }
     const { timestamp = 0 } = parsed.message;
     // As seconds, this range is 2001 to 2286. As milliseconds, it ends in April 1970.
     if (timestamp >= 1e9 && timestamp < 1e10 && !this.#warnings.has('seconds')) {
