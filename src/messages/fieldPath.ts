@@ -7,7 +7,7 @@ const maxPaths = 200;
 /** CEL keywords cannot follow a dot. */
 const plainName = /^(?!(?:in|true|false|null)$)[A-Za-z_]\w*$/;
 
-/** The first name is `key`, `value` or `headers`. Null stands for any item, and is shown as `[*]`. */
+/** The first name is `key`, `value` or `headers`. Null means any item, and is formatted as `[*]`. */
 export function formatFieldPath([root, ...names]: readonly (string | number | null)[]): string {
   const rest = names.map((name) =>
     typeof name === 'string' && plainName.test(name)

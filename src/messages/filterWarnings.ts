@@ -113,8 +113,8 @@ class NumberCheck implements Check {
 class FieldCheck implements Check {
   readonly #reference: FieldReference;
   readonly #name: string;
-  readonly #quotedName: string;
-  /** The start of an escape sequence that can hide the name in JSON text. */
+  readonly #quotedNames: readonly string[];
+  /** The start of an escape sequence that can hide a name in JSON text. */
   readonly #escape: string;
   readonly #siblingNames = new Set<string>();
   #pathWithSameName: string | undefined;
@@ -125,14 +125,15 @@ class FieldCheck implements Check {
   constructor(reference: FieldReference) {
     this.#reference = reference;
     this.#name = reference.steps.at(-1) ?? '';
-    this.#quotedName = `"${this.#name}"`;
-    this.#escape = /^[\w-]*$/.test(this.#name) ? '\\u00' : '\\';
+    const names = reference.steps.filter((step) => step !== null);
+    this.#quotedNames = names.map((name) => `"${name}"`);
+    this.#escape = /^[\w-]*$/.test(names.join('')) ? '\\u00' : '\\';
   }
 
   add(record: StoredRecord): boolean {
     const { root, steps } = this.#reference;
     const isSample = this.#sampleCount < sampleSize;
-    if (!isSample && !this.#mayHaveName(record)) return false;
+    if (!isSample && !this.#mayHaveField(record)) return false;
     if (root === 'key' || root === 'value') {
       const bytes = record[root];
       const decoded = record.decoded?.[root];
@@ -140,7 +141,7 @@ class FieldCheck implements Check {
       if (decoded?.reason !== undefined) return false;
       if (decoded === undefined && bytes !== null) {
         // A value of this size is not parsed, so its fields are unknown too.
-        if (bytes.length > maxJsonBytes && this.#mayHaveName(record)) return true;
+        if (bytes.length > maxJsonBytes && this.#mayHaveField(record)) return true;
         this.#hasBinary ||= steps.length === 1 && !isReadableText(bytes);
       }
     }
@@ -174,13 +175,13 @@ class FieldCheck implements Check {
   }
 
   /** Searches the text, which is much faster than parsing it. */
-  #mayHaveName(record: StoredRecord): boolean {
+  #mayHaveField(record: StoredRecord): boolean {
     const { root } = this.#reference;
     if (root === 'headers') return record.headers.some(({ key }) => key === this.#name);
     if (root === 'schema') return record.decoded?.value?.schema !== undefined;
     const bytes = record[root];
     const text = record.decoded?.[root]?.json ?? (bytes === null ? '' : decodeUtf8(bytes));
-    return text.includes(this.#quotedName) || text.includes(this.#escape);
+    return this.#quotedNames.every((name) => text.includes(name)) || text.includes(this.#escape);
   }
 
   #findPathWithSameName(record: StoredRecord): void {

@@ -13,6 +13,8 @@ import type { StoredRecord } from './message.ts';
  */
 export const maxJsonBytes = 256 * 1024;
 
+const jsonStart = /^\s*(?:[[{"\d-]|true|false)/;
+
 /** Internal variable names that users cannot type. `expressionTree.ts` inserts them. */
 export const keyAsJson = 'key as JSON';
 export const keyAsNumber = 'key as number';
@@ -150,7 +152,8 @@ function parseJsonOrText(
     return null;
   }
   const text = decodeUtf8(bytes);
-  if (bytes.length > maxJsonBytes) {
+  // A failing `JSON.parse` costs more than reading a message, so obvious non-JSON is not parsed.
+  if (bytes.length > maxJsonBytes || !jsonStart.test(text)) {
     return text;
   }
   try {
