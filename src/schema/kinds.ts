@@ -18,6 +18,7 @@ import {
 } from './schema.ts';
 
 export { withoutAvroComments } from './avro/schemaJson.ts';
+export { createAnyTypeFinder } from './protobuf/anyTypes.ts';
 export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
 
 /** The type of this module, for code that receives it as a dependency. */

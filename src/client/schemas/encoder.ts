@@ -9,10 +9,12 @@ import type { Localizer } from '../../base/localizer.ts';
 import { formatNameByKind, type RequestedSchema } from '../../schema/origin.ts';
 import { type EncodeResult, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { confluentFrame, type RecordSide } from '../../schema/wire.ts';
+import { AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
 import { isProtobuf } from './frameBody.ts';
 import { lookUpSource } from './registerSource.ts';
 import { RegistryError, type RegistryService, type SubjectVersion } from './registryService.ts';
 import { readSchemaFile } from './schemaFile.ts';
+import { contextPrefix } from './subjectContext.ts';
 import {
   choicesPath,
   findTopicChoice,
@@ -68,6 +70,8 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   const choice = chooseSchema(request, context);
   const { file, frame, problem, subject = `${request.topic}-${request.side}` } = choice;
   const requested = { ...request, message: request.message ?? choice.message };
+  const { protoPaths = context.choices.protoPaths, root = context.root } = choice;
+  const anyTypes = new AnyTypeSearch({ file, context: contextPrefix(subject), protoPaths, root }, registry);
   let localEncoder: TopicEncoder | undefined;
   try {
     if (problem !== undefined) throw new SchemaError(problem);
@@ -77,7 +81,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       );
     }
     const source = file === undefined ? undefined : await readSchemaFile(file, choice);
-    localEncoder = source && { ...(await createEncoder(source, requested, context)), file };
+    localEncoder = source && { ...(await createEncoder(source, requested, context, anyTypes)), file };
     if (localEncoder !== undefined && (await isUnframed(choice, subject, registry)))
       return { encoder: localEncoder };
     if (registry === undefined) {
@@ -94,7 +98,13 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
     // The encoder uses the registered schema, not the file. Protobuf message indexes refer to the order of
     // messages in the registered schema, and the file may have a different order.
     const id = frame === 'none' ? undefined : registered.id;
-    const encoder = await createEncoder(await registry.loadSource(registered), requested, context, id);
+    const encoder = await createEncoder(
+      await registry.loadSource(registered),
+      requested,
+      context,
+      anyTypes,
+      id,
+    );
     return { encoder: { ...encoder, file, registered } };
   } catch (error) {
     if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
@@ -176,6 +186,7 @@ async function createEncoder(
   source: SchemaSource,
   { kind = source.kind, message }: RequestedSchema,
   { registry, l10n }: EncoderContext,
+  anyTypes: AnyTypeSearch,
   id?: number,
 ): Promise<TopicEncoder> {
   if (kind !== source.kind) {
@@ -188,7 +199,11 @@ async function createEncoder(
     );
   }
   const { readSchema } = await import('../../schema/kinds.ts');
-  const schema = readSchema(source, message);
+  let schema = readSchema(source, message);
+  if (importsAny(schema)) {
+    await anyTypes.refresh();
+    schema = schema.withAnyTypes(anyTypes.find);
+  }
   const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
   const isConfluent = id !== undefined && registry?.idBytes !== 8;
   const bodySchema = (isConfluent && schema.inConfluentFrame) || schema;

@@ -4,7 +4,9 @@
  * subject, as in Confluent's serializers.
  */
 import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
+import { findReferenced } from './loadReferences.ts';
 import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';
+import { contextPrefix, inheritContext } from './subjectContext.ts';
 
 type Registry = Pick<RegistryService, 'version' | 'lookUp' | 'register'>;
 
@@ -72,14 +74,30 @@ class Linker {
     const latest = usedReferences.length > 0 ? await this.#registry.version(subject, 'latest') : undefined;
     for (const reference of usedReferences) {
       const previous = latest?.references.find(({ name }) => name === reference.name);
-      await this.#resolve(reference, previous?.subject ?? reference.name);
+      const location = await this.#locate(previous, reference.name, subject);
+      await this.#resolve(reference, location, previous?.subject ?? location);
     }
     const references = usedReferences.flatMap(({ name }) => this.#resolved.get(name) ?? []);
     const isComplete = references.length === usedReferences.length;
     return { kind, text: kind === 'AVRO' ? withoutAvroComments(text) : text, references, isComplete };
   }
 
-  async #resolve({ name, text }: SchemaReference, subject: string): Promise<void> {
+  /** Returns the subject that stores a reference. By default, it is in the context of the parent. */
+  async #locate(
+    previous: SubjectReference | undefined,
+    name: string,
+    parentSubject: string,
+  ): Promise<string> {
+    const subject = previous?.subject ?? name;
+    const existing =
+      previous && contextPrefix(parentSubject) !== ''
+        ? await findReferenced(previous, parentSubject, (...location) => this.#registry.version(...location))
+        : undefined;
+    return existing?.subject ?? inheritContext(subject, parentSubject);
+  }
+
+  /** @param writtenSubject the subject as the reference names it, which may omit the context */
+  async #resolve({ name, text }: SchemaReference, subject: string, writtenSubject: string): Promise<void> {
     if (this.#resolved.has(name)) return;
     if (this.#started.has(name)) {
       throw new SchemaError(
@@ -95,6 +113,6 @@ class Linker {
       throw error;
     });
     if (registered === undefined) this.missing.push(subject);
-    this.#resolved.set(name, registered && { name, subject, version: registered.version });
+    this.#resolved.set(name, registered && { name, subject: writtenSubject, version: registered.version });
   }
 }

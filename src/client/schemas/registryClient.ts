@@ -37,6 +37,9 @@ import { contextPrefix, inheritContext } from './subjectContext.ts';
 const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
 /** The statuses with which a registry may reject the `subject` parameter of a lookup that works without it. */
 const subjectRejections = [400, 403, 404, 422];
+const maxListedVersions = 1_000;
+/** The limit for a registry that needs one request per subject. Hosted registries are rate limited. */
+const maxVersionRequests = 20;
 
 export class RegistryClient implements RegistryAdmin {
   readonly url: string;
@@ -73,6 +76,23 @@ export class RegistryClient implements RegistryAdmin {
       `${subjectPath(subject)}/versions/${version}${withDeleted ? '?deleted=true' : ''}`,
     );
     return this.#readIfFound(response, readVersion);
+  }
+
+  async latestVersions(context: string): Promise<readonly SubjectVersion[]> {
+    const prefix = context && `&subjectPrefix=${encodeURIComponent(context)}`;
+    const response = await this.#get(`/schemas?latestOnly=true&limit=${maxListedVersions}${prefix}`);
+    if (response.status === 401) throw toRegistryError(this.url, response);
+    const listed = listReader(readVersion)(response.json);
+    if (listed !== undefined) return listed.slice(0, maxListedVersions);
+    // The registry lacks the route, forbids it, or omits the subjects in its response.
+    // Confluent's serializers register an imported Protobuf file under its path, so those subjects come first.
+    const subjects = (await this.subjects())
+      .filter((subject) => contextPrefix(subject) === context)
+      .sort((a, b) => Number(b.endsWith('.proto')) - Number(a.endsWith('.proto')))
+      .slice(0, maxVersionRequests);
+    // A login may be allowed to list subjects that it cannot read.
+    const results = await Promise.allSettled(subjects.map((subject) => this.version(subject, 'latest')));
+    return results.flatMap((result) => (result.status === 'fulfilled' && result.value) || []);
   }
 
   async findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined> {

@@ -16,6 +16,11 @@ export interface RegistryService {
   /** Returns undefined if the subject or version does not exist. */
   version(subject: string, version: number | 'latest'): Promise<SubjectVersion | undefined>;
   /**
+   * Returns the latest versions of the subjects in a context. The list is incomplete for a large registry.
+   * @param context a prefix such as `:.eu:`, or an empty string for the default context
+   */
+  latestVersions(context: string): Promise<readonly SubjectVersion[]>;
+  /**
    * Returns the schema that a frame refers to, or undefined if the registry does not have it.
    * @param subject selects the context of the ID. It is also the subject to report if the schema has several.
    */
@@ -83,4 +88,16 @@ export class RegistryError extends Error {
     super(message);
     this.failure = failure;
   }
+}
+
+/** Rejects with `message` if the request takes longer than `timeoutMs`. The request is not cancelled. */
+export function withRegistryTimeout<Result>(
+  request: Promise<Result>,
+  timeoutMs: number,
+  message: string,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new RegistryError('unreachable', message)), timeoutMs);
+    void request.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }

@@ -9,19 +9,30 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaIdentifier } from '../../schema/wire.ts';
-import { type RegisteredSchema, RegistryError, type RegistryService } from './registryService.ts';
+import { type AnyTypeScope, AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
+import {
+  type RegisteredSchema,
+  RegistryError,
+  type RegistryService,
+  withRegistryTimeout,
+} from './registryService.ts';
 import { readSchemaFile } from './schemaFile.ts';
+import { contextPrefix } from './subjectContext.ts';
 import type { SchemaChoice } from './topicChoices.ts';
 
 export interface CacheOptions {
   readonly registry: RegistryService | undefined;
   readonly l10n: Localizer;
+  /** The folders to search for the type of an `Any`, if a schema was not chosen with its own folders. */
+  readonly protoFolders?: Pick<AnyTypeScope, 'protoPaths' | 'root'>;
   readonly now?: () => number;
 }
 
 export interface KnownSchema {
   readonly schema: Schema;
   readonly info: SchemaInfo;
+  /** Set if the schema imports `Any`. */
+  readonly anyTypes?: AnyTypeSearch;
 }
 
 export type SchemaLookup = KnownSchema | { readonly reason: string };
@@ -54,6 +65,8 @@ export class SchemaCache {
   readonly #entries = new Map<string, CacheEntry>();
   /** The times of recent lookups of unknown IDs, by subject. */
   readonly #misses = new Map<string, readonly number[]>();
+  /** The searches by scope. The versions of a subject share one search. */
+  readonly #anyTypeSearches = new Map<string, AnyTypeSearch>();
   #backoffUntilMs = 0;
 
   constructor(options: CacheOptions) {
@@ -88,7 +101,7 @@ export class SchemaCache {
     }
     const load = async (): Promise<SchemaLookup> => {
       this.#misses.set(subject, [...misses, this.#now()]);
-      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject));
+      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject), {});
       if (schema !== undefined) this.#misses.set(subject, misses);
       return schema ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
     };
@@ -97,10 +110,10 @@ export class SchemaCache {
 
   /** Returns undefined if the choice names neither a file nor a subject. */
   async getByChoice(choice: SchemaChoice): Promise<SchemaLookup | undefined> {
-    const { file, subject, version = 'latest' } = choice;
+    const { file, subject } = choice;
     let lookup: SchemaLookup | undefined;
     if (file !== undefined) lookup = await this.#getByFile(file, choice);
-    else if (subject !== undefined) lookup = await this.#getBySubject(subject, version);
+    else if (subject !== undefined) lookup = await this.#getBySubject(subject, choice);
     if (lookup !== undefined && 'reason' in lookup) this.lastProblem ??= lookup.reason;
     return lookup;
   }
@@ -108,9 +121,11 @@ export class SchemaCache {
   clear(): void {
     this.#entries.clear();
     this.#misses.clear();
+    this.#anyTypeSearches.clear();
   }
 
-  async #getBySubject(subject: string, version: number | 'latest'): Promise<SchemaLookup> {
+  async #getBySubject(subject: string, choice: SchemaChoice): Promise<SchemaLookup> {
+    const { version = 'latest' } = choice;
     const { l10n, registry } = this.#options;
     if (registry === undefined) {
       return {
@@ -119,7 +134,7 @@ export class SchemaCache {
     }
     const key = `${subject} version ${version}`;
     const load = async (): Promise<SchemaLookup> =>
-      (await this.#fetch(registry, () => registry.version(subject, version))) ?? {
+      (await this.#fetch(registry, () => registry.version(subject, version), choice)) ?? {
         reason: l10n.t('Subject "{0}" (version: {1}) is not in the registry.', subject, version),
       };
     return await (this.#getCached(key) ??
@@ -127,10 +142,11 @@ export class SchemaCache {
       this.#loadAndCache(key, load, version !== 'latest'));
   }
 
-  async #getByFile(file: string, { root, protoPaths = [] }: SchemaChoice): Promise<SchemaLookup> {
+  async #getByFile(file: string, choice: SchemaChoice): Promise<SchemaLookup> {
+    const { root, protoPaths = [] } = choice;
     const load = async (): Promise<SchemaLookup> => {
       const source = await readSchemaFile(file, { protoPaths, root });
-      return await compile(source, { file }).catch((error: Error) => ({
+      return await this.#compile(source, { file }, choice).catch((error: Error) => ({
         reason: `${basename(file)}: ${error.message}`,
       }));
     };
@@ -142,7 +158,10 @@ export class SchemaCache {
     this.#entries.delete(key);
     if (entry === undefined || entry.expiresAtMs <= this.#now()) return undefined;
     this.#entries.set(key, entry);
-    return entry.lookup;
+    return entry.lookup.then(async (lookup) => {
+      if ('schema' in lookup) await lookup.anyTypes?.refresh();
+      return lookup;
+    });
   }
 
   async #loadAndCache(
@@ -170,12 +189,13 @@ export class SchemaCache {
   async #fetch(
     registry: RegistryService,
     request: () => Promise<RegisteredSchema | undefined>,
+    choice: SchemaChoice,
   ): Promise<KnownSchema | undefined> {
     try {
       const schema = await this.#withTimeout(request(), registry);
       if (schema === undefined) return undefined;
       const { id, subject, version } = schema;
-      return await compile(await registry.loadSource(schema), { id, subject, version });
+      return await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
     } catch (error) {
       if (error instanceof RegistryError) this.lastProblem = error.message;
       if (error instanceof RegistryError && error.failure !== 'rejected') {
@@ -190,18 +210,30 @@ export class SchemaCache {
   #withTimeout<Result>(pending: Promise<Result>, { url }: RegistryService): Promise<Result> {
     const { l10n } = this.#options;
     const reason = l10n.t('The schema registry {0} did not respond in {1} seconds.', url, timeoutSeconds);
-    return new Promise((resolve, reject) => {
-      const timer = setTimeout(
-        () => reject(new RegistryError('unreachable', reason)),
-        timeoutSeconds * 1_000,
-      );
-      void pending.then(resolve, reject).finally(() => clearTimeout(timer));
-    });
+    return withRegistryTimeout(pending, timeoutSeconds * 1_000, reason);
   }
-}
 
-async function compile(source: SchemaSource, origin: Omit<SchemaInfo, 'kind'>): Promise<KnownSchema> {
-  const { readSchema } = await import('../../schema/kinds.ts');
-  const schema = readSchema(source);
-  return { schema, info: { kind: schema.kind, name: schema.name, ...origin } };
+  async #compile(
+    source: SchemaSource,
+    origin: Omit<SchemaInfo, 'kind'>,
+    choice: SchemaChoice,
+  ): Promise<KnownSchema> {
+    const { readSchema } = await import('../../schema/kinds.ts');
+    const schema = readSchema(source);
+    const info = { kind: schema.kind, name: schema.name, ...origin };
+    if (!importsAny(schema)) return { schema, info };
+    const { registry, protoFolders = {} } = this.#options;
+    const { protoPaths, root } = choice.protoPaths === undefined ? protoFolders : choice;
+    const scope = {
+      file: origin.file,
+      context: contextPrefix(origin.subject ?? choice.subject),
+      protoPaths,
+      root,
+    };
+    const key = JSON.stringify(scope);
+    const anyTypes = this.#anyTypeSearches.get(key) ?? new AnyTypeSearch(scope, registry, this.#now);
+    this.#anyTypeSearches.set(key, anyTypes);
+    await anyTypes.refresh();
+    return { schema: schema.withAnyTypes(anyTypes.find), info, anyTypes };
+  }
 }

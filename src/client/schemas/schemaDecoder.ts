@@ -86,6 +86,11 @@ export class SchemaDecoder {
     return this.#readFrame(record, side)?.body === record[side];
   }
 
+  /** Returns the subject that selects the registry context of the schema IDs. */
+  #getSubject({ topic }: ReceivedRecord, side: RecordSide): string {
+    return this.#options.choices[side]?.subject ?? `${topic}-${side}`;
+  }
+
   #readFrame(record: ReceivedRecord, side: RecordSide): SchemaFrame | undefined {
     const { choices, registry } = this.#options;
     const bytes = record[side];
@@ -106,9 +111,9 @@ export class SchemaDecoder {
     if (frame === undefined) return choiceResult;
     if (choice !== undefined && choiceResult?.decoded.json !== undefined)
       return isTeamChoice(choice)
-        ? await this.#preferWriterSchema(choiceResult, `${record.topic}-${side}`)
+        ? await this.#preferWriterSchema(choiceResult, this.#getSubject(record, side))
         : choiceResult;
-    const lookup = await this.cache.getByName(frame.schema, `${record.topic}-${side}`);
+    const lookup = await this.cache.getByName(frame.schema, this.#getSubject(record, side));
     const frameResult = tryDecode(
       lookup,
       bytes,
@@ -171,7 +176,7 @@ export class SchemaDecoder {
     if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
     if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
       return undefined;
-    const lookup = await this.cache.getByName(frame.schema, `${record.topic}-${side}`);
+    const lookup = await this.cache.getByName(frame.schema, this.#getSubject(record, side));
     const decodedByFrame = tryDecode(lookup, frame.body, frame).decoded;
     const { subject, version, name } = decodedByFrame.schema ?? {};
     // A chosen schema may decode the bytes differently from the schema in the frame.

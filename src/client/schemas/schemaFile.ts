@@ -2,13 +2,14 @@
  * Reads a local schema file and the files that it references. Nothing is downloaded. A referenced file that
  * is not found is skipped. Validation of the schema then reports the error at the position of the reference.
  */
-import { readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
 import { avroIdlMessage } from '../../schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../schema/exactJson.ts';
 import { stringValue } from '../../schema/jsonText.ts';
 import { SchemaError, type SchemaKind, type SchemaSource, schemaLimits } from '../../schema/schema.ts';
+import { listSchemaFiles } from './listSchemaFiles.ts';
 
 export interface SchemaFileOptions {
   /** Folders to search for imports, after the file's folder and its ancestors. */
@@ -137,20 +138,9 @@ function readAvroName(text: string): string | undefined {
  */
 async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
-  const folders = [top];
-  for (const folder of folders) {
-    const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-    const subfolders = entries.filter(
-      (entry) => entry.isDirectory() && !/^(\.|node_modules$)/.test(entry.name),
-    );
-    folders.push(
-      ...subfolders.slice(0, maxAvroFolders - folders.length).map(({ name }) => join(folder, name)),
-    );
-    for (const entry of entries.filter(({ name }) => name.endsWith('.avsc'))) {
-      const path = join(folder, entry.name);
-      const name = readAvroName(await readText(path, root).catch(() => ''));
-      if (name !== undefined && !files.has(name)) files.set(name, path);
-    }
+  for (const path of await listSchemaFiles(top, '.avsc', maxAvroFolders)) {
+    const name = readAvroName(await readText(path, root).catch(() => ''));
+    if (name !== undefined && !files.has(name)) files.set(name, path);
   }
   return files;
 }

@@ -8,12 +8,14 @@ import {
   type SchemaField,
   type SchemaReference,
 } from '../schema.ts';
+import type { AnyTypeFinder } from './anyTypes.ts';
 import { createProtobufExample } from './example.ts';
 import { protobufFieldsAt } from './fields.ts';
 import { type LinkedFile, readLinkedFile } from './files.ts';
-import { type DescField, type DescMessage, fromBinary, reflect, toBinary } from './library.ts';
+import { type DescMessage, fromBinary, reflect, toBinary } from './library.ts';
 import { findMessageIndexes, messagesAt } from './messageIndexes.ts';
 import { ProtoJsonReader } from './readJson.ts';
+import { hasTooLongReferenceChain, maxReferenceDepth } from './referenceDepth.ts';
 import { ProtoJsonWriter } from './writeJson.ts';
 
 export interface ProtobufSchema extends Schema {
@@ -22,6 +24,10 @@ export interface ProtobufSchema extends Schema {
   readonly messages: readonly string[];
   /** The message indexes, which identify this message within its file in Confluent's wire format. */
   readonly indexes: readonly number[];
+  /** True if the file or one of its imports uses `google.protobuf.Any`. */
+  readonly importsAny: boolean;
+  /** Returns a schema that uses `findAnyType` for each type of an `Any` that its own files do not define. */
+  withAnyTypes(findAnyType: AnyTypeFinder): ProtobufSchema;
   /**
    * Returns the number of fields in a value that the schema does not define. They are missing from its JSON.
    */
@@ -54,7 +60,7 @@ export function readProtobuf(
   const messages = listMessages(linked);
   const name = message ?? messages[0];
   if (name === undefined) throw new SchemaError('The schema has no message.');
-  return new MessageSchema(linked, messages, name);
+  return new MessageSchema(linked, messages, name, () => undefined);
 }
 
 class MessageSchema implements ProtobufSchema {
@@ -64,24 +70,29 @@ class MessageSchema implements ProtobufSchema {
   readonly indexes: readonly number[];
   readonly #linked: LinkedFile;
   readonly #message: DescMessage;
+  readonly #findAnyType: AnyTypeFinder;
 
-  constructor(linked: LinkedFile, messages: readonly string[], name: string) {
+  constructor(linked: LinkedFile, messages: readonly string[], name: string, findAnyType: AnyTypeFinder) {
     const message = messages.includes(name) ? linked.registry.getMessage(name) : undefined;
     if (message === undefined) {
       throw new SchemaError(`The schema has no message ${name}. It has ${messages.join(', ') || 'none'}.`);
     }
-    const byNumber = (a: DescField, b: DescField): number => a.number - b.number;
-    if (
-      referenceDepth(message) > maxReferenceDepth ||
-      referenceDepth(message, byNumber) > maxReferenceDepth
-    ) {
+    if (hasTooLongReferenceChain(message))
       throw new SchemaError(`${name} has a chain of more than ${maxReferenceDepth} message references.`);
-    }
     this.name = name;
     this.messages = messages;
     this.indexes = findMessageIndexes(linked.file, name) ?? [0];
     this.#linked = linked;
     this.#message = message;
+    this.#findAnyType = findAnyType;
+  }
+
+  get importsAny(): boolean {
+    return this.#linked.registry.getMessage('google.protobuf.Any') !== undefined;
+  }
+
+  withAnyTypes(findAnyType: AnyTypeFinder): ProtobufSchema {
+    return new MessageSchema(this.#linked, this.messages, this.name, findAnyType);
   }
 
   decode(bytes: Uint8Array): string {
@@ -95,7 +106,7 @@ class MessageSchema implements ProtobufSchema {
   encode(json: string): EncodeResult {
     const parsed = parseJson(json);
     if (parsed.problem !== undefined) return { problems: [parsed.problem] };
-    const reader = new ProtoJsonReader(this.#linked.registry);
+    const reader = new ProtoJsonReader(this.#linked.registry, this.#findAnyType);
     const { message } = reader.message(this.#message, parsed.node);
     if (reader.problems.length > 0) return { problems: reader.problems };
     return { bytes: toBinary(this.#message, message) };
@@ -110,7 +121,7 @@ class MessageSchema implements ProtobufSchema {
   }
 
   forMessage(message: string): ProtobufSchema {
-    return new MessageSchema(this.#linked, this.messages, message);
+    return new MessageSchema(this.#linked, this.messages, message, this.#findAnyType);
   }
 
   forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema {
@@ -126,7 +137,7 @@ class MessageSchema implements ProtobufSchema {
 
   #decode(bytes: Uint8Array): { readonly json: string; readonly unknown: number } {
     try {
-      const writer = new ProtoJsonWriter(this.#linked.registry);
+      const writer = new ProtoJsonWriter(this.#linked.registry, this.#findAnyType);
       const node = writer.message(reflect(this.#message, fromBinary(this.#message, bytes)));
       return { json: printJson(node), unknown: writer.unknownFieldCount };
     } catch (error) {
@@ -136,34 +147,6 @@ class MessageSchema implements ProtobufSchema {
       );
     }
   }
-}
-
-/**
- * Limits chains of message references, because the Protobuf library makes one recursive call per referenced
- * message. The call stack can hold three times this depth.
- */
-const maxReferenceDepth = 1000;
-
-/**
- * Returns the recursion depth that the Protobuf library needs for a message. The library visits fields in
- * declaration order when it reads, and in field number order when it writes.
- */
-function referenceDepth(first: DescMessage, order?: (a: DescField, b: DescField) => number): number {
-  const seen = new Set<DescMessage>();
-  const stack: Iterator<DescField>[] = [];
-  let maxDepth = 0;
-  const enter = (message: DescMessage): void => {
-    seen.add(message);
-    stack.push((order ? message.fields.toSorted(order) : message.fields).values());
-    maxDepth = Math.max(maxDepth, stack.length);
-  };
-  enter(first);
-  for (let last = stack.at(-1); last !== undefined; last = stack.at(-1)) {
-    const { value, done } = last.next();
-    if (done) stack.pop();
-    else if (value.message !== undefined && !seen.has(value.message)) enter(value.message);
-  }
-  return maxDepth;
 }
 
 function decodesCompletely(schema: ProtobufSchema, body: Uint8Array): boolean {

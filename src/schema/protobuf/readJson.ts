@@ -1,6 +1,7 @@
 /** Converts ProtoJSON to a message, and collects problems with their positions. */
 import { type JsonMember, type JsonNode, type JsonRange, type JsonString, printJson } from '../exactJson.ts';
 import type { SchemaProblem } from '../schema.ts';
+import type { AnyTypeFinder } from './anyTypes.ts';
 import {
   type DescEnum,
   type DescField,
@@ -21,10 +22,12 @@ import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
 export class ProtoJsonReader {
   readonly #registry: Registry;
+  readonly #findAnyType: AnyTypeFinder;
   readonly problems: SchemaProblem[] = [];
 
-  constructor(registry: Registry) {
+  constructor(registry: Registry, findAnyType: AnyTypeFinder) {
     this.#registry = registry;
+    this.#findAnyType = findAnyType;
   }
 
   /** Reads a message. Invalid parts are omitted and reported in `problems`. */
@@ -166,17 +169,31 @@ export class ProtoJsonReader {
   #anyBytes(url: JsonString, members: readonly JsonMember[], node: JsonNode): Uint8Array | undefined {
     const name = typeNameFromUrl(url.value);
     const type = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
-    const [firstMember] = members;
-    const value = members.length === 1 && firstMember?.name.value === 'value' ? firstMember.value : undefined;
-    if (type === undefined) {
-      const bytes = value && parseScalar(ScalarType.BYTES, value);
-      if (bytes instanceof Uint8Array) return bytes;
+    if (type !== undefined) return this.#pack(type, members, node);
+    const foreign = this.#findAnyType(name);
+    const value = getOnlyValue(members);
+    const bytes = value && parseScalar(ScalarType.BYTES, value);
+    // A type from another schema may also be given as base64, unless it has a field with the name "value".
+    const hasValueField = foreign?.message.fields.some(
+      (field) => field.name === 'value' || field.jsonName === 'value',
+    );
+    if (bytes instanceof Uint8Array && !hasValueField) return bytes;
+    if (foreign === undefined) {
       this.#report(
         url,
-        `The schema has no type ${name}. Without it, "value" must contain the bytes as base64.`,
+        `The schema has no type ${name}, and no other schema defines it. Put its .proto file next to the schema file or under "protoPaths", register it, or give the bytes as base64 in "value".`,
       );
       return undefined;
     }
+    const reader = new ProtoJsonReader(foreign.registry, this.#findAnyType);
+    const packed = reader.#pack(foreign.message, members, node);
+    for (const problem of reader.problems) this.problems.push(problem);
+    return packed;
+  }
+
+  /** Encodes the message in an `Any`. */
+  #pack(type: DescMessage, members: readonly JsonMember[], node: JsonNode): Uint8Array | undefined {
+    const value = getOnlyValue(members);
     const previousProblemCount = this.problems.length;
     let message = reflect(type);
     if (getJsonForm(type) === 'message') this.#readMembers(message, members, node);
@@ -193,6 +210,11 @@ const expectedTexts: Readonly<Record<string, string>> = {
   Struct: 'an object',
   ListValue: 'a list',
 };
+
+/** Returns the member "value" if it is the only member. */
+function getOnlyValue([first, ...others]: readonly JsonMember[]): JsonNode | undefined {
+  return first?.name.value === 'value' && others.length === 0 ? first.value : undefined;
+}
 
 function findOverflowingNumber(node: JsonNode): JsonNode | undefined {
   if (node.type === 'number') return Number.isFinite(Number(node.text)) ? undefined : node;

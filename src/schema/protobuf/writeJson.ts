@@ -12,9 +12,11 @@ import {
   toJsonNode,
 } from '../exactJson.ts';
 import { SchemaError, schemaLimits } from '../schema.ts';
+import type { AnyType, AnyTypeFinder } from './anyTypes.ts';
 import {
   type DescEnum,
   type DescField,
+  type DescMessage,
   fromBinary,
   FeatureSet_FieldPresence as Presence,
   type ReflectMessage,
@@ -27,13 +29,16 @@ import { type ProtoScalar, scalarNode } from './scalars.ts';
 import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
 export class ProtoJsonWriter {
-  readonly #registry: Registry;
+  /** The types of the file that defines the current message. */
+  #registry: Registry;
+  readonly #findAnyType: AnyTypeFinder;
   #nodeCount = 0;
   /** The number of fields that the schema does not define. */
   unknownFieldCount = 0;
 
-  constructor(registry: Registry) {
+  constructor(registry: Registry, findAnyType: AnyTypeFinder) {
     this.#registry = registry;
+    this.#findAnyType = findAnyType;
   }
 
   /** @throws {SchemaError} If the value exceeds the depth or size limit. */
@@ -120,12 +125,44 @@ export class ProtoJsonWriter {
     const type = { name: stringNode('@type'), value: stringNode(url) };
     const name = typeNameFromUrl(url);
     const desc = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
-    if (desc === undefined) {
-      return objectNode([type, { name: stringNode('value'), value: scalarNode(ScalarType.BYTES, bytes) }]);
-    }
+    const members = desc
+      ? this.#writePacked(desc, bytes, depth)
+      : this.#writeForeign(this.#findAnyType(name), bytes, depth);
+    return objectNode([
+      type,
+      ...(members ?? [{ name: stringNode('value'), value: scalarNode(ScalarType.BYTES, bytes) }]),
+    ]);
+  }
+
+  /** Converts the message in an `Any`. */
+  #writePacked(desc: DescMessage, bytes: Uint8Array, depth: number): readonly JsonMember[] {
     const inner = reflect(desc, fromBinary(desc, bytes));
-    if (getJsonForm(desc) === 'message') return objectNode([type, ...this.#writeMembers(inner, depth + 1)]);
-    return objectNode([type, { name: stringNode('value'), value: this.message(inner, depth + 1) }]);
+    if (getJsonForm(desc) === 'message') return this.#writeMembers(inner, depth + 1);
+    return [{ name: stringNode('value'), value: this.message(inner, depth + 1) }];
+  }
+
+  /**
+   * Converts a message whose type comes from another schema. Only the name connects the two schemas, so the
+   * type may be an unrelated one. Returns undefined if the bytes do not match it.
+   */
+  #writeForeign(
+    type: AnyType | undefined,
+    bytes: Uint8Array,
+    depth: number,
+  ): readonly JsonMember[] | undefined {
+    if (type === undefined) return undefined;
+    const [registry, unknownFieldCount] = [this.#registry, this.unknownFieldCount];
+    this.#registry = type.registry;
+    try {
+      const members = this.#writePacked(type.message, bytes, depth);
+      // The JSON would omit unknown fields, but the raw bytes retain them.
+      return this.unknownFieldCount === unknownFieldCount ? members : undefined;
+    } catch {
+      return undefined;
+    } finally {
+      this.#registry = registry;
+      this.unknownFieldCount = unknownFieldCount;
+    }
   }
 
   /**

@@ -32,6 +32,7 @@ export const listedRegistry: RegistryService = {
   lookUp: async (subject, { text }) => versionsOf(subject).find((schema) => schema.text === text),
   loadSource: async ({ kind, text }) => ({ kind, text, references: [] }),
   subjects: () => assert.fail('subjects'),
+  latestVersions: () => assert.fail('latestVersions'),
   findSchema: () => assert.fail('named'),
   checkCompatibility: () => assert.fail('incompatibilities'),
   register: () => assert.fail('register'),

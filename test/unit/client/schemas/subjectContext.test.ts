@@ -1,8 +1,11 @@
 /** Tests the lookup of schema IDs and references in a registry that has several contexts. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { linkSource } from '../../../../src/client/schemas/registerSource.ts';
 import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaCache } from '../../../../src/client/schemas/schemaCache.ts';
+import { record as createMessage } from '../../dashboard/messages/recordFixtures.ts';
 import { ContextRegistry, type StoredSchema } from './contextRegistry.ts';
 
 /** Returns a record with one field for each referenced type. */
@@ -88,6 +91,29 @@ describe('schema contexts', () => {
 
   it('loads a reference by its plain name in a registry without contexts', async () => {
     assert.equal(await findName(9, ':.plain:visits-value'), 'Visit');
+  });
+
+  it('looks up the references of a local schema in the context of its subject', async () => {
+    const order = await registry.version(':.eu:orders-value', 1);
+    assert.ok(order);
+    const source = await registry.loadSource(order);
+    const existing = await linkSource(registry, order.subject, source);
+    assert.deepEqual(existing.schema.references, order.references);
+    assert.ok(
+      mock.requests.includes('/subjects/:.eu:address') && !mock.requests.includes('/subjects/address'),
+    );
+    const created = await linkSource(registry, ':.us:orders-value', source);
+    assert.deepEqual(created.missing, [':.us:Country', ':.us:Address', ':.us:Currency', ':.us:Money']);
+  });
+
+  it('uses the context of the subject that was chosen for a topic', async () => {
+    const choices = { value: { subject: ':.eu:country' } };
+    const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
+    const inspected = await decoder.inspect(
+      createMessage(0, { value: Buffer.from([0, 0, 0, 0, 3]) }),
+      'value',
+    );
+    assert.deepEqual(inspected?.origin, { type: 'subject', subject: ':.eu:country', version: 1 });
   });
 
   it('stays in the context of a subject that does not contain the ID', async () => {
