@@ -1,7 +1,7 @@
 /**
- * Finds the schemas that may define the type of a `google.protobuf.Any`: the `.proto` files next to the schema
- * file, the files under `protoPaths`, and the latest versions in the registry. Encoding and decoding are
- * synchronous, so the candidates are loaded in advance, and only for a schema that imports `Any`.
+ * Finds the schemas that may define the type of a `google.protobuf.Any`: the `.proto` files next to the
+ * schema file, the files under `protoPaths`, and the latest versions in the registry. Encoding and decoding
+ * are synchronous, so the candidates are loaded in advance, and only for a schema that imports `Any`.
  */
 import { dirname } from 'node:path';
 import type { AnyTypeFinder } from '../../schema/protobuf/anyTypes.ts';

@@ -3,7 +3,8 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
- * Returns the files closest to `top` first. Hidden folders, `node_modules` and unreadable folders are skipped.
+ * Returns the files closest to `top` first. Hidden folders, `node_modules` and unreadable folders are
+ * skipped.
  * @param maxFolders includes `top`
  */
 export async function listSchemaFiles(

@@ -40,8 +40,8 @@ export async function loadReferences(schema: RegisteredSchema, find: VersionFind
 }
 
 /**
- * Looks in the context of the parent first. A registry without contexts treats the context prefix as a part of
- * the name, so the subject is also tried as it is written.
+ * Looks in the context of the parent first. A registry without contexts treats the context prefix as a part
+ * of the name, so the subject is also tried as it is written.
  */
 export async function findReferenced(
   { subject, version }: SubjectReference,

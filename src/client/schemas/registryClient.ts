@@ -35,7 +35,9 @@ import {
 import { contextPrefix, inheritContext } from './subjectContext.ts';
 
 const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
-/** The statuses with which a registry may reject the `subject` parameter of a lookup that works without it. */
+/**
+ * The statuses with which a registry may reject the `subject` parameter of a lookup that works without it.
+ */
 const subjectRejections = [400, 403, 404, 422];
 const maxListedVersions = 1_000;
 /** The limit for a registry that needs one request per subject. Hosted registries are rate limited. */
@@ -85,7 +87,8 @@ export class RegistryClient implements RegistryAdmin {
     const listed = listReader(readVersion)(response.json);
     if (listed !== undefined) return listed.slice(0, maxListedVersions);
     // The registry lacks the route, forbids it, or omits the subjects in its response.
-    // Confluent's serializers register an imported Protobuf file under its path, so those subjects come first.
+    // Confluent's serializers register an imported Protobuf file under its path, so those subjects come
+    // first.
     const subjects = (await this.subjects())
       .filter((subject) => contextPrefix(subject) === context)
       .sort((a, b) => Number(b.endsWith('.proto')) - Number(a.endsWith('.proto')))
@@ -176,9 +179,9 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   /**
-   * Sends the subject, as Confluent's deserializers do. The registry then finds the ID in the context that has
-   * this subject. The subject may not contain the ID, for example with `RecordNameStrategy`, and the login may
-   * have no permission for it. The lookup is then repeated with only the subject's context.
+   * Sends the subject, as Confluent's deserializers do. The registry then finds the ID in the context that
+   * has this subject. The subject may not contain the ID, for example with `RecordNameStrategy`, and the
+   * login may have no permission for it. The lookup is then repeated with only the subject's context.
    */
   async #fetchById(id: number, subject = ''): Promise<RegisteredSchema | undefined> {
     const get = (scope: string) => this.#get(`/schemas/ids/${id}${subjectQuery(scope)}`);

@@ -1,6 +1,6 @@
 /**
- * Confluent's schema contexts. A subject such as `:.eu:orders-value` belongs to the context `.eu`. Each context
- * assigns its own schema IDs, so the same ID can identify different schemas in one registry.
+ * Confluent's schema contexts. A subject such as `:.eu:orders-value` belongs to the context `.eu`. Each
+ * context assigns its own schema IDs, so the same ID can identify different schemas in one registry.
  */
 
 /** Returns a prefix such as `:.eu:`, or an empty string if the subject names no context. */

@@ -1,4 +1,7 @@
-/** Resolves the message type of a `google.protobuf.Any` among schemas that the enclosing schema does not import. */
+/**
+ * Resolves the message type of a `google.protobuf.Any` among schemas that the enclosing schema does not
+ * import.
+ */
 import { SchemaError, type SchemaSource } from '../schema.ts';
 import { readLinkedFile } from './files.ts';
 import type { DescMessage, Registry } from './library.ts';

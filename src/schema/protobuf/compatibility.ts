@@ -145,8 +145,8 @@ class CompatibilityChecker {
   }
 
   /**
-   * Reports a oneof whose fields did not exclude each other in the older schema. An older value may set several
-   * of them, but a oneof retains only the last field.
+   * Reports a oneof whose fields did not exclude each other in the older schema. An older value may set
+   * several of them, but a oneof retains only the last field.
    */
   #checkOneofs({ typeName, oneofs }: DescMessage, olderFields: ReadonlyMap<number, DescField>): void {
     for (const { name, fields } of oneofs) {
