@@ -215,7 +215,7 @@ describe('schemas in the workbench', function () {
     await assertAccessible(dashboard, 'Messages');
     for (const item of ['double', 'Save the current selection']) {
       await detail.locator('#key-schema-line').getByRole('button', { name: 'Decode as…' }).click();
-      await pickItem(page, 'Select a format', item);
+      await pickItem(page, 'Decode Keys of', item);
       if (item === 'double') await detail.getByText('2.08e-322').waitFor();
     }
     await page.locator('.tab', { hasText: 'schemas.json' }).waitFor();
