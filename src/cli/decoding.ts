@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { HeaderFormats } from '../client/formats/headerDecoder.ts';
-import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
   findTopicChoice,

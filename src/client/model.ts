@@ -45,7 +45,7 @@ export interface ClusterSecurity {
 }
 
 export interface TlsOptions {
-  /** `ca`, `cert` and `key` are PEM text. Without `ca`, the default CAs of Node.js are trusted. */
+  /** `ca`, `cert` and `key` are PEM text. Without `ca`, the CAs of Node.js and of the system are trusted. */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;

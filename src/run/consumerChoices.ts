@@ -2,8 +2,9 @@
  * Selects the schemas for a consumer block. The block's formats take precedence, then the team's
  * configuration, and then the schema IDs in the messages.
  */
+
+import { type DecoderOptions, noDecodingChoice } from '../client/formats/recordDecoder.ts';
 import type { EncoderContext } from '../client/schemas/encoder.ts';
-import { type DecoderOptions, noDecodingChoice } from '../client/schemas/recordDecoder.ts';
 import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import { plainText } from '../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';

@@ -1,7 +1,7 @@
 /** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../base/localizer.ts';
-import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
+import type { RecordDecoder } from '../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat, plainText } from '../kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';

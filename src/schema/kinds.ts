@@ -53,7 +53,7 @@ export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem
 }
 
 /**
- * Returns an empty list if the reader can read everything that the writer can write.
+ * Returns an empty list if the reader is compatible with the writer, by the rules of Confluent's registry.
  * @throws {SchemaError} If either schema cannot be used.
  */
 export function findIncompatibilities(

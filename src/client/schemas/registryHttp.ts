@@ -151,7 +151,7 @@ const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   [/ENOTFOUND|EAI_AGAIN/, 'The host name was not found. Check the URL and your VPN.'],
   [
     /SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)/,
-    'Its certificate is not trusted. Provide the PEM file of its CA.',
+    'Its certificate is not trusted. Provide its CA as a PEM file or a trust store.',
   ],
   [/CERTIFICATE_REQUIRED/, 'It requires a client certificate.'],
   [

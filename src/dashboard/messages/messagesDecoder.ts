@@ -1,6 +1,6 @@
 /** Decodes the records of the Messages view with the schemas and formats of the current topic. */
 import type { Disposable } from '../../base/disposable.ts';
-import type { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { InspectedPayload } from '../../client/schemas/schemaDecoder.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';

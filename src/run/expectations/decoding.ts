@@ -5,7 +5,7 @@
  */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import { decodeToJson } from '../../messages/formats/decodeToJson.ts';

@@ -4,8 +4,8 @@
  */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import { noDecodingChoice } from '../../client/formats/recordDecoder.ts';
 import { isProtobuf } from '../../client/schemas/frameBody.ts';
-import { noDecodingChoice } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
 import { choicesPath, type RecordField, type SchemaChoice } from '../../client/schemas/topicChoices.ts';

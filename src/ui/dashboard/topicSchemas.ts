@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import {
   choicesPath,

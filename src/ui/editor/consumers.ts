@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
 import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';

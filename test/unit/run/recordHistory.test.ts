@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { RecordDecoder } from '../../../src/client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../src/client/formats/recordDecoder.ts';
 import { plainText } from '../../../src/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../src/messages/message.ts';
 import { RecordHistory } from '../../../src/run/recordHistory.ts';

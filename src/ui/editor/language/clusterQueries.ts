@@ -4,8 +4,8 @@
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
-import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/serviceData.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';

@@ -9,7 +9,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import { findTopicChoice, withDetection } from '../../../client/schemas/topicChoices.ts';
 import { findSchemaUses } from '../../../kafkaFile/schemaUses.ts';

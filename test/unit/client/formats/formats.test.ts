@@ -1,7 +1,7 @@
 /** Tests the decoding of keys, values and headers with chosen and detected formats. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
 import { toRecordDetail, toRecordRow } from '../../../../src/dashboard/messages/recordViews.ts';
 import { writeJsonLine } from '../../../../src/messages/jsonLine.ts';

@@ -1,7 +1,7 @@
 /** Tests the lookup of schema IDs and references in a registry that has several contexts. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { linkSource } from '../../../../src/client/schemas/registerSource.ts';
 import type { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { SchemaCache } from '../../../../src/client/schemas/schemaCache.ts';

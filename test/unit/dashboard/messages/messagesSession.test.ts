@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import type {
   DashboardRequest,
   DashboardUpdate,

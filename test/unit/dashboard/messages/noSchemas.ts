@@ -1,6 +1,6 @@
 /** Stub schemas for a cluster without a registry and a workspace without format settings. */
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDecoder.ts';
 
 export const noSchemas: TopicSchemas = {

@@ -5,11 +5,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { noDecodingChoice, RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import { noDecodingChoice, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { record } from '../../dashboard/messages/recordFixtures.ts';
-import { avroOrder, avroText, bytes, FakeRegistry, orderJson, protoOrder, protoText } from './orders.ts';
+import {
+  avroOrder,
+  avroText,
+  bytes,
+  FakeRegistry,
+  orderJson,
+  protoOrder,
+  protoText,
+} from '../schemas/orders.ts';
 
 const protoJson = '{"id":"9007199254740993","name":"Kim"}';
 const uuid = '11'.repeat(16);

@@ -6,9 +6,9 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
-import { HeaderDecoder, type HeaderFormats } from '../formats/headerDecoder.ts';
-import { PayloadDecoder } from '../formats/payloadDecoder.ts';
-import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from './schemaDecoder.ts';
+import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from '../schemas/schemaDecoder.ts';
+import { HeaderDecoder, type HeaderFormats } from './headerDecoder.ts';
+import { PayloadDecoder } from './payloadDecoder.ts';
 
 export interface DecoderOptions extends SchemaDecoderOptions {
   /** If undefined, headers are not decoded. */
