@@ -41,7 +41,9 @@ export const order = signal<MessagesOrder>('time');
 /** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
-/** The longest key and value among the topic's rows so far. They only grow, so that the columns stay still. */
+/**
+ * The longest key and value among the topic's rows so far. They only grow, so that the columns stay still.
+ */
 export const longestCells = signal({ topic: '', key: 0, value: 0 });
 export const detail = signal<RecordDetail | null>(null);
 export const histogram = signal<Histogram | null>(null);

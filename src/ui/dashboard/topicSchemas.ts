@@ -1,6 +1,6 @@
 /**
- * Provides the schemas and formats for the Messages view. The user's choice is stored in `workspaceState` and overrides
- * `.eddy/schemas.json`.
+ * Provides the schemas and formats for the Messages view. The user's choice is stored in `workspaceState` and
+ * overrides `.eddy/schemas.json`.
  */
 
 import * as vscode from 'vscode';
