@@ -3,15 +3,15 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
-import type { HeaderFormats } from '../client/formats/headerDecoder.ts';
-import { RecordDecoder } from '../client/formats/recordDecoder.ts';
+import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import type { RecordDecoder } from '../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
   findTopicChoice,
   originToChoice,
+  type RecordField,
   type SchemaChoice,
   type TopicChoices,
-  withDetection,
 } from '../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { parseSchemaOrigin } from '../schema/origin.ts';
@@ -44,32 +44,32 @@ export async function createDecoding(
   if (query.raw) return undefined;
   const teamChoices = await findNearestChoices();
   for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
-  // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
-  const detects = query.format === 'text' && getTerminal() !== undefined;
-  const choose = (side: RecordSide): SchemaChoice | undefined => {
-    const choice = chooseDecoding(query, side, teamChoices);
-    return detects ? withDetection(choice) : choice;
+  const sideChoices = {
+    key: chooseDecoding(query, 'key', teamChoices),
+    value: chooseDecoding(query, 'value', teamChoices),
   };
-  const choices = { key: choose('key'), value: choose('value') };
-  const headerFormats: HeaderFormats = (name) =>
-    query.headerFormats.get(name) ??
-    findTopicChoice(teamChoices, query.topic, `header:${name}`)?.format ??
-    query.headerFormats.get(anyHeader) ??
-    (detects ? 'auto' : undefined);
-  const decodesHeaders =
-    detects ||
+  const override = (field: RecordField): SchemaChoice | undefined => {
+    if (field === 'key' || field === 'value') return sideChoices[field];
+    const format =
+      query.headerFormats.get(field.slice('header:'.length)) ??
+      findTopicChoice(teamChoices, query.topic, field)?.format ??
+      query.headerFormats.get(anyHeader);
+    return format === undefined ? undefined : { format };
+  };
+  const hasChoice =
+    (sideChoices.key ?? sideChoices.value) !== undefined ||
     query.headerFormats.size > 0 ||
-    teamChoices.choices.some(
-      ({ side }) => side.startsWith('header:') && findTopicChoice(teamChoices, query.topic, side),
-    );
+    teamChoices.choices.some(({ side }) => findTopicChoice(teamChoices, query.topic, side));
   // Without a choice or registry, the decoder could only report that the registry is missing. Programs that
   // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
-  if (query.format !== 'text' && !(registry || choices.key || choices.value || decodesHeaders))
-    return undefined;
-  const decoder = new RecordDecoder({
+  if (query.format !== 'text' && registry === undefined && !hasChoice) return undefined;
+  // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
+  const detects = query.format === 'text' && getTerminal() !== undefined;
+  const decoder = createTopicDecoder(query.topic, {
     registry,
-    choices,
-    headerFormats: decodesHeaders ? headerFormats : undefined,
+    teamChoices,
+    override,
+    detects,
     l10n: englishLocalizer,
   });
   const reportedReasons = new Set<string>();

@@ -3,14 +3,37 @@
  * configuration, and then the schema IDs in the messages.
  */
 
-import { type DecoderOptions, noDecodingChoice } from '../client/formats/recordDecoder.ts';
+import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import {
+  type DecoderOptions,
+  noDecodingChoice,
+  type RecordDecoder,
+} from '../client/formats/recordDecoder.ts';
 import type { EncoderContext } from '../client/schemas/encoder.ts';
-import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
+import {
+  findTopicChoice,
+  originToChoice,
+  type RecordField,
+  type SchemaChoice,
+} from '../client/schemas/topicChoices.ts';
 import { plainText } from '../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
-export function consumerSchemaChoices(
+/** @param skipsLarge if true, large payloads are not decoded */
+export function createBlockDecoder(
+  plan: ConsumerPlan,
+  context: EncoderContext,
+  skipsLarge = false,
+): RecordDecoder {
+  const { registry, choices: teamChoices, l10n } = context;
+  const choices = consumerSchemaChoices(plan, context);
+  const override = (field: RecordField): SchemaChoice | undefined =>
+    field === 'key' || field === 'value' ? choices[field] : undefined;
+  return createTopicDecoder(plan.topic.text, { registry, teamChoices, l10n, override, skipsLarge });
+}
+
+function consumerSchemaChoices(
   plan: ConsumerPlan,
   { choices: teamChoices, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
 ): DecoderOptions['choices'] {

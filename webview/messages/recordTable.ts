@@ -16,9 +16,9 @@ import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
+import { formatLabelText } from './formatLabel.ts';
 import { handleScroll, resumeFollowing, selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';
-import { formatLabelText } from './schemaLine.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {

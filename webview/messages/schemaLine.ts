@@ -6,7 +6,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   DashboardStrings,
-  FormatLabel,
   MessagesState,
   RecordBytes,
   RecordSide,
@@ -15,6 +14,7 @@ import type {
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
+import { formatLabelText } from './formatLabel.ts';
 
 export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
 
@@ -47,11 +47,6 @@ export function renderDecodeAs(
   strings: DashboardStrings,
 ): TemplateResult {
   return html`<button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>`;
-}
-
-/** Returns a text such as `long, detected`. */
-export function formatLabelText({ name, isDetected }: FormatLabel, strings: DashboardStrings): string {
-  return isDetected ? fillPlaceholders(strings.detectedFormat, name) : name;
 }
 
 /** Renders a registry or settings problem above the list. */

@@ -57,6 +57,8 @@ export interface TopicChoices {
   readonly choices: readonly TopicChoice[];
   /** The absolute paths of the folders to search for `.proto` imports. */
   readonly protoPaths: readonly string[];
+  /** The folder that the search in `protoPaths` must not leave. */
+  readonly root?: string | undefined;
   /** One message per ignored entry, starting with the file and line. */
   readonly problems: readonly string[];
 }
@@ -81,20 +83,13 @@ export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
 }
 
-/** Adds format detection to a choice that selects nothing else. */
-export function withDetection(choice: SchemaChoice | undefined): SchemaChoice {
-  const { file, subject, frame, format } = choice ?? {};
-  return choice !== undefined && (file ?? subject ?? frame ?? format) !== undefined
-    ? choice
-    : { ...choice, format: 'auto' };
-}
-
 /** Merges the choices of these folders in order. The file is optional in each. Never rejects. */
 export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
   const all = await Promise.all(roots.map(readChoicesFile));
   return {
     choices: all.flatMap(({ choices }) => choices),
     protoPaths: all.flatMap(({ protoPaths }) => protoPaths),
+    root: all.find(({ protoPaths }) => protoPaths.length > 0)?.root,
     problems: all.flatMap(({ problems }) => problems),
   };
 }
@@ -127,7 +122,7 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
       root,
       protoPaths,
     }));
-  return { choices, protoPaths, problems };
+  return { choices, protoPaths, root, problems };
 }
 
 /** Returns the file's text with this choice set in the topic's entry. `text` must be valid. Comments stay. */

@@ -5,20 +5,19 @@
  */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import { decodeToJson } from '../../messages/formats/decodeToJson.ts';
 import { decodeHeaders } from '../../messages/formats/headers.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
-import { consumerSchemaChoices } from '../consumerChoices.ts';
+import { createBlockDecoder } from '../consumerChoices.ts';
 import type { RunContext } from '../runContext.ts';
 import type { TopicWatchOptions } from './topicWatch.ts';
 
 export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWatchOptions['decode'] {
-  const { registry, l10n } = context;
-  const decoder = new RecordDecoder({ registry, l10n, choices: consumerSchemaChoices(plan, context) });
+  const { l10n } = context;
+  const decoder = createBlockDecoder(plan, context);
   return async (records) =>
     (await decoder.decode(records))
       .map((record) => applyFormat(record, 'key', plan.keyFormat, l10n))
@@ -27,7 +26,7 @@ export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWat
 }
 
 function decodeKnownHeaders(record: StoredRecord): StoredRecord {
-  const headers = decodeHeaders(record.headers);
+  const headers = record.decoded?.headers ?? decodeHeaders(record.headers);
   return headers === undefined ? record : { ...record, decoded: { ...record.decoded, headers } };
 }
 

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
+import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import {
   choicesPath,
@@ -12,7 +12,6 @@ import {
   type RecordField,
   type SchemaChoice,
   type TopicChoices,
-  withDetection,
 } from '../../client/schemas/topicChoices.ts';
 import type { TopicSchemas } from '../../dashboard/messages/messagesDecoder.ts';
 import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
@@ -42,18 +41,16 @@ export function topicSchemas(
   return {
     async createDecoder(topic) {
       const workspaceChoices = await readWorkspaceSchemaChoices();
-      const choices = {
-        key: withDetection(getEffectiveChoice(workspaceChoices, topic, 'key')),
-        value: withDetection(getEffectiveChoice(workspaceChoices, topic, 'value')),
-      };
-      usesFiles = (choices.key.file ?? choices.value.file) !== undefined;
-      const decoder = new RecordDecoder({
+      const override = (field: RecordField): SchemaChoice | undefined =>
+        getEffectiveChoice(workspaceChoices, topic, field);
+      usesFiles = (override('key')?.file ?? override('value')?.file) !== undefined;
+      const decoder = createTopicDecoder(topic, {
         registry: registry(),
-        choices,
-        headerFormats: (name) =>
-          withDetection(getEffectiveChoice(workspaceChoices, topic, `header:${name}`)).format,
-        l10n: vscode.l10n,
+        teamChoices: workspaceChoices,
+        override,
+        detects: true,
         skipsLarge: true,
+        l10n: vscode.l10n,
       });
       return { decoder, problems: workspaceChoices.problems };
     },

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
 import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import { RecordDecoder } from '../../client/formats/recordDecoder.ts';
+import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
@@ -15,7 +15,7 @@ import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { RunVariables, VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { describeConsumer, toConsumeOptions, usesManualAssignment } from '../../run/consumeOptions.ts';
-import { consumerSchemaChoices } from '../../run/consumerChoices.ts';
+import { createBlockDecoder } from '../../run/consumerChoices.ts';
 import { checkPartitionsExist } from '../../run/preconditions.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
@@ -289,6 +289,6 @@ function createConsumerDecoder(
   workspaceChoices: TopicChoices,
   registry: RegistryService | undefined,
 ): RecordDecoder {
-  const choices = consumerSchemaChoices(plan, { ...getFileAccess(file), choices: workspaceChoices });
-  return new RecordDecoder({ registry, l10n: vscode.l10n, choices, skipsLarge: true });
+  const context = { ...getFileAccess(file), choices: workspaceChoices, registry, l10n: vscode.l10n };
+  return createBlockDecoder(plan, context, true);
 }

@@ -9,9 +9,8 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
+import { createTopicDecoder } from '../../../client/formats/createTopicDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
-import { findTopicChoice, withDetection } from '../../../client/schemas/topicChoices.ts';
 import { findSchemaUses } from '../../../kafkaFile/schemaUses.ts';
 import type { CursorContext } from '../../../kafkaFile/service/cursorContext.ts';
 import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/serviceData.ts';
@@ -151,16 +150,13 @@ export class LanguageDataLoader implements vscode.Disposable {
     const topic = await this.#topicName(request);
     if (topic === undefined) return undefined;
     return await this.#queryCluster(request, `messages ${topic}`, async (service) => {
-      const workspaceChoices = await readWorkspaceSchemaChoices();
-      const choices = {
-        key: withDetection(findTopicChoice(workspaceChoices, topic, 'key')),
-        value: withDetection(findTopicChoice(workspaceChoices, topic, 'value')),
-      };
-      const decoder = new RecordDecoder({
+      const teamChoices = await readWorkspaceSchemaChoices();
+      const decoder = createTopicDecoder(topic, {
         registry: request.registry,
-        l10n: vscode.l10n,
-        choices,
+        teamChoices,
+        detects: true,
         skipsLarge: true,
+        l10n: vscode.l10n,
       });
       return await readLatestMessages(service, topic, decoder);
     });

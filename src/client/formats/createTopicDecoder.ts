@@ -1,0 +1,39 @@
+/** Creates the decoder of a topic from the team's `.eddy/schemas.json` and the caller's own choices. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { RegistryService } from '../schemas/registryService.ts';
+import {
+  findTopicChoice,
+  type RecordField,
+  type SchemaChoice,
+  type TopicChoices,
+} from '../schemas/topicChoices.ts';
+import { RecordDecoder } from './recordDecoder.ts';
+
+export interface TopicDecoderOptions {
+  readonly registry: RegistryService | undefined;
+  readonly teamChoices: TopicChoices;
+  readonly l10n: Localizer;
+  /** Returns a choice that replaces the team's choice for a field. */
+  readonly override?: (field: RecordField) => SchemaChoice | undefined;
+  /** If true, the format of a field without a choice is detected. */
+  readonly detects?: boolean;
+  /** Skips large payloads, to keep lists fast and small. */
+  readonly skipsLarge?: boolean;
+}
+
+export function createTopicDecoder(topic: string, options: TopicDecoderOptions): RecordDecoder {
+  const { registry, teamChoices, l10n, override, detects, skipsLarge = false } = options;
+  const choose = (field: RecordField): SchemaChoice | undefined => {
+    const choice = override?.(field) ?? findTopicChoice(teamChoices, topic, field);
+    const isOpen = (choice?.file ?? choice?.subject ?? choice?.frame ?? choice?.format) === undefined;
+    return detects && isOpen ? { ...choice, format: 'auto' } : choice;
+  };
+  return new RecordDecoder({
+    registry,
+    l10n,
+    skipsLarge,
+    choices: { key: choose('key'), value: choose('value') },
+    headerFormats: (name) => choose(`header:${name}`)?.format,
+    protoFolders: teamChoices,
+  });
+}
