@@ -49,6 +49,11 @@ export function findOriginalTopic({
   return name === topic ? undefined : name;
 }
 
+/** Returns true for a header that describes a failure or counts its retries. */
+export function isErrorHeader(name: string): boolean {
+  return errorHeaders.test(name) || retryHeaders.test(name);
+}
+
 export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {
   return headers.some(({ key }) => errorHeaders.test(key));
 }

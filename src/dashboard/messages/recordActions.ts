@@ -1,11 +1,11 @@
 /** Actions on the records in the list: copy, edit and resend, and export. */
-import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
+import { toEditableText } from '../../client/formats/editableText.ts';
+import { writeProducerText } from '../../kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../messages/bytes.ts';
 import { decodedText } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { toProducerText, withDecoded } from '../../messages/producerForm.ts';
+import { toProducerText } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
-import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
@@ -61,23 +61,6 @@ export class RecordActions {
   #report(result: MessagesActionResult): void {
     this.#frame.post({ type: 'recordsResult', result });
   }
-}
-
-/**
- * Converts a record for the Publish form. Uses the decoded JSON and its schema if publishing them would
- * produce the same message. Otherwise, uses the raw bytes.
- */
-function toEditableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
-  let text = toProducerText(record);
-  for (const side of ['key', 'value'] as const) {
-    const { decoded, origin, messages = [] } = inspected[side] ?? {};
-    if (decoded?.json === undefined || decoded.schema === undefined || origin === undefined) continue;
-    const { kind, name } = decoded.schema;
-    const { node } = parseJson(decoded.json);
-    const json = side === 'value' && node !== undefined ? printJson(node, 'lines') : decoded.json;
-    text = withDecoded(text, side, json, { kind, origin, message: messages.length > 1 ? name : undefined });
-  }
-  return text;
 }
 
 /**

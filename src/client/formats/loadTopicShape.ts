@@ -1,0 +1,88 @@
+/** Reads the newest messages of a topic, and derives the shape that a new message should have. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import type { StoredRecord } from '../../messages/message.ts';
+import { pickExampleRecord, toFreshExample } from '../../messages/shape/freshExample.ts';
+import { summarizeShape, type TopicShape } from '../../messages/shape/topicShape.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { toEditableText } from './editableText.ts';
+import type { RecordDecoder } from './recordDecoder.ts';
+
+type SampleSource = Pick<ClusterService, 'offsets' | 'read'>;
+
+const maxMessages = 50;
+const maxPartitions = 10;
+const maxSampleBytes = 8 * 1024 * 1024;
+const timeoutMs = 3_000;
+
+/**
+ * Returns undefined if the topic is empty, missing or unreadable, or if reading takes too long. The shape is
+ * only advice, so this never rejects.
+ * @param decoder a decoder that detects formats
+ */
+export async function loadTopicShape(
+  service: SampleSource,
+  topic: string,
+  decoder: RecordDecoder,
+): Promise<TopicShape | undefined> {
+  const load = async (): Promise<TopicShape | undefined> => {
+    // Reading gets half of the time, so that a slow partition leaves time for the schemas of the others.
+    const records = await decoder.decode(await sampleTopic(service, topic, timeoutMs / 2));
+    const record = pickExampleRecord(records);
+    if (record === undefined) return undefined;
+    const inspected = {
+      key: await decoder.inspect(record, 'key'),
+      value: await decoder.inspect(record, 'value'),
+    };
+    const randomHex = (length: number): string => randomBytes(length).toString('hex').slice(length);
+    return summarizeShape(
+      records,
+      toFreshExample(toEditableText(record, inspected), record, records, randomHex),
+    );
+  };
+  return await new Promise((resolve) => {
+    const timer = setTimeout(resolve, timeoutMs, undefined);
+    void load()
+      .then(resolve, () => resolve(undefined))
+      .finally(() => clearTimeout(timer));
+  });
+}
+
+/**
+ * Returns the newest committed messages of the topic's largest partitions, newest first. Partitions that
+ * cannot be read in time are skipped.
+ */
+export async function sampleTopic(
+  service: SampleSource,
+  topic: string,
+  readTimeoutMs = timeoutMs,
+): Promise<readonly StoredRecord[]> {
+  const ranges = (await service.offsets([topic], { isolation: 'read_committed' }))
+    .filter(({ low, high }) => high > low)
+    .sort((left, right) => right.high - left.high)
+    .slice(0, maxPartitions)
+    .map(({ partition, low, high }) => ({
+      topic,
+      partition,
+      offset: Math.max(low, high - maxMessages),
+      until: high,
+    }));
+  if (ranges.length === 0) return [];
+  const records: StoredRecord[] = [];
+  let sizeBytes = 0;
+  const limit = new AbortController();
+  const reachedLimit = once(limit.signal, 'abort');
+  const onRecords = (batch: readonly StoredRecord[]): void => {
+    records.push(...batch);
+    for (const { size } of batch) sizeBytes += size;
+    if (sizeBytes > maxSampleBytes) limit.abort();
+  };
+  const reader = await service.read({ ranges }, { onRecords, onError: () => undefined });
+  const timer = setTimeout(() => limit.abort(), readTimeoutMs);
+  await Promise.race([reader.done, reachedLimit]);
+  clearTimeout(timer);
+  await reader.close();
+  return records
+    .sort((left, right) => right.timestamp - left.timestamp || right.offset - left.offset)
+    .slice(0, maxMessages);
+}

@@ -1,0 +1,212 @@
+/**
+ * Compares a new message with the recent messages of its topic. A difference often makes the topic's
+ * consumers fail, so each one is reported, with a fix where one is known.
+ */
+import { decodeWithFormat } from '../../kafkaFile/formats.ts';
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import type { JsonNode } from '../../schema/exactJson.ts';
+import { type RecordSide, readFrame } from '../../schema/wire.ts';
+import { isReadableText } from '../bytes.ts';
+import { decodeToJson, isPlainFormat } from '../formats/decodeToJson.ts';
+import { parseReadFormat } from '../formats/readFormats.ts';
+import { splitWindowedKey } from '../formats/windowedKey.ts';
+import type { MessageToSend } from '../message.ts';
+import {
+  isJsonText,
+  type JsonField,
+  type JsonType,
+  listValueFields,
+  type PayloadEncoding,
+  type TopicShape,
+} from './topicShape.ts';
+
+/** An English text for localization, with placeholders such as `{0}`. */
+interface ShapeText {
+  readonly template: string;
+  readonly values: readonly string[];
+}
+
+export interface ShapeWarning extends ShapeText {
+  readonly field: RecordSide | 'headers';
+  readonly fix?: ShapeFix | undefined;
+}
+
+/** The text is the label of the fix. */
+export interface ShapeFix extends ShapeText {
+  /** Returns the fields with the fix applied. It never discards what the user has typed. */
+  apply(text: ProducerText): ProducerText;
+}
+
+/** A single message is no evidence of what the topic's consumers need. */
+const minSampleSize = 2;
+const maxFieldWarnings = 5;
+
+const encodingTemplates = {
+  key: {
+    framed: 'The key has no schema ID, but the last {0} keys have one.',
+    unframed: 'The key is text, but the last {0} keys are encoded with a schema.',
+    json: 'The key is not valid JSON, but the last {0} keys are.',
+    text: 'The key is binary, but the last {0} keys are text.',
+    binary: 'The key is text, but the last {0} keys are binary.',
+    format: 'The key does not have the format {1}, but the last {0} keys do.',
+  },
+  value: {
+    framed: 'The value has no schema ID, but the last {0} values have one.',
+    unframed: 'The value is text, but the last {0} values are encoded with a schema.',
+    json: 'The value is not valid JSON, but the last {0} values are.',
+    text: 'The value is binary, but the last {0} values are text.',
+    binary: 'The value is text, but the last {0} values are binary.',
+    format: 'The value does not have the format {1}, but the last {0} values do.',
+  },
+} as const;
+
+export function compareShape(message: MessageToSend, shape: TopicShape): readonly ShapeWarning[] {
+  if (shape.sampleSize < minSampleSize) return [];
+  const keyWarnings =
+    message.key === undefined ? checkMissingKey(shape) : checkEncoding(message, 'key', shape);
+  if (message.value === null) return keyWarnings;
+  const valueWarnings = checkEncoding(message, 'value', shape);
+  return [
+    ...keyWarnings,
+    ...(valueWarnings.length > 0 ? valueWarnings : checkFieldTypes(message.value, shape)),
+    ...checkHeaders(message, shape),
+  ];
+}
+
+function checkMissingKey({ requiresKey, sampleSize, example }: TopicShape): readonly ShapeWarning[] {
+  if (!requiresKey) return [];
+  const { key, keyFormat, keySchema } = example;
+  const apply = (text: ProducerText): ProducerText => ({
+    ...text,
+    key: text.key || key,
+    keyFormat,
+    keySchema,
+  });
+  const template = 'The message has no key, but the last {0} messages have one.';
+  const fix = { template: 'Use the key {0}', values: [key.slice(0, 40)], apply };
+  return [{ field: 'key', template, values: [String(sampleSize)], fix }];
+}
+
+function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicShape): readonly ShapeWarning[] {
+  const encoding = shape.encodings[side];
+  if (encoding === undefined || hasEncoding(message, side, encoding)) return [];
+  const [kind, formatName = ''] = encoding.split(':') as [
+    keyof (typeof encodingTemplates)[RecordSide],
+    string?,
+  ];
+  const values = [String(shape.sampleSize), formatName];
+  return [
+    {
+      field: side,
+      template: encodingTemplates[side][kind],
+      values,
+      fix: createFormatFix(message, side, shape),
+    },
+  ];
+}
+
+function hasEncoding(message: MessageToSend, side: RecordSide, encoding: PayloadEncoding): boolean {
+  const bytes = message[side] ?? new Uint8Array();
+  if (encoding === 'framed') return readFrame(side, bytes, message.headers ?? []) !== undefined;
+  if (encoding === 'json') return isJsonText(bytes);
+  if (encoding === 'text') return isReadableText(bytes);
+  // A short Avro or Protobuf value can be readable by chance, but it is never JSON.
+  if (encoding === 'unframed') return !isJsonText(bytes);
+  if (encoding === 'binary') return !isReadableText(bytes);
+  const parsed = parseReadFormat(encoding.slice('format:'.length));
+  const format = 'value' in parsed ? parsed.value : undefined;
+  if (format !== undefined && 'inner' in format) return splitWindowedKey(bytes, format.name) !== undefined;
+  if (format === undefined || !isPlainFormat(format) || format.name === 'string') return true;
+  // Any 8 characters are also a valid long, but they were almost certainly meant as text.
+  const isPrintable = bytes.length > 1 && bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
+  return !isPrintable && 'value' in decodeToJson(bytes, format);
+}
+
+/** Returns undefined if the example can only be written as bytes, or if the format is not the problem. */
+function createFormatFix(
+  message: MessageToSend,
+  side: RecordSide,
+  { example }: TopicShape,
+): ShapeFix | undefined {
+  const [format, schema] = [example[`${side}Format`], example[`${side}Schema`]];
+  const isText = isReadableText(message[side] ?? new Uint8Array());
+  if (format === 'string(base64)' || (format === '' && isText)) return undefined;
+  return {
+    template: 'Use the format {0}',
+    values: [format || 'string'],
+    apply: (text) => ({ ...text, [`${side}Format`]: format, [`${side}Schema`]: schema }),
+  };
+}
+
+function checkHeaders({ headers = [] }: MessageToSend, shape: TopicShape): readonly ShapeWarning[] {
+  return shape.requiredHeaders
+    .filter((name) => !headers.some(({ key }) => key === name))
+    .map((name) => {
+      const header = shape.example.headers.findLast(({ key }) => key === name);
+      const fix: ShapeFix | undefined = header && {
+        template: 'Add the header {0}',
+        values: [name],
+        apply: (text) => ({
+          ...text,
+          headers: [...text.headers.filter(({ key, value }) => key || value), header],
+        }),
+      };
+      const template = 'The header {1} is missing, but the last {0} messages have it.';
+      return { field: 'headers', template, values: [String(shape.sampleSize), name], fix };
+    });
+}
+
+/** Values with a schema are skipped, because their encoder has already checked them. */
+function checkFieldTypes(value: Uint8Array, { encodings, fieldTypes }: TopicShape): readonly ShapeWarning[] {
+  const unpacked =
+    encodings.value === 'format:msgpack' ? decodeWithFormat(value, { name: 'msgpack' }) : undefined;
+  if (encodings.value !== 'json' && unpacked === undefined) return [];
+  const warnings = new Map<string, ShapeWarning>();
+  for (const field of listValueFields({
+    value: unpacked && 'value' in unpacked ? Buffer.from(unpacked.value) : value,
+  })) {
+    const { path, node } = field;
+    const expected = fieldTypes.get(path);
+    if (expected === undefined || node.type === 'null' || node.type === expected || warnings.has(path))
+      continue;
+    const template = 'The field {0} has the type {1}, but it has the type {2} in the other messages.';
+    warnings.set(path, {
+      field: 'value',
+      template,
+      values: [path, node.type, expected],
+      fix: createTypeFix(field, expected),
+    });
+  }
+  return [...warnings.values()].slice(0, maxFieldWarnings);
+}
+
+/**
+ * Adds or removes the quotes of a value. The typed text is searched, because templates can make it invalid
+ * JSON.
+ */
+function createTypeFix({ name, path, node }: JsonField, expected: JsonType): ShapeFix | undefined {
+  const [from, to] = convertScalar(node, expected) ?? [];
+  if (from === undefined || to === undefined || path.endsWith('[]')) return undefined;
+  const quote = (text: string): string => text.replace(/[^\w\s"]/g, '\\$&');
+  const pattern = new RegExp(`(${quote(JSON.stringify(name))}\\s*:\\s*)${quote(from)}(?![\\w.])`, 'g');
+  return {
+    template: 'Change it to {0}',
+    values: [to],
+    apply: (text) => ({ ...text, value: text.value.replace(pattern, (_, prefix: string) => prefix + to) }),
+  };
+}
+
+/** Returns the JSON of the value before and after the conversion. */
+function convertScalar(node: JsonNode, expected: JsonType): readonly [string, string] | undefined {
+  if (expected === 'string' && (node.type === 'number' || node.type === 'boolean')) {
+    const text = node.type === 'number' ? node.text : String(node.value);
+    return [text, `"${text}"`];
+  }
+  const literals =
+    expected === 'number'
+      ? /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/
+      : expected === 'boolean'
+        ? /^(?:true|false)$/
+        : undefined;
+  return node.type === 'string' && literals?.test(node.value) ? [`"${node.value}"`, node.value] : undefined;
+}

@@ -1,0 +1,126 @@
+/** Summarises what the recent messages of a topic have in common, so that a new message can match them. */
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import { type JsonNode, parseJson } from '../../schema/exactJson.ts';
+import { type RecordSide, readFrame } from '../../schema/wire.ts';
+import { decodeUtf8, isReadableText } from '../bytes.ts';
+import type { ReceivedRecord } from '../message.ts';
+import { isIncidentalHeader } from './headerKinds.ts';
+
+/**
+ * The encoding of a key or value:
+ * - `framed`: it has a schema ID.
+ * - `unframed`: it was decoded with a schema file, and has no schema ID.
+ * - `json`: text with a JSON object or array.
+ * - `text` and `binary`: any other text or bytes.
+ * - `format:NAME`: a format such as `long`.
+ */
+export type PayloadEncoding = 'framed' | 'unframed' | 'json' | 'text' | 'binary' | `format:${string}`;
+
+export type JsonType = Exclude<JsonNode['type'], 'null'>;
+
+/** Each property is set only if all sampled messages agree on it. */
+export interface TopicShape {
+  readonly sampleSize: number;
+  /** A new message that resembles the recent ones. */
+  readonly example: ProducerText;
+  /** The encoding of the keys and values that are not null. */
+  readonly encodings: { readonly [side in RecordSide]: PayloadEncoding | undefined };
+  readonly requiresKey: boolean;
+  readonly requiredHeaders: readonly string[];
+  /** The types of the value's fields, by paths such as `items[].price`. */
+  readonly fieldTypes: ReadonlyMap<string, JsonType>;
+}
+
+export interface JsonField {
+  readonly path: string;
+  readonly name: string;
+  readonly node: JsonNode;
+}
+
+/** Larger values are not parsed. */
+const maxJsonBytes = 256 * 1024;
+const maxFields = 500;
+const maxDepth = 8;
+
+/** @param records decoded records */
+export function summarizeShape(records: readonly ReceivedRecord[], example: ProducerText): TopicShape {
+  // Tombstones usually have no headers, even in a topic whose consumers need them.
+  const withValue = records.filter(({ value }) => value !== null);
+  const findEncoding = (side: RecordSide): PayloadEncoding | undefined => {
+    const encodings = new Set(records.flatMap((record) => getEncoding(record, side) ?? []));
+    return encodings.size === 1 ? [...encodings][0] : undefined;
+  };
+  const headerNames = new Set(withValue[0]?.headers.map(({ key }) => key));
+  return {
+    sampleSize: records.length,
+    example,
+    encodings: { key: findEncoding('key'), value: findEncoding('value') },
+    requiresKey: records.every(({ key }) => key !== null),
+    requiredHeaders: [...headerNames].filter(
+      (name) =>
+        !isIncidentalHeader(name) &&
+        withValue.every(({ headers }) => headers.some(({ key }) => key === name)),
+    ),
+    fieldTypes: findCommonFieldTypes(withValue),
+  };
+}
+
+/** Returns undefined for a null key or value. */
+export function getEncoding(record: ReceivedRecord, side: RecordSide): PayloadEncoding | undefined {
+  const bytes = record[side];
+  if (bytes === null) return undefined;
+  const { json, format, schema } = record.decoded?.[side] ?? {};
+  if (json !== undefined && format !== undefined) return `format:${format}`;
+  if (readFrame(side, bytes, record.headers) !== undefined) return 'framed';
+  if (json !== undefined && schema?.kind !== 'JSON') return 'unframed';
+  if (!isReadableText(bytes)) return 'binary';
+  return isJsonText(bytes) ? 'json' : 'text';
+}
+
+/** Only the start of a large value is examined. */
+export function isJsonText(bytes: Uint8Array): boolean {
+  const startsLikeJson = /^\s*[[{]/.test(decodeUtf8(bytes.subarray(0, 256)));
+  return startsLikeJson && (bytes.length > maxJsonBytes || parseJsonBytes(bytes) !== undefined);
+}
+
+export function parseJsonBytes(bytes: Uint8Array): JsonNode | undefined {
+  return bytes.length > maxJsonBytes ? undefined : parseJson(decodeUtf8(bytes)).node;
+}
+
+/** Lists the fields in document order, up to a limit. The items of an array share one path. */
+export function listJsonFields(root: JsonNode | undefined): readonly JsonField[] {
+  const fields: JsonField[] = [];
+  const visit = (node: JsonNode, path: string, name: string, depth: number): void => {
+    if (fields.length >= maxFields || depth > maxDepth) return;
+    if (depth > 0) fields.push({ path, name, node });
+    if (node.type === 'array') for (const item of node.items) visit(item, `${path}[]`, name, depth + 1);
+    if (node.type !== 'object') return;
+    for (const member of node.members) {
+      const memberName = member.name.value;
+      visit(member.value, path === '' ? memberName : `${path}.${memberName}`, memberName, depth + 1);
+    }
+  };
+  if (root !== undefined) visit(root, '', '', 0);
+  return fields;
+}
+
+/** Returns the fields of the decoded value, or of its text. */
+export function listValueFields({
+  value,
+  decoded,
+}: Pick<ReceivedRecord, 'value' | 'decoded'>): readonly JsonField[] {
+  const json = decoded?.value?.json;
+  return value === null ? [] : listJsonFields(parseJsonBytes(json === undefined ? value : Buffer.from(json)));
+}
+
+/** Null is ignored, because any field may be optional. */
+function findCommonFieldTypes(records: readonly ReceivedRecord[]): ReadonlyMap<string, JsonType> {
+  const types = new Map<string, JsonType>();
+  const varying = new Set<string>();
+  for (const { path, node } of records.flatMap(listValueFields)) {
+    if (node.type === 'null') continue;
+    if ((types.get(path) ?? node.type) !== node.type) varying.add(path);
+    types.set(path, node.type);
+  }
+  return new Map([...types].filter(([path]) => !varying.has(path)));
+}
