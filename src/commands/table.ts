@@ -166,6 +166,8 @@ export const commandTable = {
     menus: [rowItem(userTopic, 'inline@1', '1_topic@1')] },
   'eddy.topic.publishFile': { title: 'Publish Messages from a File…', target: 'topic', writes: true,
     menus: [rowItem(userTopic, '1_topic@1')] },
+  'eddy.topic.newKafkaFile': { title: 'New .kafka File from Topic', target: 'topic',
+    menus: [rowItem(userTopic, '1_topic@2')] },
 
   'eddy.group.watch': { title: 'View Lag', icon: 'pulse', target: 'row', palette: false,
     menus: [groupRowItem(anyGroup, 'inline@1', '1_group@1')] },

@@ -236,7 +236,7 @@ function propertyLine(name: string, value = ''): readonly string[] {
   return value === '' ? [] : [`${name}: ${value}`];
 }
 
-const emptyText: ProducerText = {
+export const emptyText: ProducerText = {
   topic: '',
   key: '',
   value: '',

@@ -15,6 +15,7 @@ import { FailureNotifier } from './failureNotifier.ts';
 import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
+import { openNewKafkaFile } from './newKafkaFile.ts';
 import { Producers } from './producers.ts';
 import { produceSelection } from './produceSelection.ts';
 import { RowFileCache } from './rowFileCache.ts';
@@ -75,6 +76,8 @@ export function registerKafkaFiles(
     async 'eddy.kafkaFile.createTopic'(name) {
       if (typeof name === 'string') await failures.createTopic(name);
     },
+    'eddy.topic.newKafkaFile': ({ service, topic }) =>
+      openNewKafkaFile({ service, registry: clusters.current?.registry }, topic),
     'eddy.produceSelection': () => produceSelection(dependencies, failures),
   } satisfies Handlers;
 }
