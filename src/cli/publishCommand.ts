@@ -7,7 +7,11 @@ import { stat } from 'node:fs/promises';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
-import { type MessageReaderOptions, readMessageBatches } from '../client/produce/messageReader.ts';
+import {
+  type LineMessage,
+  type MessageReaderOptions,
+  readMessageBatches,
+} from '../client/produce/messageReader.ts';
 import { checkLimits, fetchTopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
@@ -17,6 +21,7 @@ import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
 import { loadPublishEncoders } from './publishEncoders.ts';
 import { schemaOptions } from './schemaOptions.ts';
+import { createShapeWarner } from './shapeWarner.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 
 interface PublishArguments extends PublishTarget {
@@ -55,7 +60,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
     };
-    if (fileName === undefined) return await publish(service, query, reading);
+    const shapeWarner = createShapeWarner(service, registry, topic);
+    if (fileName === undefined) return await publish(service, query, reading, await shapeWarner);
     try {
       const limits = await fetchTopicLimits(service, topic);
       for await (const batch of readMessageBatches(createReadStream(fileName), reading))
@@ -65,7 +71,12 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
       return 1;
     }
-    return await publish(service, query, { ...reading, isValidated: true, onWarning: () => {} });
+    return await publish(
+      service,
+      query,
+      { ...reading, isValidated: true, onWarning: () => {} },
+      await shapeWarner,
+    );
   });
 }
 
@@ -89,6 +100,7 @@ async function publish(
   service: ClusterService,
   query: PublishArguments,
   reading: MessageReaderOptions,
+  warnAboutShape: (batch: readonly LineMessage[]) => void,
 ): Promise<number> {
   const { topic, file } = query;
   const input = file === undefined ? process.stdin : createReadStream(file);
@@ -104,6 +116,7 @@ async function publish(
   let lineError: LineError | undefined;
   try {
     for await (const batch of readMessageBatches(input, reading)) {
+      warnAboutShape(batch);
       await publisher.add(batch);
       if (publisher.failure !== undefined) break;
     }

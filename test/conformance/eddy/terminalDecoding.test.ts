@@ -48,6 +48,23 @@ describe('decoding with the CLI', () => {
     ]);
   });
 
+  it('warns once about messages that differ from the topic, and sends them anyway', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const line = (key: number, headers = {}): string =>
+      `${JSON.stringify({ key, value: { id: key }, headers })}\n`;
+    const lines = line(1, { type: 'Order' }) + line(2, { type: 'Order' });
+    for (const _ of ['empty', 'not empty'])
+      assert.equal((await run(['publish', topic, '--key-format', 'long'], lines)).stderr, '');
+    const { code, stdout, stderr } = await run(['publish', topic], line(3) + line(4));
+    assert.deepEqual([code, stdout], [0, `2 messages sent to ${topic}\n`]);
+    assert.deepEqual(stderr.split('\n'), [
+      'eddy: warning: line 1: The key does not have the format long, but the last 4 keys do. Add --key-format long.',
+      'eddy: warning: line 1: The header type is missing, but the last 4 messages have it. Add "headers":{"type":"Order"}.',
+      '',
+    ]);
+  });
+
   it('rejects an unknown format, and lists the valid ones', async () => {
     const { code, stderr } = await run(['read', 'orders', '--key-format', 'int']);
     assert.equal(code, 2);

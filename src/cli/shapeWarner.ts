@@ -1,0 +1,62 @@
+/** Warns on standard error if `publish` sends messages that differ from the topic's recent messages. */
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import { loadTopicShape } from '../client/formats/loadTopicShape.ts';
+import type { LineMessage } from '../client/produce/messageReader.ts';
+import type { RegistryService } from '../client/schemas/registryService.ts';
+import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
+import type { TopicShape } from '../messages/shape/topicShape.ts';
+import { printError } from './output.ts';
+import { findNearestChoices } from './schemaOptions.ts';
+
+/** Later messages are not compared, so that a large file is sent at full speed. */
+const maxComparedMessages = 1_000;
+const maxWarnings = 10;
+
+/** Returns a function that checks each batch before it is sent. Each warning is printed once. */
+export async function createShapeWarner(
+  service: ClusterService,
+  registry: RegistryService | undefined,
+  topic: string,
+): Promise<(batch: readonly LineMessage[]) => void> {
+  const teamChoices = await findNearestChoices();
+  const decoder = createTopicDecoder(topic, {
+    registry,
+    teamChoices,
+    detects: true,
+    skipsLarge: true,
+    l10n: englishLocalizer,
+  });
+  const shape = await loadTopicShape(service, topic, decoder);
+  const printed = new Set<string>();
+  let remaining = maxComparedMessages;
+  return (batch) => {
+    if (shape === undefined || remaining <= 0) return;
+    for (const message of batch.slice(0, remaining)) {
+      for (const warning of compareShape(message, shape)) {
+        const text = englishLocalizer.t(warning.template, ...warning.values) + formatHint(warning, shape);
+        if (printed.has(text) || printed.add(text).size > maxWarnings) continue;
+        printError(`warning: line ${message.line}: ${escapeUnprintable(text)}`);
+      }
+    }
+    remaining -= batch.length;
+  };
+}
+
+/** Expresses the fix in the terms of the command line. */
+function formatHint({ field, fix }: ShapeWarning, { example }: TopicShape): string {
+  const blank = { ...example, key: '', keyFormat: '', valueFormat: '', headers: [] };
+  const fixed = fix?.apply(blank) ?? blank;
+  if (field === 'headers') {
+    const [header] = fixed.headers;
+    return header === undefined || header.format
+      ? ''
+      : ` Add "headers":${JSON.stringify({ [header.key]: header.value })}.`;
+  }
+  const [format, schema] = [fixed[`${field}Format`], fixed[`${field}Schema`]];
+  const option = format && (schema ? `--${field}-schema '${schema}'` : `--${field}-format ${format}`);
+  if (fixed.key !== '') return ` Send lines such as {"key":…,"value":…}${option && `, with ${option}`}.`;
+  return option && ` Add ${option}.`;
+}

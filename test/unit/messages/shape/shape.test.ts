@@ -1,0 +1,175 @@
+/** Tests the example that is derived from a topic's messages, and the warnings about messages that differ. */
+import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { createTopicDecoder } from '../../../../src/client/formats/createTopicDecoder.ts';
+import { loadTopicShape } from '../../../../src/client/formats/loadTopicShape.ts';
+import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
+import { type ProducerText, planProducerText } from '../../../../src/kafkaFile/producerText.ts';
+import { renderRecord } from '../../../../src/kafkaFile/render.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { compareShape, type ShapeWarning } from '../../../../src/messages/shape/compareShape.ts';
+import type { TopicShape } from '../../../../src/messages/shape/topicShape.ts';
+import { avroOrder, bytes, FakeRegistry } from '../../client/schemas/orders.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
+
+const headers = { __TypeId__: 'shop.Order' };
+const long = (value: number): Uint8Array => bytes(value.toString(16).padStart(16, '0'));
+const order = (offset: number, id: number, status: string): StoredRecord =>
+  record(offset, {
+    key: long(id),
+    value: { id, customerId: id, price: 200, status, tags: [{ id: 1 }] },
+    headers,
+  });
+const orders = [
+  order(0, 11, 'NEW'),
+  order(1, 12, 'NEW'),
+  order(2, 11, 'CONFIRMED'),
+  order(3, 12, 'REJECTED'),
+];
+
+type Source = Parameters<typeof loadTopicShape>[0];
+
+function tryLoad(
+  records: readonly StoredRecord[],
+  overrides: Partial<Source> = {},
+): Promise<TopicShape | undefined> {
+  const topic = records[0]?.topic ?? 'orders';
+  const source: Source = {
+    offsets: async () => [{ topic, partition: 0, low: 0, high: records.length }],
+    read: async (_options, { onRecords }) => ({
+      done: Promise.resolve(onRecords(records)),
+      pause() {},
+      resume() {},
+      async close() {},
+    }),
+    ...overrides,
+  };
+  const options = {
+    registry: new FakeRegistry(),
+    teamChoices: noChoices,
+    detects: true,
+    l10n: englishLocalizer,
+  };
+  return loadTopicShape(source, topic, createTopicDecoder(topic, options));
+}
+
+async function load(records: readonly StoredRecord[]): Promise<TopicShape> {
+  return (await tryLoad(records)) ?? assert.fail('no shape');
+}
+
+function warningsOf(text: ProducerText, shape: TopicShape): readonly ShapeWarning[] {
+  const planned = planProducerText(text);
+  const rendered = 'plan' in planned ? renderRecord(planned.plan, 1, 0) : assert.fail('no plan');
+  return compareShape('value' in rendered ? rendered.value : assert.fail(rendered.problem.template), shape);
+}
+
+const localize = ({ template, values }: ShapeWarning): string => englishLocalizer.t(template, ...values);
+
+describe('the example of a topic', () => {
+  it('is the first message of the newest key, with a new ID and unchanged references', async () => {
+    const shape = await load(orders);
+    const { key, keyFormat, value } = shape.example;
+    assert.deepEqual([key, keyFormat], ['13', 'long']);
+    assert.deepEqual(JSON.parse(value), {
+      id: 13,
+      customerId: 12,
+      price: 200,
+      status: 'NEW',
+      tags: [{ id: 1 }],
+    });
+    assert.deepEqual(
+      shape.example.headers.map((header) => [header.key, header.value]),
+      Object.entries(headers),
+    );
+    assert.deepEqual(warningsOf(shape.example, shape), []);
+  });
+
+  it('follows the majority after a wrong message', async () => {
+    const { example } = await load([...orders, record(4, { key: '13', value: 'oops' })]);
+    assert.equal(example.keyFormat, 'long');
+  });
+
+  it('renews the ID that is named after the topic, but not a key that refers to a customer', async () => {
+    const value = { customerId: 'c-7', order_id: 'order-009', meta: { eventId: 'ab'.repeat(8) } };
+    const { example } = await load([record(0, { topic: 'customer-orders', key: 'c-7', value })]);
+    const { customerId, order_id, meta } = JSON.parse(example.value);
+    assert.deepEqual([example.key, customerId, order_id], ['c-7', 'c-7', 'order-010']);
+    assert.match(meta.eventId, /^(?!(?:ab){8})[\da-f]{16}$/);
+  });
+
+  it('gives a UUID the same new value everywhere, starts a new trace, and drops error headers', async () => {
+    const id = 'f47ac10b-58cc-4372-a567-0e02b2c3d479';
+    const traceparent = `00-${'1'.repeat(32)}-${'a'.repeat(16)}-01`;
+    const { example } = await load([
+      record(0, {
+        key: id,
+        value: { id },
+        headers: { ce_id: id, traceparent, 'kafka_dlt-exception-message': 'x' },
+      }),
+    ]);
+    const [ceId, trace, ...others] = example.headers.map(({ value }) => value);
+    assert.notEqual(example.key, id);
+    assert.deepEqual([JSON.parse(example.value).id, ceId, others], [example.key, example.key, []]);
+    assert.match(trace ?? '', /^00-(?!1{32})[\da-f]{32}-(?!a{16})[\da-f]{16}-01$/);
+  });
+
+  it('uses the schema of an Avro topic, and keeps plain text literal', async () => {
+    const avro = await load([record(0, { key: null, value: bytes(`00 00000001 ${avroOrder}`) })]);
+    assert.deepEqual([avro.example.valueFormat, avro.example.valueSchema], ['avro', 'orders-value 1']);
+    const text = await load([0, 1].map((offset) => record(offset, { key: null, value: 'Hi {{name}}' })));
+    assert.deepEqual(warningsOf(text.example, text), []);
+  });
+
+  it('is missing for an empty or unreadable topic', async () => {
+    assert.equal(await tryLoad([]), undefined);
+    assert.equal(await tryLoad(orders, { offsets: () => Promise.reject(new Error('denied')) }), undefined);
+  });
+});
+
+describe('the shape warnings', () => {
+  it('report a text key, a changed type and a missing header, and their fixes remove them', async () => {
+    const shape = await load(orders);
+    const typed = {
+      ...shape.example,
+      key: '13',
+      keyFormat: '',
+      headers: [],
+      value: '{"price": "200", "id": {{$timestamp}}, "extra": 1, "status": null}',
+    };
+    const warnings = warningsOf(typed, shape);
+    assert.deepEqual(warnings.map(localize), [
+      'The key does not have the format long, but the last 4 keys do.',
+      'The field price has the type string, but it has the type number in the other messages.',
+      'The header __TypeId__ is missing, but the last 4 messages have it.',
+    ]);
+    const fixed = warnings.reduce<ProducerText>((text, { fix }) => fix?.apply(text) ?? text, typed);
+    assert.deepEqual([fixed.key, fixed.value], ['13', typed.value.replace('"200"', '200')]);
+    assert.deepEqual(warningsOf(fixed, shape), []);
+  });
+
+  it('report text of the right size, a missing key and invalid JSON', async () => {
+    const shape = await load(orders);
+    const fieldsOf = (change: Partial<ProducerText>): readonly string[] =>
+      warningsOf({ ...shape.example, ...change }, shape).map(({ field }) => field);
+    assert.deepEqual(fieldsOf({ key: '12345678', keyFormat: '' }), ['key']);
+    assert.deepEqual(fieldsOf({ key: '' }), ['key']);
+    assert.deepEqual(fieldsOf({ value: '{"id": 1,}' }), ['value']);
+    assert.deepEqual(fieldsOf({ tombstone: true, headers: [] }), []);
+  });
+
+  it('report a missing schema ID', async () => {
+    const shape = await load(
+      [0, 1].map((offset) => record(offset, { key: null, value: bytes(`00 00000001 ${avroOrder}`) })),
+    );
+    const [warning] = compareShape({ value: Buffer.from('{"id":1}') }, shape);
+    assert.equal(warning && localize(warning), 'The value has no schema ID, but the last 2 values have one.');
+    assert.deepEqual(warning?.fix?.values, ['avro']);
+  });
+
+  it('are silent where the messages differ among themselves, or with a single message', async () => {
+    const message = { key: Buffer.from('a'), value: Buffer.from('{"price":true}') };
+    const mixed = [...orders, record(4, { key: 'k', value: { price: '1' }, headers: { traceparent: 'x' } })];
+    assert.deepEqual(compareShape(message, await load(mixed)), []);
+    assert.deepEqual(compareShape(message, await load(orders.slice(0, 1))), []);
+  });
+});
