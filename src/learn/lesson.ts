@@ -14,6 +14,14 @@ import type { ClusterEvent, NodeStatus } from '../server/control.ts';
 export const learnTopic = 'learn.order.event.created.v1';
 export const learnGroup = 'learn';
 
+/** The dashboard views that lessons open. */
+export const lessonViews = {
+  messages: { view: 'messages', topic: learnTopic },
+  publish: { view: 'publish', topic: learnTopic },
+  groups: { view: 'groups', topic: learnTopic, group: learnGroup },
+  cluster: { view: 'cluster' },
+} as const satisfies Record<string, DashboardTarget>;
+
 /** The state of the cluster at one point in time. */
 export interface LessonSnapshot {
   /** Milliseconds since the epoch. */
@@ -93,6 +101,8 @@ export interface Lesson {
   readonly id: string;
   readonly title: string;
   readonly minutes: number;
+  /** The dashboard view that shows the lesson's effect. It opens when the lesson starts. */
+  readonly view: DashboardTarget;
   /** Creates the lesson topic before the first step. */
   readonly usesTopic?: true;
   /** Publishes messages to the topic while the lesson is open. */

@@ -114,7 +114,7 @@ export class LessonController {
     this.#updatePolling();
   }
 
-  /** Starts a lesson from its first step. Starts the cluster first if necessary. */
+  /** Starts a lesson from its first step, and opens its view. Starts the cluster first if necessary. */
   async open(lesson: Lesson): Promise<void> {
     await this.#enqueue(() => this.#open(lesson));
   }
@@ -168,7 +168,9 @@ export class LessonController {
       if (lesson.readsMessages && connection) await this.#written.start(connection.service);
       await this.#deps.live.refresh();
       const { snapshot } = this;
-      if (snapshot !== undefined) this.#run = new LessonRun(lesson, snapshot);
+      if (snapshot === undefined) return;
+      this.#run = new LessonRun(lesson, snapshot);
+      await this.#tools.show(lesson.view);
     });
     if (this.#run === undefined) await this.#stopMessages();
     this.#updatePolling();

@@ -1,9 +1,16 @@
 /** Broker actions and checks that several lessons share. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { LessonAction, LessonSnapshot, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
+import {
+  type LessonAction,
+  type LessonSnapshot,
+  type LessonStep,
+  lessonViews,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 
 export function openCluster(l10n: Localizer): LessonAction {
-  return { label: l10n.t('Open Cluster'), run: (tools) => tools.show({ view: 'cluster' }) };
+  return { label: l10n.t('Open Cluster'), run: (tools) => tools.show(lessonViews.cluster) };
 }
 
 export function startBroker(l10n: Localizer, nodeId: number): LessonAction {

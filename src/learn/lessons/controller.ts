@@ -1,6 +1,12 @@
 /** Lesson 8: the controller is elected by a majority. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { Lesson, LessonSnapshot, LessonStep, StepStatus } from '../lesson.ts';
+import {
+  type Lesson,
+  type LessonSnapshot,
+  type LessonStep,
+  lessonViews,
+  type StepStatus,
+} from '../lesson.ts';
 import { eventsSince, nodeActions } from '../snapshotQueries.ts';
 import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
@@ -15,6 +21,7 @@ export function controllerLesson(l10n: Localizer): Lesson {
     id: 'controller',
     title: l10n.t('The controller'),
     minutes: 2,
+    view: lessonViews.cluster,
     killsBrokers: true,
     steps: [killController(l10n), loseMajority(l10n), startAgain(l10n)],
     why: {

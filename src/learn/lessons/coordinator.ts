@@ -5,6 +5,7 @@ import {
   type LessonSnapshot,
   type LessonStep,
   learnGroup,
+  lessonViews,
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
@@ -22,6 +23,7 @@ export function coordinatorLesson(l10n: Localizer): Lesson {
     id: 'coordinator',
     title: l10n.t('The group coordinator'),
     minutes: 2,
+    view: lessonViews.cluster,
     usesTopic: true,
     hasTraffic: true,
     killsBrokers: true,

@@ -6,7 +6,7 @@ import {
   type Lesson,
   type LessonSnapshot,
   type LessonStep,
-  learnTopic,
+  lessonViews,
   type StepStatus,
   type WrittenMessage,
 } from '../lesson.ts';
@@ -21,6 +21,7 @@ export function keysLesson(l10n: Localizer): Lesson {
     id: 'keys',
     title: l10n.t('Same key, same order'),
     minutes: 2,
+    view: lessonViews.messages,
     usesTopic: true,
     readsMessages: true,
     steps: [sameKey(l10n), otherKey(l10n), ownKey(l10n)],
@@ -29,7 +30,7 @@ export function keysLesson(l10n: Localizer): Lesson {
       answer: l10n.t('Each partition has its own leader and its own consumer, and none waits for another.'),
       action: {
         label: l10n.t('Show messages'),
-        run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
+        run: (tools) => tools.show(lessonViews.messages),
       },
     },
   };
@@ -97,7 +98,7 @@ function ownKey(l10n: Localizer): LessonStep {
     task: () => l10n.t('Now use a key of your own: your name, for example.'),
     action: () => ({
       label: l10n.t('Open Publish'),
-      run: (tools) => tools.show({ view: 'publish', topic: learnTopic }),
+      run: (tools) => tools.show(lessonViews.publish),
     }),
     check: ({ before, now }): StepStatus => {
       const written = writtenSince(before, now);

@@ -5,7 +5,7 @@ import {
   type LessonAction,
   type LessonStep,
   learnGroup,
-  learnTopic,
+  lessonViews,
   type StepStatus,
 } from '../lesson.ts';
 import {
@@ -28,6 +28,7 @@ export function lagLesson(l10n: Localizer): Lesson {
     id: 'lag',
     title: l10n.t('Lag'),
     minutes: 3,
+    view: lessonViews.groups,
     usesTopic: true,
     steps: [traffic(l10n), slowConsumer(l10n), fastConsumer(l10n)],
     why: {
@@ -108,6 +109,6 @@ function fastConsumer(l10n: Localizer): LessonStep {
 function openGroups(l10n: Localizer): LessonAction {
   return {
     label: l10n.t('Open Groups'),
-    run: (tools) => tools.show({ view: 'groups', topic: learnTopic, group: learnGroup }),
+    run: (tools) => tools.show(lessonViews.groups),
   };
 }

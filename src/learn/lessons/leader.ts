@@ -5,6 +5,7 @@ import {
   type LessonSnapshot,
   type LessonStep,
   learnTopic,
+  lessonViews,
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
@@ -25,6 +26,7 @@ export function leaderLesson(l10n: Localizer): Lesson {
     id: 'leader',
     title: l10n.t('A leader fails'),
     minutes: 2,
+    view: lessonViews.cluster,
     usesTopic: true,
     killsBrokers: true,
     steps: [killLeader(l10n), publishOne(l10n), startAgain(l10n)],

@@ -1,13 +1,22 @@
 /** Lesson 10: a topic name should show who owns the topic and what it contains. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
-import type { Lesson, LessonAction, LessonSnapshot, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonSnapshot,
+  type LessonStep,
+  lessonViews,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 
 export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
   return {
     id: 'names',
     title: l10n.t('Topic names'),
     minutes: 2,
+    view: lessonViews.cluster,
     steps: [poorName(l10n, rules), goodName(l10n, rules), deletePoorlyNamed(l10n)],
     why: {
       question: l10n.t('Why does a name end with a version?'),

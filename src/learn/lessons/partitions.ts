@@ -5,6 +5,7 @@ import {
   type LessonAction,
   type LessonStep,
   learnTopic,
+  lessonViews,
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
@@ -19,6 +20,7 @@ export function partitionsLesson(l10n: Localizer): Lesson {
     id: 'partitions',
     title: l10n.t('Partitions and offsets'),
     minutes: 2,
+    view: lessonViews.cluster,
     steps: [createTopic(l10n), publishOrders(l10n), showMessages(l10n)],
     why: {
       question: l10n.t('Why does a topic have several partitions?'),
@@ -93,6 +95,6 @@ function showMessages(l10n: Localizer): LessonStep {
 function showTopic(l10n: Localizer): LessonAction {
   return {
     label: l10n.t('Show messages'),
-    run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
+    run: (tools) => tools.show(lessonViews.messages),
   };
 }

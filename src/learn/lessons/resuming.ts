@@ -8,7 +8,7 @@ import {
   type LessonAction,
   type LessonStep,
   learnGroup,
-  learnTopic,
+  lessonViews,
   type StepStatus,
 } from '../lesson.ts';
 import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../snapshotQueries.ts';
@@ -18,6 +18,7 @@ export function resumingLesson(l10n: Localizer): Lesson {
     id: 'resuming',
     title: l10n.t('Where a group continues'),
     minutes: 3,
+    view: lessonViews.groups,
     usesTopic: true,
     hasTraffic: true,
     setUp: (tools) => tools.setPracticeConsumers(1),
@@ -29,7 +30,7 @@ export function resumingLesson(l10n: Localizer): Lesson {
       ),
       action: {
         label: l10n.t('Open Groups'),
-        run: (tools) => tools.show({ view: 'groups', topic: learnTopic, group: learnGroup }),
+        run: (tools) => tools.show(lessonViews.groups),
       },
     },
   };

@@ -7,7 +7,7 @@ import {
   type LessonAction,
   type LessonSnapshot,
   type LessonStep,
-  learnTopic,
+  lessonViews,
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
@@ -25,6 +25,7 @@ export function sharingLesson(l10n: Localizer): Lesson {
     id: 'sharing',
     title: l10n.t('Sharing partitions'),
     minutes: 3,
+    view: lessonViews.groups,
     usesTopic: true,
     hasTraffic: true,
     steps: [
@@ -43,7 +44,7 @@ export function sharingLesson(l10n: Localizer): Lesson {
       answer: l10n.t('Messages in a partition are ordered. Two consumers could process them out of order.'),
       action: {
         label: l10n.t('Show messages'),
-        run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
+        run: (tools) => tools.show(lessonViews.messages),
       },
     },
   };

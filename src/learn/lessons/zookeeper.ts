@@ -2,7 +2,14 @@
 import type { Localizer } from '../../base/localizer.ts';
 import { buildComparison } from '../../dashboard/comparison/comparison.ts';
 import type { FaultComparison } from '../../dashboard/comparison/comparisonProtocol.ts';
-import type { Lesson, LessonAction, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonStep,
+  lessonViews,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 import { downBrokers, openCluster, startDownBrokers } from './brokers.ts';
 import { killController } from './controller.ts';
 
@@ -13,6 +20,7 @@ export function zookeeperLesson(l10n: Localizer): Lesson {
     id: 'zookeeper',
     title: l10n.t('Without ZooKeeper'),
     minutes: 3,
+    view: lessonViews.cluster,
     killsBrokers: true,
     steps: [openComparison(l10n), killAndCompare(l10n), choosePartitions(l10n), startAgain(l10n)],
     why: {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
-import type { Lesson } from '../../../src/learn/lesson.ts';
+import type { DashboardTarget, Lesson } from '../../../src/learn/lesson.ts';
 import { LessonController } from '../../../src/learn/lessonController.ts';
 import { createSnapshot } from './lessonFixtures.ts';
 
@@ -15,6 +15,7 @@ describe('LessonController', () => {
     id,
     title: id,
     minutes: 1,
+    view: { view: 'groups', group: id },
     hasTraffic: true,
     setUp,
     steps: [{ task: () => 'Wait.', action: () => action, check: () => ({ kind: 'waiting' }) }],
@@ -22,9 +23,11 @@ describe('LessonController', () => {
   });
   let activities: Activities;
   let controller: LessonController;
+  let shownViews: DashboardTarget[];
 
   beforeEach(() => {
     activities = new Activities();
+    shownViews = [];
     const { reading: snapshot, nodes } = createSnapshot({});
     const subscription = { dispose: () => undefined };
     const globalState = { get: () => undefined, update: noop };
@@ -50,7 +53,7 @@ describe('LessonController', () => {
       practice: new PracticePool(activities, { snapshot }),
       activities,
       every: () => () => undefined,
-      show: noop,
+      show: async (target) => shownViews.push(target),
       runCommand: noop,
       topicsChanged: noop,
     });
@@ -60,6 +63,11 @@ describe('LessonController', () => {
     const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
     await Promise.all([controller.open(slow), controller.open(createLesson('fast', noop))]);
     assert.equal(controller.run?.lesson.id, 'fast');
+  });
+
+  it("opens the lesson's view after the setup has created what it shows", async () => {
+    await controller.open(createLesson('lag', async () => assert.deepEqual(shownViews, [])));
+    assert.deepEqual(shownViews, [{ view: 'groups', group: 'lag' }]);
   });
 
   it('starts no traffic for a lesson whose setup fails', async () => {

@@ -15,6 +15,7 @@ const lesson: Lesson = {
   id: 'counting',
   title: 'Counting',
   minutes: 1,
+  view: { view: 'cluster' },
   killsBrokers: true,
   steps: [3, 5].map((count) => ({
     task: () => `Send ${count}.`,
