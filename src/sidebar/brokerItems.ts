@@ -1,7 +1,7 @@
 /** Builds the broker rows, which show each broker's state, role, leader count and faults. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { ClusterInfo } from '../client/model.ts';
+import type { ClusterInfo, PartitionInfo, TopicInfo } from '../client/model.ts';
 import { describeFault } from '../clusters/embedded/faultChoices.ts';
 import { listBrokerIds } from '../clusters/live/listBrokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
@@ -11,18 +11,22 @@ import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /**
+ * @param shownTopics The topics whose partitions are counted. Hidden internal topics would inflate the
+ * counts.
  * @param nodes The embedded cluster's nodes, including those that are down. Empty for any other cluster.
  * @param getConfigs Returns a broker's configs if they have been loaded.
  */
 export function brokersNode(
   cluster: ClusterInfo,
+  shownTopics: readonly TopicInfo[],
   nodes: readonly NodeStatus[],
   getConfigs: (owner: ConfigOwner) => ConfigsResult | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const ids = listBrokerIds(cluster, nodes);
+  const partitions = shownTopics.flatMap((topic) => topic.partitions);
   const children = ids.map((id) => {
-    const node = brokerNode(id, cluster, nodes, l10n);
+    const node = brokerNode(id, cluster, partitions, nodes, l10n);
     const owner = brokerConfigOwner(id);
     // Only a running broker can return its configs.
     return node.view.collapsible === 'none'
@@ -53,6 +57,7 @@ export function brokersNode(
 function brokerNode(
   id: number,
   cluster: ClusterInfo,
+  partitions: readonly PartitionInfo[],
   nodes: readonly NodeStatus[],
   l10n: FormattingLocalizer,
 ): TreeNode {
@@ -75,7 +80,7 @@ function brokerNode(
   };
   const view =
     state === 'running'
-      ? runningView(row, cluster, brokerInfo === undefined, l10n)
+      ? runningView(row, partitions, brokerInfo === undefined, l10n)
       : downView(row, state, l10n);
   const faultyTag = faults.length === 0 ? undefined : 'faulty';
   const context = [
@@ -105,12 +110,11 @@ interface BrokerRow {
 
 function runningView(
   { id, address, isController, faultView, hasNetworkFault }: BrokerRow,
-  cluster: ClusterInfo,
+  partitions: readonly PartitionInfo[],
   isMissingFromMetadata: boolean,
   l10n: FormattingLocalizer,
 ): ItemView {
   const label = l10n.t('Broker {0}', id);
-  const partitions = cluster.topics.flatMap((topic) => topic.partitions);
   const leaderCount = partitions.filter((partition) => partition.leader === id).length;
   const isActiveController = isController && !isMissingFromMetadata;
   const unlistedStatus = hasNetworkFault ? l10n.t('fenced') : l10n.t('joining');

@@ -26,6 +26,7 @@ import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import { portInUseNode, schemasNode, topicSubjectNodes } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
+import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
 import type { TreeViewOptions } from './viewOptions.ts';
@@ -44,6 +45,7 @@ export interface ExplorerState {
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
   readonly showInternal: boolean;
+  readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   readonly activities: readonly RunningActivity[];
   readonly acls: AclsState;
@@ -214,13 +216,14 @@ function clusterChildren(
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const names = cluster.topics.map((topic) => topic.name);
+  const shownTopics = cluster.topics.filter((topic) => state.showInternal || !topic.internal);
   return [
-    brokersNode(cluster, nodes, (owner) => state.configs(owner), l10n),
+    brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n),
     ...aclsNodes(state.acls, l10n),
     ...registryNodes(state, l10n),
     topicsNode(
       {
-        topics: cluster.topics,
+        topics: shownTopics,
         offsets,
         groups,
         moves: reassignments ?? [],
@@ -228,7 +231,7 @@ function clusterChildren(
         unreachableBrokers: new Set(
           cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : [])),
         ),
-        showInternal: state.showInternal,
+        streamsTopics: state.streamsTopics,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
         schemas: topicSubjectNodes(state.registry, l10n),

@@ -21,6 +21,7 @@ import {
   shortMessagesText,
 } from './labels.ts';
 import { knownLagText, lagTooltipLines } from './lagLabels.ts';
+import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
@@ -34,6 +35,7 @@ export interface NamingWarning {
 }
 
 export interface TopicsInput {
+  /** Includes internal topics only if the user has chosen to show them. */
   readonly topics: readonly TopicInfo[];
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly GroupDetail[];
@@ -42,7 +44,7 @@ export interface TopicsInput {
   readonly blockedPartitions: readonly BlockedPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachableBrokers: ReadonlySet<number>;
-  readonly showInternal: boolean;
+  readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   /** Returns undefined if the configs have not been loaded. */
   configs(owner: ConfigOwner): ConfigsResult | undefined;
@@ -55,13 +57,13 @@ export interface TopicsInput {
 export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
   const messageCounts = messagesByTopic(input.offsets);
-  const includedTopics = input.topics.filter((topic) => input.showInternal || !topic.internal);
-  const { visible, omittedCount, totalCount } = arrangeTopics(includedTopics, input.viewOptions, (name) =>
+  const { visible, omittedCount, totalCount } = arrangeTopics(input.topics, input.viewOptions, (name) =>
     messageCounts.get(name),
   );
   const groups = groupsByTopic(input.groups);
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
-  const children = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
+  const rows = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
+  const children = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
   const label = l10n.t('Topics');
   const matchingCount = visible.length + omittedCount;
   const countText =

@@ -18,6 +18,7 @@ import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts'
 import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.ts';
 import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../sidebar/schemaItems.ts';
+import { findStreamsTopics, type StreamsTopics } from '../../sidebar/streamsTopics.ts';
 import {
   arrangeTopics,
   defaultViewOptions,
@@ -60,6 +61,7 @@ export class Explorer implements vscode.Disposable {
   #polling: Disposable | undefined;
   #showInternal: boolean;
   #viewOptions: TreeViewOptions;
+  #streamsTopics: StreamsTopics = new Map();
   /** The loaded configs, by the ID of their Configs row. */
   readonly #configs = new Map<string, ConfigsResult>();
   #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
@@ -91,6 +93,7 @@ export class Explorer implements vscode.Disposable {
       this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       clusters.onDidChange(() => {
         this.#configs.clear();
+        this.#streamsTopics = new Map();
         this.#acls = noAclsLoaded;
       }),
       live.onDidChange(() => {
@@ -254,14 +257,18 @@ export class Explorer implements vscode.Disposable {
   }
 
   #render(): void {
+    const { snapshot } = this.#live;
+    if (snapshot !== undefined)
+      this.#streamsTopics = findStreamsTopics(snapshot.cluster.topics, snapshot.groups, this.#streamsTopics);
     const state: ExplorerState = {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
       currentLocation: this.#remotes.currentLocation,
       remote: this.#clusters.remote,
-      snapshot: this.#live.snapshot,
+      snapshot,
       failure: this.#live.failure,
       showInternal: this.#showInternal,
+      streamsTopics: this.#streamsTopics,
       viewOptions: this.#viewOptions,
       activities: this.#activities.running,
       acls: this.#acls.result,

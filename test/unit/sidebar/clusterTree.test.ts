@@ -35,6 +35,7 @@ function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
     currentLocation: 'local',
     remote: undefined,
     showInternal: false,
+    streamsTopics: new Map(),
     viewOptions: defaultViewOptions,
     activities: [],
     acls: undefined,
@@ -55,6 +56,49 @@ function node(id: string, roots: readonly TreeNode[] = buildTree()): TreeNode {
 describe('cluster tree', () => {
   it('is empty while the cluster is stopped, so that the welcome view shows', () => {
     assert.deepEqual(buildTree({ status: { kind: 'stopped' } }), []);
+  });
+
+  it('counts the internal partitions of a leader only while internal topics are shown', () => {
+    const [hidden, shown] = [false, true].map(
+      (showInternal) => node('broker 1', buildTree({ showInternal })).view,
+    );
+    assert.equal(hidden?.description, 'controller · leader of 1');
+    assert.match(hidden?.tooltip ?? '', /Leader of 1 of 3 partitions/);
+    assert.equal(shown?.description, 'controller · leader of 2');
+    assert.match(shown?.tooltip ?? '', /Leader of 2 of 4 partitions/);
+  });
+
+  describe('with Kafka Streams topics', () => {
+    const [store, join] = ['shop-store-changelog', 'shop-join-repartition'];
+    const topics = [
+      topic(join, [partition(0)]),
+      topic(store, [partition(0, { leader: -1 })]),
+      topic('z', []),
+    ];
+    const build = (options: Partial<typeof defaultViewOptions> = {}) =>
+      buildTree({
+        snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics } }),
+        streamsTopics: new Map([store, join].map((name) => [name, 'shop'])),
+        viewOptions: { ...defaultViewOptions, ...options },
+      });
+    const labels = (id: string, roots: readonly TreeNode[]) =>
+      node(id, roots).children.map(({ view }) => view.label);
+
+    it('folds them under a row that follows the other topics and shows their failures', () => {
+      assert.deepEqual(labels('topics', build()), ['z', 'shop']);
+      assert.deepEqual(labels('streams shop', build()), ['join-repartition', 'store-changelog']);
+      const { view } = node('streams shop', build());
+      assert.deepEqual(
+        [view.description, view.icon, view.collapsible],
+        ['Streams topics: 2', 'error', 'collapsed'],
+      );
+      assert.deepEqual(node(`topic ${store}`, build()).target, { topic: store });
+    });
+
+    it('does not fold pinned topics or the matches of a filter', () => {
+      assert.deepEqual(labels('topics', build({ pinned: new Set([store]) })), [store, 'z', 'shop']);
+      assert.deepEqual(labels('topics', build({ filter: 'join' })), [join]);
+    });
   });
 
   it('shows the transaction that blocks a topic, with its rounded age', () => {
@@ -145,11 +189,11 @@ describe('cluster tree', () => {
 
   it('does not label an isolated broker as the controller', () => {
     const { view } = node('broker 1', buildTree({ status: withFaults({ 1: { kind: 'isolated' } }) }));
-    assert.equal(view.description, 'isolated · leader of 2');
+    assert.equal(view.description, 'isolated · leader of 1');
   });
 
   it('marks the controller with text and a distinct icon', () => {
-    assert.equal(node('broker 1').view.description, 'controller · leader of 2');
+    assert.equal(node('broker 1').view.description, 'controller · leader of 1');
     assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);
     assert.match(node('broker 1').view.accessibilityLabel, /controller/);
   });
@@ -198,7 +242,7 @@ describe('cluster tree', () => {
       status: withFaults({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }),
     });
     const [slow, isolated] = [node('broker 1', roots).view, node('broker 2', roots).view];
-    assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 2');
+    assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 1');
     assert.equal(isolated.description, 'isolated · leader of 1');
     assert.equal(slow.accessibilityLabel, `Broker 1 · ${slow.description}`);
     assert.equal(isolated.accessibilityLabel, `Broker 2 · ${isolated.description}`);
