@@ -1,8 +1,8 @@
 /** Implements `read --follow`: reads new messages in arrival order until the user presses Ctrl+C. */
 import type { ClusterService } from '../client/clusterService.ts';
+import type { BoundedRange, RecordsCallback } from '../client/consume/readRanges.ts';
 import type { KafkaError } from '../client/errors.ts';
 import { printError } from './output.ts';
-import type { BoundedRange, RecordsCallback } from './readRanges.ts';
 
 /**
  * @param ranges the ranges that were already read. Reading continues at their ends.

@@ -3,10 +3,10 @@
  * transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
+import { type BoundedRange, readRanges } from '../client/consume/readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from '../client/consume/tailReadPlanner.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
-import { type BoundedRange, readRanges } from './readRanges.ts';
 
 /**
  * Returns the start offset of each partition. A partition is omitted if it contains none of the newest

@@ -1,11 +1,11 @@
 /** Determines the partitions and offset ranges for the `read` command. */
 import type { ClusterService } from '../client/clusterService.ts';
+import type { BoundedRange } from '../client/consume/readRanges.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import type { ReadArguments } from './readArguments.ts';
 import type { ReadPosition } from './readPosition.ts';
-import type { BoundedRange } from './readRanges.ts';
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];

@@ -144,7 +144,13 @@ export interface ReadOptions extends IsolationOption {
   readonly maxBytes?: number | undefined;
   /** The maximum size per partition in a fetch response. Defaults to 256 KB. */
   readonly maxPartitionBytes?: number | undefined;
+  readonly batchFilter?: BatchFilter | undefined;
 }
+
+/**
+ * Receives the uncompressed records of a batch. If it returns false, they are skipped without being parsed.
+ */
+export type BatchFilter = (topic: string, bytes: Buffer) => boolean;
 
 export interface ReadHandlers {
   /**
@@ -158,6 +164,11 @@ export interface ReadHandlers {
    * `onRecords`.
    */
   shouldFetch?(partition: TopicPartition): boolean;
+  /**
+   * Called when a partition has advanced to `offset` past entries that are not delivered, such as transaction
+   * markers and filtered batches. All earlier records have been delivered.
+   */
+  onSkipped?(position: PartitionOffset): void;
   /** Called after the last records of a partition, when it has reached its `until`. */
   onEnd?(partition: TopicPartition): void;
   /**

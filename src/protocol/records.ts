@@ -101,18 +101,22 @@ const minRecordBytes = 7;
  * Lazily yields the records of the first batch in `batch`.
  * @param compression required for compressed batches
  * @param maxBytes the limit for the uncompressed size
+ * @param filter receives the uncompressed records. If it returns false, nothing is yielded.
  * @throws RecordError if the input is malformed or cannot be decompressed
  */
 export function* decodeRecords(
   batch: Buffer,
   compression?: Compression,
   maxBytes = defaultMaxBytes,
+  filter?: (records: Buffer) => boolean,
 ): Generator<DecodedRecord, void, undefined> {
   const size = batchSizeAt(batch, 0);
   if (size === 0) throw RecordError.corrupt('Record batch is truncated');
   if (readMagic(batch, 0) !== 2) throw RecordError.invalid('Only record batches of magic 2 can be read');
   const count = readRecordCount(batch, 0);
-  const reader = new VarintReader(decompressRecords(batch.subarray(0, size), compression, maxBytes));
+  const records = decompressRecords(batch.subarray(0, size), compression, maxBytes);
+  if (filter?.(records) === false) return;
+  const reader = new VarintReader(records);
   if (count < 0 || count * minRecordBytes > reader.remaining) {
     throw RecordError.invalid(`Record batch declares ${count} records in ${reader.remaining} bytes`);
   }

@@ -1,8 +1,8 @@
 /**
  * `npm run bench`: runs the benchmarks and prints one table. It covers the editor, a bare Node.js socket,
- * failover, many partitions and topics, GC pauses, the simulation, the linter, large `.kafka` files and the
- * command line. `-- --kafka` adds comparisons with Apache Kafka 4.4, which need Java. Each script runs in its
- * own process and can also be run alone. Benchmarks are not part of the tests.
+ * failover, many partitions and topics, GC pauses, the simulation, the linter, large `.kafka` files, the
+ * command line and tracing. `-- --kafka` adds comparisons with Apache Kafka 4.4, which need Java. Each script
+ * runs in its own process and can also be run alone. Benchmarks are not part of the tests.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -20,6 +20,7 @@ const scripts = [
     'lint',
     'kafkaFile',
     'terminal',
+    'trace',
   ],
 ];
 

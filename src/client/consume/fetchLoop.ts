@@ -6,8 +6,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
-import type { Isolation } from '../adminService.ts';
-import type { OpenTransactions, ReadRange } from '../clusterService.ts';
+import type { ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import {
   describeCluster,
@@ -45,14 +44,7 @@ export interface FetchHandlers {
   onRecovered?(): void;
 }
 
-interface FetchOptions {
-  readonly isolation?: Isolation | undefined;
-  readonly transactions?: OpenTransactions | undefined;
-  /** The maximum size of a response. */
-  readonly maxBytes?: number | undefined;
-  /** The maximum size per partition in a response. */
-  readonly maxPartitionBytes?: number | undefined;
-}
+type FetchOptions = Omit<ReadOptions, 'ranges'>;
 
 /** How long a broker may hold a fetch when there are no new records. */
 const maxWaitMs = 500;
@@ -290,11 +282,12 @@ export class FetchLoop {
         }
         if (error === undefined) {
           if ((result.records?.length ?? 0) > 0) position.lastServed = this.#responseCount;
-          const { isolation, transactions } = this.#options;
+          const { isolation, transactions, batchFilter } = this.#options;
           const records = readFetchedRecords(position, result.records ?? emptyBuffer, {
             aborted: result.abortedTransactions ?? [],
             open: transactions,
             isolation,
+            batchFilter,
           });
           sources.push({ position, records, delivered: position.offset });
         } else {

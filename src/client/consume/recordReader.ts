@@ -21,13 +21,14 @@ import {
   readRecordCount,
 } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
+import type { ReadOptions } from '../clusterService.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
 /**
  * Yields the records from `position.offset` up to, but not including, `position.until`. After each batch,
  * `position.offset` moves to the end of the batch. This skips the gaps from compaction and control batches.
  * @param batches complete batches, possibly followed by a partial one
- * @param transactions without `transactions.open`, aborted records are skipped. With it, they are included,
+ * @param options without `options.open`, aborted records are skipped. With it, they are included,
  * and each record has information about its transaction.
  * @throws {RecordError} if a batch is unreadable. The position is then after that batch.
  */
@@ -39,20 +40,22 @@ export function* readFetchedRecords(
     readonly until?: number | undefined;
   },
   batches: Buffer,
-  transactions: TransactionOptions = {},
+  options: TransactionOptions & Pick<ReadOptions, 'batchFilter'> = {},
 ): Iterator<StoredRecord> {
   const { topic, partition, until = Number.POSITIVE_INFINITY } = position;
-  const findTransaction = createTransactionLookup(position, transactions);
+  const findTransaction = createTransactionLookup(position, options);
+  const { batchFilter } = options;
+  const filter = batchFilter && ((bytes: Buffer) => batchFilter(topic, bytes));
   for (const batchPosition of batchPositions(batches)) {
     const batch = batchView(batches, batchPosition);
     const startOffset = position.offset;
     const end = batchEndOffset(batch);
     try {
       const transaction = findTransaction(batch);
-      const isSkipped = transaction?.outcome === 'aborted' && transactions.open === undefined;
+      const isSkipped = transaction?.outcome === 'aborted' && options.open === undefined;
       if (!isSkipped && !isControl(batch, 0)) {
         const info = toStoredBatch(batch);
-        for (const record of decodeRecords(batch, codecs)) {
+        for (const record of decodeRecords(batch, codecs, undefined, filter)) {
           if (record.offset < startOffset) continue;
           if (record.offset >= until) break;
           yield toStoredRecord(topic, partition, record, info, transaction);

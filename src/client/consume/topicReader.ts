@@ -7,7 +7,7 @@ import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { partitionKey } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
-import type { TopicPartition } from '../model.ts';
+import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { FetchLoop } from './fetchLoop.ts';
 
 export class TopicReader implements Reading {
@@ -17,6 +17,7 @@ export class TopicReader implements Reading {
   readonly #unfinished = new Set<string>();
   readonly #finish: () => void;
   #buffered: StoredRecord[] = [];
+  #skipped: PartitionOffset[] = [];
   #delivery: Promise<void> = Promise.resolve();
   #paused: Deferred | undefined;
   #closing: Promise<void> | undefined;
@@ -31,6 +32,7 @@ export class TopicReader implements Reading {
       pool,
       {
         onRecord: (record) => this.#buffered.push(record),
+        onSkipped: (position) => this.#skipped.push(position),
         shouldFetch: (partition) => handlers.shouldFetch?.(partition) !== false,
         onFetched: () => this.#deliver(),
         onEnd: (partition) => this.#onPartitionEnd(partition),
@@ -75,10 +77,12 @@ export class TopicReader implements Reading {
     this.#delivery = this.#delivery.then(async () => {
       while (this.#paused !== undefined) await this.#paused.promise;
       const records = this.#buffered;
+      const skipped = this.#skipped.splice(0);
       this.#buffered = [];
       if (records.length > 0 && this.#closing === undefined) {
         await this.#handlers.onRecords(records);
       }
+      if (this.#closing === undefined) for (const position of skipped) this.#handlers.onSkipped?.(position);
     });
     // If `onRecords` throws, the error is reported once and reading stops.
     this.#delivery = this.#delivery.catch((error: unknown) => {

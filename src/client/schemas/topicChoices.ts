@@ -9,6 +9,7 @@ import { join, relative, resolve, sep } from 'node:path';
 import { applyEdits, modify } from 'jsonc-parser';
 import { decodeText } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
+import { matchesPattern } from '../../base/wildcard.ts';
 import { parseReadFormat, readFormatNames } from '../../messages/formats/readFormats.ts';
 import { getMember, type JsonNode, parseJsonWithComments, toPlainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
@@ -240,18 +241,4 @@ function parseChoiceEntry(node: JsonNode, report: ReportProblem): readonly Schem
     if (!isValid(value)) return report(value, `"${name.value}" must be ${expected}.`);
   }
   return [toPlainValue(node) as SchemaChoiceEntry];
-}
-
-/** Uses substring search, because a regular expression with many wildcards could take exponential time. */
-function matchesPattern(pattern: string, topic: string): boolean {
-  const [first = '', ...others] = pattern.split('*');
-  const last = others.pop();
-  if (last === undefined || !topic.startsWith(first)) return false;
-  let position = first.length;
-  for (const part of others) {
-    const partIndex = topic.indexOf(part, position);
-    if (partIndex < 0) return false;
-    position = partIndex + part.length;
-  }
-  return topic.slice(position).endsWith(last);
 }

@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import fc from 'fast-check';
-import { readRanges } from '../../../src/cli/readRanges.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { readRanges } from '../../../src/client/consume/readRanges.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
 import { anyMessage, toComparable } from '../../unit/messages/randomMessages.ts';
 import { cleanUp, eventually } from '../support.ts';

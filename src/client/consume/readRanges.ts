@@ -1,8 +1,9 @@
 /** Reads partition ranges to their ends. Retriable errors are tolerated for a limited time. */
-import type { ClusterService, ReadHandlers } from '../client/clusterService.ts';
-import type { KafkaError } from '../client/errors.ts';
-import type { PartitionOffset } from '../client/model.ts';
-import type { StoredRecord } from '../messages/message.ts';
+
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ClusterService, ReadHandlers } from '../clusterService.ts';
+import type { KafkaError } from '../errors.ts';
+import type { PartitionOffset } from '../model.ts';
 
 export interface BoundedRange extends PartitionOffset {
   /** The end offset (exclusive). */

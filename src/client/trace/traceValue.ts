@@ -1,0 +1,121 @@
+/**
+ * Finds the messages that contain a value, in all topics of a cluster. The scan is bounded and reads the
+ * newest messages first. `ValueMatcher` has the matching rules.
+ */
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { RecordDecoder } from '../formats/recordDecoder.ts';
+import { planTrace } from './planTrace.ts';
+import { TraceScan } from './traceScan.ts';
+
+export type TraceOrigin =
+  | { readonly kind: 'key' }
+  | { readonly kind: 'header'; readonly name: string }
+  /** The path may start with `value` or `key`, and may contain list indexes. */
+  | { readonly kind: 'field'; readonly path: readonly string[] };
+
+export interface TraceRequest {
+  readonly value: string;
+  /** The part of a message in which the value was selected. Without it, the value matches anywhere. */
+  readonly origin?: TraceOrigin | undefined;
+  /** The topic of that message. With `orders`, a key also matches the field `orderId` in all topics. */
+  readonly originTopic?: string | undefined;
+  /** Names or `*` patterns. By default, all topics are searched except internal topics and changelogs. */
+  readonly topics?: readonly string[] | undefined;
+}
+
+export interface TraceOptions {
+  createDecoder(topic: string): TraceDecoder | Promise<TraceDecoder>;
+  /** Ends the scan. The result then contains the steps that were found so far. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called at the start, and then at most ten times per second. */
+  onProgress?(progress: TraceProgress): void;
+  /** Replaces the default limits on the number and the total size of the messages to search. */
+  readonly maxMessages?: number | undefined;
+}
+
+export type TraceDecoder = Pick<RecordDecoder, 'decode'>;
+
+export interface TraceStep {
+  /** The decoded message. */
+  readonly record: StoredRecord;
+  /** For example `key`, `header traceparent` or `value.id`. */
+  readonly matchedIn: string;
+}
+
+/** The counts are offsets, so they include transaction markers and messages that compaction has removed. */
+export interface TraceProgress {
+  readonly scanned: number;
+  readonly total: number;
+  /** In time order. */
+  readonly steps: readonly TraceStep[];
+}
+
+export type TraceGapReason =
+  /** An internal topic or a Kafka Streams changelog that the request does not name. */
+  | 'internal'
+  /** No topic has this name or matches this pattern. */
+  | 'notFound'
+  | 'unauthorized'
+  /** A partition has no leader, or reading failed. */
+  | 'failed'
+  /** Older messages beyond the limit on the number or the total size. */
+  | 'limit'
+  /** Messages at and after the start of an open transaction. */
+  | 'uncommitted'
+  /** Messages whose bytes may contain the value, but whose value could not be decoded. */
+  | 'undecoded'
+  | 'cancelled'
+  | 'tooManyMatches';
+
+/** A part of a topic that was not searched. */
+export interface TraceGap {
+  readonly topic: string;
+  readonly reason: TraceGapReason;
+  /** The number of offsets, if it is known. */
+  readonly messages?: number | undefined;
+  /** The error message, if there is one. */
+  readonly detail?: string | undefined;
+}
+
+export interface TraceResult extends TraceProgress {
+  /** The topics that were selected for the search. */
+  readonly topics: readonly string[];
+  /** Everything that was not searched. `describeTraceGaps` formats it. */
+  readonly gaps: readonly TraceGap[];
+}
+
+export const maxTraceValueLength = 1_000;
+
+const remoteLimits = { maxMessages: 1_000_000, maxBytes: 256 * 1024 * 1024 };
+const embeddedLimits = { maxMessages: 20_000_000, maxBytes: 4 * 1024 * 1024 * 1024 };
+
+/**
+ * @throws {RangeError} if the value is empty or longer than `maxTraceValueLength`
+ * @throws {KafkaError} if the topics or their offsets cannot be listed
+ */
+export async function traceValue(
+  service: Pick<ClusterService, 'profile' | 'metadata' | 'offsets' | 'read'>,
+  request: TraceRequest,
+  options: TraceOptions,
+): Promise<TraceResult> {
+  if (request.value === '' || request.value.length > maxTraceValueLength)
+    throw new RangeError(`The value to trace must have 1 to ${maxTraceValueLength} characters.`);
+  const defaults = service.profile.id === 'embedded' ? embeddedLimits : remoteLimits;
+  const plan = await planTrace(service, request.topics, options.maxMessages ?? defaults.maxMessages);
+  const maxBytes = options.maxMessages === undefined ? defaults.maxBytes : Number.POSITIVE_INFINITY;
+  const { gaps, ...progress } = await new TraceScan(request, options, plan.reads, maxBytes).run(service);
+  return { ...progress, topics: plan.topics, gaps: mergeGaps([...plan.gaps, ...gaps]) };
+}
+
+/** Returns one gap per topic and reason. */
+function mergeGaps(gaps: readonly TraceGap[]): readonly TraceGap[] {
+  const merged = new Map<string, TraceGap>();
+  for (const gap of gaps) {
+    const key = `${gap.reason} ${gap.topic}`;
+    const first = merged.get(key);
+    const messages = first?.messages && gap.messages && first.messages + gap.messages;
+    merged.set(key, first === undefined ? gap : { ...first, messages });
+  }
+  return [...merged.values()];
+}
