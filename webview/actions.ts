@@ -6,6 +6,7 @@ import { effect } from '@preact/signals-core';
 import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onPageHide, post, readState, writeState } from './host.ts';
+import * as progress from './progress/progressState.ts';
 import * as state from './state.ts';
 import type { ViewModel } from './view.ts';
 
@@ -17,6 +18,7 @@ export function connect(views: readonly ViewModel[]): void {
   listen((message) => {
     state.receive(message);
     example.receive(message);
+    progress.receive(message);
     // Confirm the new view. Otherwise, a `ready` request that is still in flight could switch the host back
     // to the previous view.
     if (message.type === 'show') post({ type: 'openView', view: message.view });

@@ -78,6 +78,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   schedule: ['schedule', 'object'],
   progress: ['sent', 'number'],
   sends: ['sends', 'object'],
+  groupProgress: ['sends', 'object'],
   practice: ['practice', 'object'],
   example: ['example', 'object'],
   newProtocol: ['support', 'string'],

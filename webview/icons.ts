@@ -19,6 +19,7 @@ export type IconName =
   | 'debug-pause'
   | 'copy'
   | 'debug-step-back'
+  | 'debug-step-over'
   | 'debug-stop'
   | 'edit'
   | 'ellipsis'

@@ -13,6 +13,7 @@ import type { GroupsRequest } from './groups/groupsRequests.ts';
 import type { FiltersRequest, FiltersUpdate } from './messages/filtersProtocol.ts';
 import type { MessagesUpdate } from './messages/messagesProtocol.ts';
 import type { MessagesRequest } from './messages/messagesRequests.ts';
+import type { ProgressRequest, ProgressUpdate } from './progress/progressProtocol.ts';
 import type { PublishUpdate } from './publish/publishProtocol.ts';
 import type { PublishRequest } from './publish/publishRequests.ts';
 import type { DashboardStrings } from './strings.ts';
@@ -27,6 +28,7 @@ export type * from './groups/groupsRequests.ts';
 export type * from './messages/filtersProtocol.ts';
 export type * from './messages/messagesProtocol.ts';
 export type * from './messages/messagesRequests.ts';
+export type * from './progress/progressProtocol.ts';
 export type * from './publish/publishProtocol.ts';
 export type * from './publish/publishRequests.ts';
 export type { DashboardStrings } from './strings.ts';
@@ -37,6 +39,7 @@ export type DashboardRequest =
   | MessagesRequest
   | FiltersRequest
   | PublishRequest
+  | ProgressRequest
   | GroupsRequest
   | ClusterRequest
   | ComparisonRequest
@@ -48,6 +51,7 @@ export type DashboardUpdate =
   | MessagesUpdate
   | FiltersUpdate
   | PublishUpdate
+  | ProgressUpdate
   | GroupsUpdate
   | ClusterUpdate
   | ComparisonUpdate

@@ -24,6 +24,7 @@ import { type FrameRequest, frameRequest } from './frameRequests.ts';
 import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
 import { type MessagesDependencies, MessagesSession } from './messages/messagesSession.ts';
+import { ProgressSession } from './progress/progressSession.ts';
 import { type PublishDependencies, PublishSession } from './publish/publishSession.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
 
@@ -57,6 +58,7 @@ interface SessionDependencies
 export class DashboardSession implements DashboardFrame {
   readonly #deps: SessionDependencies;
   readonly #views: readonly ViewSession[];
+  readonly #progress: ProgressSession;
   readonly #subscription: Disposable;
   /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
@@ -70,10 +72,12 @@ export class DashboardSession implements DashboardFrame {
 
   constructor(dependencies: SessionDependencies) {
     this.#deps = dependencies;
+    this.#progress = new ProgressSession(this, dependencies);
     this.#views = [
       new MessagesSession(this, dependencies),
       new FiltersSession(this, dependencies),
       new PublishSession(this, dependencies),
+      this.#progress,
       new GroupsSession(this, dependencies),
       new ClusterSession(this, dependencies),
       new ComparisonSession(this, dependencies),
@@ -168,6 +172,7 @@ export class DashboardSession implements DashboardFrame {
   post(message: DashboardUpdate): void {
     this.#lastPosted.delete(message.type);
     this.#deps.post(message);
+    if (message.type === 'sends') this.#progress.onHistoryChange(message.sends, message.finished);
   }
 
   postIfChanged(message: DashboardUpdate): void {

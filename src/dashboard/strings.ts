@@ -8,6 +8,7 @@ import { comparisonStrings } from './comparison/comparisonStrings.ts';
 import { exampleStrings } from './example/exampleStrings.ts';
 import { groupsStrings } from './groups/groupsStrings.ts';
 import { messagesStrings } from './messages/messagesStrings.ts';
+import { progressStrings } from './progress/progressStrings.ts';
 import { publishStrings } from './publish/publishStrings.ts';
 
 export type DashboardStrings = ReturnType<typeof dashboardStrings>;
@@ -16,6 +17,7 @@ export function dashboardStrings(l10n: Localizer) {
   return {
     ...frame(l10n),
     ...publishStrings(l10n),
+    ...progressStrings(l10n),
     ...groupsStrings(l10n),
     ...messagesStrings(l10n),
     ...clusterStrings(l10n),

@@ -1,6 +1,6 @@
 /**
- * Renders this session's publish history: the destination, duration and error of each send. The edit button
- * loads an entry into the form without sending it.
+ * Renders this session's publish history: the destination, duration, error and consumer progress of each
+ * send. The edit button loads an entry into the form without sending it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -8,6 +8,7 @@ import type { DashboardStrings, PublishResult } from '../../src/dashboard/dashbo
 import { checkbox, iconButton } from '../controls.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { renderGroupProgress } from '../progress/groupProgress.ts';
 import {
   describeHistoryDetail,
   describeReplicas,
@@ -81,6 +82,7 @@ function renderEntry(
     }${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}${
       replicas === '' ? nothing : html`<span title=${strings.inSyncTooltip}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
+    ${renderGroupProgress(send, strings, numbers)}
   </div>`;
 }
 

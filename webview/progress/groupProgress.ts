@@ -1,0 +1,86 @@
+/** Renders each consumer group's progress below an entry of the publish history, with Skip This Message. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
+import type {
+  DashboardStrings,
+  MessageProgress,
+  PublishResult,
+  SkipStatus,
+} from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
+import { post } from '../host.ts';
+import { type IconName, icon } from '../icons.ts';
+import { isReadOnly } from '../state.ts';
+import { describeProgress, describeSkip } from './describeProgress.ts';
+import { progress } from './progressState.ts';
+
+const stateIcons: Readonly<Record<MessageProgress['state'], readonly [IconName, string]>> = {
+  committed: ['check', 'ok'],
+  skipped: ['debug-step-over', 'muted'],
+  waiting: ['history', 'muted'],
+  noOffset: ['history', 'muted'],
+  stopped: ['circle-slash', 'muted'],
+  stuck: ['warning', 'warn'],
+  stuckEarlier: ['warning', 'warn'],
+};
+
+export function renderGroupProgress(
+  send: PublishResult,
+  strings: DashboardStrings,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  const followed = progress.value.sends.find(({ id }) => id === send.id);
+  if (followed === undefined) return nothing;
+  const { groups, omittedGroups, isFollowed } = followed;
+  const isPending = groups.some(({ state }) => state !== 'committed' && state !== 'skipped');
+  const notes = [
+    ...(groups.length === 0 && isFollowed ? [strings.progressNoGroups] : []),
+    ...(omittedGroups > 0
+      ? [fillPlaceholders(strings.progressMoreGroups, numbers.count(omittedGroups))]
+      : []),
+    ...(isPending && !isFollowed ? [strings.progressEnded] : []),
+  ];
+  return html`<div class="group-progress">
+    ${groups
+      .toSorted((a, b) => a.groupId.localeCompare(b.groupId))
+      .map((group) => renderGroup(send, group, strings, numbers))}
+    ${notes.map((note) => html`<p class="muted">${note}</p>`)}
+  </div>`;
+}
+
+function renderGroup(
+  { id, copies }: PublishResult,
+  group: MessageProgress,
+  strings: DashboardStrings,
+  numbers: NumberFormatter,
+): TemplateResult {
+  const { text, note } = describeProgress(group, copies === 1, strings, numbers);
+  const skip = progress.value.skips.find((status) => status.id === id && status.group === group.groupId);
+  return html`<div class="group-row">
+    ${icon(...stateIcons[group.state])}
+    <div>
+      <span title=${group.state === 'committed' ? strings.progressPrecision : nothing}><b>${group.groupId}</b> ${text}</span>
+      ${note === '' || skip?.state === 'waiting' ? nothing : html`<p class="muted">${note}</p>`}
+      ${skip === undefined ? nothing : html`<p role="status" class=${skip.state === 'waiting' ? '' : 'warn'}>${describeSkip(skip, strings)}</p>`}
+      ${renderSkipButton(id, group, skip, strings)}
+    </div>
+  </div>`;
+}
+
+/** Skip and Cancel are the same element, so that it keeps the focus. */
+function renderSkipButton(
+  id: string,
+  { groupId: group, state, next }: MessageProgress,
+  skip: SkipStatus | undefined,
+  strings: DashboardStrings,
+): TemplateResult | typeof nothing {
+  const isWaiting = skip?.state === 'waiting';
+  const message = state === 'stuckEarlier' || isReadOnly.value || isWaiting ? undefined : next;
+  if (message === undefined && !isWaiting) return nothing;
+  return html`<button
+    type="button"
+    class="link"
+    title=${message === undefined ? nothing : fillPlaceholders(strings.skipTooltip, message.offset + 1, message.partition, group)}
+    @click=${() => post({ type: isWaiting ? 'cancelSkip' : 'skipMessage', id, group })}
+  >${isWaiting ? strings.skipCancel : strings.skipMessage}</button>`;
+}
