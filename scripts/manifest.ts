@@ -4,11 +4,14 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CommandEntry } from '../src/commands/entry.ts';
-import { commandTable } from '../src/commands/table.ts';
+import type { CommandEntry, MenuItem } from '../src/commands/entry.ts';
+import { paletteClause } from '../src/commands/palette.ts';
+import { commandTable, submenuTable } from '../src/commands/table.ts';
 
 const root = join(import.meta.dirname, '..');
 const titlePrefix = 'command.';
+const labelPrefix = 'submenu.';
+const submenus = Object.entries(submenuTable);
 const contributed = Object.entries<CommandEntry>(commandTable).filter(([, { title }]) => title !== undefined);
 
 /** Returns the expected content of each file, by path. Parts that are not generated are preserved. */
@@ -17,15 +20,18 @@ export function generateManifest(): ReadonlyMap<string, object> {
   const manifest = JSON.parse(readFileSync(manifestPath, 'utf8'));
   const strings = Object.entries(JSON.parse(readFileSync(stringsPath, 'utf8')));
   const titles = contributed.map(([id, { title }]) => [titlePrefix + id, title]);
+  const labels = submenus.map(([id, { label }]) => [labelPrefix + id, label]);
+  const otherStrings = strings.filter(
+    ([key]) => !key.startsWith(titlePrefix) && !key.startsWith(labelPrefix),
+  );
+  const generated = {
+    commands: buildCommands(),
+    menus: menus(),
+    submenus: submenus.map(([id]) => ({ id, label: `%${labelPrefix}${id}%` })),
+  };
   return new Map([
-    [
-      manifestPath,
-      { ...manifest, contributes: { ...manifest.contributes, commands: buildCommands(), menus: menus() } },
-    ],
-    [
-      stringsPath,
-      Object.fromEntries([...strings.filter(([key]) => !key.startsWith(titlePrefix)), ...titles]),
-    ],
+    [manifestPath, { ...manifest, contributes: { ...manifest.contributes, ...generated } }],
+    [stringsPath, Object.fromEntries([...otherStrings, ...titles, ...labels])],
   ]);
 }
 
@@ -47,12 +53,17 @@ function menus(): object {
   const add = (menu: string, item: object): void => {
     items[menu] = [...(items[menu] ?? []), item];
   };
-  for (const [command, { palette, menus = [] }] of contributed) {
-    if (palette !== undefined) add('commandPalette', { command, when: String(palette) });
-    for (const { menu, when, groups } of menus) {
-      for (const group of groups) add(menu, { command, when, group });
+  const addAll = (owner: object, menuItems: readonly MenuItem[] = []): void => {
+    for (const { menu, when, groups } of menuItems) {
+      for (const group of groups) add(menu, { ...owner, ...(when !== undefined && { when }), group });
     }
+  };
+  for (const [command, entry] of contributed) {
+    const when = paletteClause(entry);
+    if (when !== undefined) add('commandPalette', { command, when });
+    addAll({ command }, entry.menus);
   }
+  for (const [submenu, entry] of submenus) addAll({ submenu }, entry.menus);
   return items;
 }
 

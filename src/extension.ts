@@ -20,6 +20,7 @@ import { registerActivities } from './ui/activities/activityCommands.ts';
 import { notifyStoppedActivities } from './ui/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './ui/clusters/clusterCommands.ts';
 import { Clusters } from './ui/clusters/clusters.ts';
+import { trackContextKeys } from './ui/clusters/contextKeys.ts';
 import { LocalCluster } from './ui/clusters/localCluster.ts';
 import { RemoteClusters } from './ui/clusters/remoteClusters.ts';
 import { remoteCommands } from './ui/clusters/remoteCommands.ts';
@@ -59,6 +60,7 @@ export function activate(context: vscode.ExtensionContext): void {
   running = { clusters, stoppedActivities: new StoppedActivities(activities, context.workspaceState) };
   context.subscriptions.push(
     enforceNaming(local, conventions),
+    trackContextKeys(clusters, services.remotes, activities),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     startOnOpen(explorer, () => local.start()),
   );

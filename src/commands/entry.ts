@@ -12,8 +12,12 @@ export interface CommandEntry {
   /** Whether the side bar reloads its data after the command. Defaults to `writes`. */
   readonly refreshes?: boolean;
   readonly enablement?: string;
-  /** The `when` clause for the Command Palette. `false` hides the command there. */
-  readonly palette?: string | false;
+  /**
+   * The `when` clause for the Command Palette. By default, a command is listed while its target can exist.
+   * `true` lists it even without a target, and `false` hides it. A command that writes is never listed for a
+   * read-only cluster.
+   */
+  readonly palette?: string | boolean;
   readonly menus?: readonly MenuItem[];
 }
 
@@ -24,9 +28,17 @@ type RowTarget = 'row' | 'topics' | 'broker' | 'user' | 'clusterId' | 'savedClus
 
 /** A command appears once for each group, for example `inline@1` and `1_topic@2`. */
 export interface MenuItem {
-  readonly menu: 'editor/title' | 'editor/context' | 'view/title' | 'view/item/context';
-  readonly when: string;
+  readonly menu: 'editor/title' | 'editor/context' | 'view/title' | 'view/item/context' | SubmenuId;
+  readonly when?: string;
   readonly groups: readonly string[];
+}
+
+type SubmenuId = 'eddy.topic.copyAs';
+
+export type SubmenuTable = Record<SubmenuId, { readonly label: string; readonly menus: readonly MenuItem[] }>;
+
+export function submenuItem(menu: SubmenuId, group: string): MenuItem {
+  return { menu, groups: [group] };
 }
 
 export function menu(menu: MenuItem['menu'], when: string, ...groups: readonly string[]): MenuItem {
@@ -53,7 +65,7 @@ export function groupRowItem(context: RegExp, ...groups: readonly string[]): Men
 }
 
 export function onlyIf(condition: string, item: MenuItem): MenuItem {
-  return { ...item, when: `${item.when} && ${condition}` };
+  return { ...item, when: item.when === undefined ? condition : `${item.when} && ${condition}` };
 }
 
 function viewItemClause(context: string | RegExp): string {

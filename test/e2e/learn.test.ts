@@ -82,7 +82,10 @@ describe('lessons', function () {
     await openNextLesson(4);
     // The consumer of the previous lesson still runs, so the first step completes without a click.
     await waitForSteps(1);
-    await runSteps(3, 1);
+    await runSteps(1, 1);
+    const consumers = dashboardFrame(page).getByRole('table', { name: 'Consumers' });
+    await consumers.getByRole('row', { name: /practice-3.*partition \d/ }).waitFor();
+    await runSteps(2, 2);
   });
 
   it('completes the lesson on messages that a new consumer reads again', async () => {

@@ -101,7 +101,8 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^staging.*read-only/ }).waitFor();
     await page.locator('.statusbar-item:has(.codicon-lock)', { hasText: 'staging' }).waitFor();
     const readOnlyErrors = page.locator('.notification-list-item', { hasText: 'staging is read-only.' });
-    await runCommand(page, 'Eddy: Create Topic');
+    // The Command Palette does not list commands that write.
+    await runContextMenuItem(page, topic, 'Add Partitions');
     await readOnlyErrors.first().waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications');
     await readOnlyErrors.first().waitFor({ state: 'detached' });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { generateManifest } from '../../scripts/manifest.ts';
 import type { CommandEntry } from '../../src/commands/entry.ts';
+import { connected, paletteClause } from '../../src/commands/palette.ts';
 import { commandTable } from '../../src/commands/table.ts';
 
 describe('the manifest', () => {
@@ -21,6 +22,31 @@ describe('the manifest', () => {
       linked.filter((id) => !(id in commandTable)),
       [],
     );
+  });
+
+  it('puts destructive actions in the last group of a row menu', () => {
+    const groups = Object.values<CommandEntry>(commandTable)
+      .filter(({ title = '' }) => /^(Delete|Remove|Kill|Stop|Restart) /.test(title))
+      .flatMap(({ menus = [] }) => menus.filter(({ menu }) => menu === 'view/item/context'))
+      .flatMap((item) => item.groups);
+    assert.ok(groups.length > 0);
+    assert.deepEqual(
+      groups.filter((group) => !/^(9_|inline)/.test(group)),
+      [],
+    );
+  });
+
+  it('lists a command in the palette while its target can exist, unless its entry overrides that', () => {
+    assert.equal(paletteClause({}), undefined);
+    assert.equal(paletteClause({ target: 'topic' }), connected);
+    assert.equal(paletteClause({ target: 'subject' }), 'eddy.cluster.hasRegistry');
+    assert.equal(paletteClause({ target: 'topic', palette: true }), undefined);
+    assert.equal(paletteClause({ target: 'topic', palette: false, writes: true }), 'false');
+  });
+
+  it('hides the commands that write from the palette of a read-only cluster', () => {
+    assert.equal(paletteClause({ palette: true, writes: true }), '!eddy.cluster.readOnly');
+    assert.equal(paletteClause({ palette: 'a || b', writes: true }), '(a || b) && !eddy.cluster.readOnly');
   });
 
   it('omits no menu item because its command has no title', () => {

@@ -110,6 +110,7 @@ export class Explorer implements vscode.Disposable {
       }),
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
+    void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
     this.#render();
     this.#updatePolling();
   }
@@ -167,6 +168,7 @@ export class Explorer implements vscode.Disposable {
 
   async setSort(sort: TreeViewOptions['sort']): Promise<void> {
     await this.#globalState.update(sortKey, sort);
+    await vscode.commands.executeCommand('setContext', sortKey, sort);
     await this.#updateViewOptions({ sort });
   }
 

@@ -102,8 +102,8 @@ class LearnView implements vscode.WebviewViewProvider {
   }
 
   /**
-   * Updates the context keys. Menus check whether a lesson is open, and the walkthrough checks which lessons
-   * are completed.
+   * Updates the context keys. Menus check whether a lesson is open or has left topics, and the walkthrough
+   * checks which lessons are completed.
    */
   #updateContextKeys(): void {
     const { run, lessons } = this.#controller;
@@ -113,6 +113,7 @@ class LearnView implements vscode.WebviewViewProvider {
       void vscode.commands.executeCommand('setContext', key, value);
     };
     setContextKey('eddy.learn.isOpen', run !== undefined);
+    setContextKey('eddy.learn.hasTopics', this.#controller.topics.length > 0);
     for (const lesson of lessons)
       setContextKey(`eddy.learn.done.${lesson.id}`, this.#controller.isDone(lesson));
   }

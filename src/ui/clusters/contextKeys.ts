@@ -1,0 +1,39 @@
+/** Maintains the context keys with which the Command Palette hides the commands that do not apply. */
+
+import * as vscode from 'vscode';
+import { hasFault } from '../../clusters/embedded/hasFault.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import type { Clusters } from './clusters.ts';
+import type { RemoteClusters } from './remoteClusters.ts';
+
+export function trackContextKeys(
+  clusters: Clusters,
+  remotes: RemoteClusters,
+  activities: Activities,
+): vscode.Disposable {
+  const lastValues = new Map<string, boolean>();
+  const update = (): void => {
+    const { status } = clusters.local;
+    const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
+    const values = {
+      'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
+      'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
+      'eddy.cluster.hasFaults': status.kind === 'running' && status.nodes.some(hasFault),
+      'eddy.cluster.hasSaved': remotes.list.length > 0,
+      'eddy.example.isActive': kinds.has('example'),
+      'eddy.kafkaFile.hasSchedule': kinds.has('schedule'),
+      'eddy.kafkaFile.hasConsumer': kinds.has('consumer'),
+    };
+    for (const [key, value] of Object.entries(values)) {
+      if (lastValues.get(key) !== value) void vscode.commands.executeCommand('setContext', key, value);
+      lastValues.set(key, value);
+    }
+  };
+  update();
+  return vscode.Disposable.from(
+    clusters.onDidChange(update),
+    clusters.onDidChangeStatus(update),
+    remotes.onDidChange(update),
+    activities.onDidChange(update),
+  );
+}
