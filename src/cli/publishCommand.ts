@@ -63,9 +63,11 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     const shapeWarner = createShapeWarner(service, registry, topic);
     if (fileName === undefined) return await publish(service, query, reading, await shapeWarner);
     try {
-      const limits = await fetchTopicLimits(service, topic);
+      // An invalid file is reported even if the cluster is unreachable. Sending reports the cluster.
+      const limits = await fetchTopicLimits(service, topic).catch(() => undefined);
       for await (const batch of readMessageBatches(createReadStream(fileName), reading))
-        for (const message of batch) checkLimits(message, limits, query.keepsPartition);
+        for (const message of batch)
+          if (limits !== undefined) checkLimits(message, limits, query.keepsPartition);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       printError(`${fileName}:${error.line}: ${formatLineError(error, reading)} No message was sent.`);
