@@ -5,12 +5,14 @@ import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
+import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 export interface KafkaFileDependencies {
   readonly clusters: ClusterAccess;
   /** Shared with `registerNaming`. */
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
+  readonly names: WorkspaceNames;
   readonly templates: TemplateFunctionLoader;
   /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;

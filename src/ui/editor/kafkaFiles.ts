@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
+import { registerTopicIndex } from '../schemas/workspaceSerializers.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -51,6 +52,7 @@ export function registerKafkaFiles(
     lenses,
     diagnostics,
     schemaChecks,
+    registerTopicIndex(dependencies.names),
     registerLanguage(dependencies, environments, lensOwner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {

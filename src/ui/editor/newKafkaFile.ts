@@ -4,22 +4,72 @@ import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
 import { emptyText, type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
 import { formatNameByKind } from '../../schema/origin.ts';
-import type { Connection } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
+import { readTopicShape, type ShapeSource } from '../schemas/readTopicShape.ts';
+import { describeEncoders } from '../schemas/topicEncoding.ts';
+import { findWorkspaceSerializers } from '../schemas/workspaceSerializers.ts';
 
-export async function openNewKafkaFile({ registry }: Connection, topic: string): Promise<void> {
+interface Suggestion {
+  readonly text: ProducerText;
+  /** Sentences that name the sources of the suggestion. */
+  readonly notes: readonly string[];
+}
+
+export async function openNewKafkaFile(source: ShapeSource, topic: string): Promise<void> {
+  const content = await writeKafkaFile(source, topic);
+  const document = await vscode.workspace.openTextDocument({ language: languageId, content });
+  await vscode.window.showTextDocument(document);
+}
+
+export async function writeKafkaFile(source: ShapeSource, topic: string): Promise<string> {
+  const shape = await readTopicShape(source, topic);
+  const { text, notes }: Suggestion = shape
+    ? { text: shape.example, notes: [vscode.l10n.t('Based on the recent messages in {0}.', topic)] }
+    : await suggestWithoutMessages(source, topic);
+  const comments = notes.map((note) => `-- ${note.replaceAll(/\s+/g, ' ')}\n`);
+  return `${comments.join('')}\n${writeProducerText({ ...text, topic, partition: null, timestamp: '' })}`;
+}
+
+/** The topic's schemas and formats take precedence over the serializers in the workspace. */
+async function suggestWithoutMessages({ registry }: ShapeSource, topic: string): Promise<Suggestion> {
   const context = { ...getFileAccess(), registry, choices: await readWorkspaceSchemaChoices() };
-  const loaded = await loadTopicEncoders(topic, context);
-  let text: ProducerText = { ...emptyText, topic, tombstone: false, value: '{}' };
-  for (const [side, { schema }] of 'encoders' in loaded ? loaded.encoders : []) {
-    if (schema === undefined) continue;
-    const example = schemaExampleText(schema, side, true);
-    text = { ...text, [side]: example, [`${side}Format`]: formatNameByKind[schema.kind] };
+  const [loaded, serializers] = await Promise.all([
+    loadTopicEncoders(topic, context),
+    findWorkspaceSerializers(topic),
+  ]);
+  const encoders = 'encoders' in loaded ? loaded.encoders : undefined;
+  const notes = [
+    vscode.l10n.t('No recent messages were found in {0}.', topic),
+    ...('encoders' in loaded ? describeEncoders(loaded.encoders) : [loaded.failure.message]),
+  ];
+  const headers = encoders?.has('value') ? [] : (serializers?.headers ?? []);
+  let text: ProducerText = { ...emptyText, tombstone: false, headers };
+  let usesSerializers = false;
+  for (const side of ['key', 'value'] as const) {
+    const { format, schema } = encoders?.get(side) ?? {};
+    const chosen = format?.name === 'string' ? `string(${format.encoding})` : format?.name;
+    const configured = serializers?.[`${side}Format`];
+    const name = schema ? formatNameByKind[schema.kind] : (chosen ?? configured ?? '');
+    const example = schema ? schemaExampleText(schema, side, true) : createExample(name, side === 'key');
+    usesSerializers ||= format === undefined && configured !== undefined;
+    text = { ...text, [side]: example, [`${side}Format`]: name === 'string' ? '' : name };
   }
-  const content = writeProducerText(text);
-  await vscode.window.showTextDocument(
-    await vscode.workspace.openTextDocument({ language: languageId, content }),
-  );
+  if (serializers && usesSerializers)
+    notes.push(vscode.l10n.t('Based on the serializers in {0}.', serializers.file));
+  for (const { key } of headers.filter(({ value }) => value === ''))
+    notes.push(
+      vscode.l10n.t('Set the header {0} to the full name of the class that the consumers read.', key),
+    );
+  return { text, notes };
+}
+
+/** Returns a text that the format can encode. A key without a format is omitted. */
+function createExample(format: string, isKey: boolean): string {
+  if (/^(?:short|integer|long|float|double)$/.test(format)) return '1';
+  if (format === 'uuid') return '{{string.uuid}}';
+  if (/^string\((?:hex|base64)/.test(format)) return '0000';
+  if (isKey) return format === '' ? '' : format.startsWith('string') ? 'key-1' : '"key-1"';
+  return '{}';
 }

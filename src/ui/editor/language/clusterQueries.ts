@@ -4,10 +4,10 @@
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { sampleTopic } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/serviceData.ts';
-import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';
 
@@ -47,9 +47,7 @@ export async function describeTopicUsage(
 }
 
 const maxMessages = 20;
-const maxPartitions = 10;
 const maxValueBytes = 20_000;
-const readTimeoutMs = 3000;
 
 /** Returns the latest messages of a topic, newest first. */
 export async function readLatestMessages(
@@ -57,26 +55,7 @@ export async function readLatestMessages(
   topic: string,
   decoder: RecordDecoder,
 ): Promise<readonly SampleMessage[]> {
-  const ranges = (await service.offsets([topic], { isolation: 'read_committed' }))
-    .filter(({ low, high }) => high > low)
-    .slice(0, maxPartitions)
-    .map(({ partition, low, high }) => ({
-      topic,
-      partition,
-      offset: Math.max(low, high - maxMessages),
-      until: high,
-    }));
-  if (ranges.length === 0) return [];
-  const records: StoredRecord[] = [];
-  // Partitions that cannot be read are skipped.
-  const reader = await service.read(
-    { ranges },
-    { onRecords: (batch) => void records.push(...batch), onError: () => undefined },
-  );
-  const timer = setTimeout(() => void reader.close(), readTimeoutMs);
-  await reader.done;
-  clearTimeout(timer);
-  records.sort((a, b) => b.timestamp - a.timestamp || b.offset - a.offset);
+  const records = await sampleTopic(service, topic);
   return (await decoder.decode(records.slice(0, maxMessages))).map(({ key, value, headers, decoded }) => ({
     key: decoded?.key?.json ?? decodePrefix(key),
     value: decoded?.value?.json ?? decodePrefix(value),

@@ -1,0 +1,127 @@
+/**
+ * Finds the serializers, deserializers and serdes in the configuration of Spring, Quarkus and plain Kafka
+ * clients, and maps them to the formats of `.kafka` files. It does no I/O.
+ */
+import { lookUpPlaceholder, resolvePlaceholders } from './placeholders.ts';
+import { readProperties } from './propertiesFile.ts';
+import type { ClientSettings, ConfigFile } from './settings.ts';
+import { readYaml } from './yamlFile.ts';
+
+export interface SerializerSetting {
+  readonly side: 'key' | 'value';
+  /** Undefined for a serde, which does both. */
+  readonly role: 'reads' | 'writes' | undefined;
+  /** A format such as `long` or `avro`. JSON without a schema is `string`. */
+  readonly format: string;
+  /** The topics of a channel or binding. Undefined if the setting applies to all topics. */
+  readonly topics: readonly string[] | undefined;
+  /**
+   * The known values of Spring's type header. An empty list means that the header is required, but that its
+   * value is not configured. Undefined means that the header is not required.
+   */
+  readonly typeIds: readonly string[] | undefined;
+}
+
+/** Formats by class name, without the package and the suffix. Other classes have an unknown format. */
+const formatsByClass: readonly (readonly [RegExp, string])[] = [
+  [/^Long$/, 'long'],
+  [/^Integer$/, 'integer'],
+  [/^Short$/, 'short'],
+  [/^Double$/, 'double'],
+  [/^Float$/, 'float'],
+  // Kafka's UUIDSerializer writes text.
+  [/^(?:String|UUID|ToString|ParseString|(?:Jackson|Kafka)?Json|Jsonb|JsonObject|ObjectMapper)$/, 'string'],
+  [/^(?:(?:Kafka|Specific|Generic|Reflection|Primitive)Avro|AvroKafka|Avro)$/, 'avro'],
+  [/^(?:KafkaProtobuf|ProtobufKafka)$/, 'protobuf'],
+  [/^(?:KafkaJsonSchema|JsonSchemaKafka)$/, 'json-schema'],
+];
+
+/** Matches `value-serializer`, `key.deserializer`, `default.key.serde` and `valueSerde`. */
+const serializerKeyPattern = /(?:^|\.)(key|value)\.?(?:serializer|deserializer|serde)$/;
+/** The class that Spring's ErrorHandlingDeserializer wraps. */
+const delegateKeyPattern = /spring\.deserializer\.(key|value)\.delegate\.class$/;
+const springJsonPattern = /^org\.springframework\..*Json(?:Serializer|Deserializer|Serde)$/;
+
+/**
+ * Returns the settings of all profiles, because the active profile is often set outside the file.
+ * @throws {YamlSyntaxError}
+ */
+export async function readSerializerSettings(file: ConfigFile): Promise<readonly SerializerSetting[]> {
+  if (!/serializer|serde/i.test(file.text)) return [];
+  const documents = /\.ya?ml$/i.test(file.name) ? await readYaml(file) : readProperties(file);
+  return documents.flatMap((document) => {
+    // A profile's document extends the first one.
+    const merged = new Map([...(documents[0] ?? []), ...document]);
+    const lookUp = (name: string) =>
+      lookUpPlaceholder(name, { typed: new Map(), environment: {}, file: merged });
+    const { settings } = resolvePlaceholders(merged, lookUp, 'spring');
+    const relaxed = new Map([...settings].map(([key, value]) => [relaxKey(key), value.trim()]));
+    return [...document.keys()].flatMap((key) => toSetting(key, relaxed) ?? []);
+  });
+}
+
+/** Removes what Spring's relaxed binding ignores, and the profile prefix of Quarkus. */
+function relaxKey(key: string): string {
+  return key
+    .replace(/^%[^.]*\./, '')
+    .replaceAll(/\.?\[/g, '.')
+    .replaceAll(/[-_\]]/g, '')
+    .toLowerCase();
+}
+
+function toSetting(originalKey: string, settings: ClientSettings): SerializerSetting | undefined {
+  const key = relaxKey(originalKey);
+  const side = (serializerKeyPattern.exec(key) ?? delegateKeyPattern.exec(key))?.[1] as
+    | SerializerSetting['side']
+    | undefined;
+  if (side === undefined) return undefined;
+  const className = settings.get(key) ?? '';
+  const [, name = '', suffix] = /(?:^|[.$])(\w+?)(Serializer|Deserializer|Serde)$/.exec(className) ?? [];
+  const format = formatsByClass.find(([pattern]) => pattern.test(name))?.[1];
+  if (format === undefined) return undefined;
+  const role = suffix === 'Serde' ? undefined : suffix === 'Serializer' ? 'writes' : 'reads';
+  const typeIds = springJsonPattern.test(className) ? findTypeIds(key, side, role, settings) : undefined;
+  return { side, role, format, topics: findTopics(originalKey, settings), typeIds };
+}
+
+/** Returns the topics of a SmallRye channel or a Spring Cloud Stream binding. Both default to its name. */
+function findTopics(key: string, settings: ClientSettings): readonly string[] | undefined {
+  const [channelKey, channel] = /mp\.messaging\.(?:incoming|outgoing)\.("[^"]+"|[^.]+)/.exec(key) ?? [];
+  const binding = /^spring\.cloud\.stream\.kafka\.(?:streams\.)?bindings\.([^.]+)/.exec(key)?.[1];
+  const name = channel?.replaceAll('"', '') ?? binding;
+  if (name === undefined) return undefined;
+  const topicKeys =
+    channelKey === undefined
+      ? [`spring.cloud.stream.bindings.${name}.destination`]
+      : [`${channelKey}.topic`, `${channelKey}.topics`];
+  const [topics = name] = topicKeys.flatMap((topicKey) => settings.get(relaxKey(topicKey)) ?? []);
+  return topics.split(',').map((topic) => topic.trim());
+}
+
+function findTypeIds(
+  serializerKey: string,
+  side: SerializerSetting['side'],
+  role: SerializerSetting['role'],
+  settings: ClientSettings,
+): readonly string[] | undefined {
+  // The properties of the same client override the common ones.
+  const client =
+    /^.*?\.(?:consumer|producer|streams)\.(?!bindings\.|binder\.)/.exec(serializerKey)?.[0] ?? '';
+  const prefixes = [
+    `${client}properties.`,
+    `${client}configuration.`,
+    client,
+    'spring.kafka.properties.',
+    '',
+  ];
+  const property = (name: string): string | undefined =>
+    prefixes.map((prefix) => settings.get(`${prefix}spring.json.${name}`)).find(Boolean);
+  if (property(role === 'writes' ? 'add.type.headers' : 'use.type.headers') === 'false') return undefined;
+  const tokens = (property('type.mapping') ?? '')
+    .split(',')
+    .flatMap((pair) => pair.split(':')[0]?.trim() || []);
+  const defaultType = property(`${side}.default.type`);
+  if (tokens.length > 0) return tokens;
+  if (defaultType !== undefined) return [defaultType];
+  return role === 'writes' || property(`${side}.type.method`) !== undefined ? undefined : [];
+}
