@@ -24,7 +24,20 @@ export interface RequestTrace {
   readonly error: ErrorName;
 }
 
+/** A batch that a partition leader has appended for a client. It may not be replicated yet. */
+export interface AppendedBatch {
+  readonly topic: string;
+  readonly topicId: string;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  readonly firstOffset: number;
+  readonly lastOffset: number;
+  readonly clientId: string;
+}
+
 export interface ClusterObserver {
+  /** Not called for the duplicate of an idempotent producer's batch. */
+  batchAppended?(batch: AppendedBatch): void;
   groupEvent?(event: GroupEvent): void;
   /** Called when a starting node has renamed the directories of partitions that are not assigned to it. */
   strayLogsMoved?(nodeId: number, directories: readonly string[]): void;

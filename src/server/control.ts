@@ -216,6 +216,12 @@ export interface MemoryStatus {
   readonly refusing: boolean;
 }
 
+export interface MessagePosition {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+}
+
 export type ControlRequest =
   | { readonly type: 'start'; readonly options: ServerOptions }
   /** With `save`, an in-memory cluster is written to its `memoryFile`. */
@@ -227,6 +233,7 @@ export type ControlRequest =
   | { readonly type: 'advance'; readonly by: string | number }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
+  | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
   | { readonly type: 'status' };
 
 /**
@@ -243,6 +250,8 @@ export type ControlEvent =
       readonly isRestored: boolean;
     }
   | { readonly type: 'done'; readonly id: number }
+  /** The client ID for each requested position. */
+  | { readonly type: 'publishers'; readonly id: number; readonly clientIds: readonly (string | undefined)[] }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
       readonly type: 'log';

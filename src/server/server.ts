@@ -54,6 +54,7 @@ export class KafkaServer {
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
   readonly #observer: ClusterObserver = {
+    batchAppended: (batch) => this.#host.onBatchAppended?.(batch),
     groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
     topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
     strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),

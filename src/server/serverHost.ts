@@ -2,6 +2,7 @@
  * The configuration and callbacks that a `KafkaServer` receives from its host, which is the worker thread or
  * the command line.
  */
+import type { AppendedBatch } from '../broker/clusterObserver.ts';
 import type {
   ClusterEvent,
   ListenerSecurity,
@@ -35,6 +36,7 @@ export interface ServerHost {
   event?(event: ClusterEvent): void;
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
+  onBatchAppended?(batch: AppendedBatch): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

@@ -11,12 +11,14 @@ import { MemoryFileStore } from './memoryFileStore.ts';
 import { NamingGuard } from './namingGuard.ts';
 import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
+import { PublisherIndex } from './publisherIndex.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
 
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'activity', events, requests }));
 const namingGuard = new NamingGuard((message) => postEvent({ type: 'log', message }));
+const publishers = new PublisherIndex();
 let server: KafkaServer | undefined;
 /** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
@@ -53,6 +55,12 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     case 'traceRequests':
       requireServer().traceRequests(message.on);
       return { type: 'done', id };
+    case 'findPublishers':
+      return {
+        type: 'publishers',
+        id,
+        clientIds: message.positions.map((position) => publishers.find(position)),
+      };
     case 'status': {
       const { nodes, isReady, readyNodeIds, memory, requests, clients } = requireServer();
       return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
@@ -91,6 +99,7 @@ async function start(options: ServerOptions): Promise<KafkaServer> {
       },
       log,
       event: (event) => batcher.addEvent(event),
+      onBatchAppended: (batch) => publishers.add(batch),
       onRequestCompleted: (trace) => batcher.addRequest(trace),
       memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
     });

@@ -34,6 +34,7 @@ type PartitionResponse = Response['responses'][number]['partitionResponses'][num
 interface AppendOptions {
   readonly acks: number;
   readonly apiVersion: number;
+  readonly clientId: string;
   readonly rejections: PartitionErrors;
 }
 
@@ -102,7 +103,7 @@ function appendAll(
   rejections: PartitionErrors,
 ): void {
   const { acks } = request;
-  const options = { acks, apiVersion: context.apiVersion, rejections };
+  const options = { acks, apiVersion: context.apiVersion, clientId: context.clientId, rejections };
   const statuses = request.topicData.map((topicData) => {
     const topic = findTopic(broker, topicData.name, topicData.topicId);
     return topicData.partitionData.map(({ index, records }) =>
@@ -169,7 +170,7 @@ function toTransactionalWrite(
 
 function append(
   broker: Broker,
-  { acks, apiVersion, rejections }: AppendOptions,
+  { acks, apiVersion, clientId, rejections }: AppendOptions,
   topic: TopicImage | undefined,
   topicId: string,
   index: number,
@@ -201,6 +202,17 @@ function append(
   };
   const awaitsReplication = acks === -1;
   const { leaderEpoch } = partition;
+  if (!result.duplicate) {
+    broker.observer.batchAppended?.({
+      topic: partition.topic.name,
+      topicId: partition.topic.id,
+      partition: index,
+      leaderEpoch,
+      firstOffset: result.firstOffset,
+      lastOffset: result.lastOffset,
+      clientId,
+    });
+  }
   const pending = awaitsReplication
     ? { partition, leaderEpoch, requiredOffset: result.lastOffset + 1 }
     : undefined;

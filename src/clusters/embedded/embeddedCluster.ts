@@ -14,6 +14,7 @@ import {
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type {
   MemoryStatus,
+  MessagePosition,
   NodeRequest,
   NodeStatus,
   RegistryStatus,
@@ -136,6 +137,14 @@ export class EmbeddedCluster {
   /** Turns the tracing of client requests on or off. */
   async traceRequests(on: boolean): Promise<void> {
     await this.#channel?.request({ type: 'traceRequests', on }, 'done');
+  }
+
+  /** Returns the ID of the client that published each message, if it is known. */
+  async findPublishers(messages: readonly MessagePosition[]): Promise<readonly (string | undefined)[]> {
+    // The caller may pass whole records, whose bytes must not be copied to the worker.
+    const positions = messages.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+    const response = await this.#channel?.request({ type: 'findPublishers', positions }, 'publishers');
+    return response?.clientIds ?? positions.map(() => undefined);
   }
 
   /**

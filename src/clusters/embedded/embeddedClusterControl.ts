@@ -1,5 +1,5 @@
 /** The interface through which views inspect and control the running embedded cluster. */
-import type { NodeRequest, NodeStatus } from '../../server/control.ts';
+import type { MessagePosition, NodeRequest, NodeStatus } from '../../server/control.ts';
 import type { ClusterEvents } from './clusterEvents.ts';
 
 export interface EmbeddedClusterControl {
@@ -9,6 +9,11 @@ export interface EmbeddedClusterControl {
   readonly clients: readonly string[];
   changeNode(request: NodeRequest): Promise<void>;
   traceRequests(on: boolean): Promise<void>;
+  /**
+   * Returns the ID of the client that published each message. It is undefined for a message from before the
+   * cluster's last start, and for old messages of a partition whose publishers alternate very often.
+   */
+  findPublishers(positions: readonly MessagePosition[]): Promise<readonly (string | undefined)[]>;
   /**
    * Reads the status of the nodes again.
    * @returns the number of client requests that each node has received

@@ -105,6 +105,7 @@ export class LocalCluster implements vscode.Disposable {
       clients,
       changeNode: (request) => this.changeNode(request),
       traceRequests: (on) => this.#embedded.traceRequests(on),
+      findPublishers: (positions) => this.#embedded.findPublishers(positions),
       refreshNodes: () => this.#embedded.refreshNodes(),
     };
   }

@@ -43,6 +43,7 @@ const embedded: EmbeddedClusterControl = {
   events: new ClusterEvents(),
   changeNode: async () => undefined,
   traceRequests: async () => undefined,
+  findPublishers: async () => [],
   clients: [],
   refreshNodes: async () => [],
 };

@@ -32,7 +32,12 @@ describe('LessonController', () => {
     const subscription = { dispose: () => undefined };
     const globalState = { get: () => undefined, update: noop };
     const events = { events: [], requests: [], counts: { events: 0, requests: 0 } };
-    const changes = { changeNode: noop, traceRequests: noop, refreshNodes: async () => undefined };
+    const changes = {
+      changeNode: noop,
+      traceRequests: noop,
+      findPublishers: async () => [],
+      refreshNodes: async () => undefined,
+    };
     controller = new LessonController({
       live: {
         snapshot,

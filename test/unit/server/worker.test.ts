@@ -1,6 +1,7 @@
 /** Tests the cluster's worker thread, started and stopped in the same way as by the editor. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { createClusterWorker } from '../../../src/host/controlChannel.ts';
 import { RawClient } from '../../storedData/rawClient.ts';
@@ -42,5 +43,25 @@ describe('the worker of an in-memory cluster', () => {
     assert.equal(await start(), false);
     assert.deepEqual(await createClient().topics(), []);
     await cluster.stop();
+  });
+
+  it('reports the client that published each message', async () => {
+    await start();
+    const profile = { id: 'embedded', name: '', bootstrapServers: cluster.bootstrapServers };
+    const clients = ['order-service', 'stock-service'].map(
+      (clientId) => new ClusterClient({ profile, clientId }),
+    );
+    try {
+      for (const client of clients) await client.produce([{ topic: 'orders', value: Buffer.from('a') }]);
+      const positions = [0, 1, 2].map((offset) => ({ topic: 'orders', partition: 0, offset }));
+      assert.deepEqual(await cluster.findPublishers(positions), [
+        'order-service',
+        'stock-service',
+        undefined,
+      ]);
+    } finally {
+      await Promise.all(clients.map((client) => client.close()));
+      await cluster.stop();
+    }
   });
 });

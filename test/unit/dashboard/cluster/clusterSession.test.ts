@@ -33,6 +33,7 @@ describe('ClusterSession', () => {
       events,
       changeNode: async (request: NodeRequest) => void calls.push(request),
       traceRequests: async (on: boolean) => void calls.push(on),
+      findPublishers: async () => [],
       clients: [],
       refreshNodes: async () => requestCounts,
     };

@@ -39,6 +39,7 @@ describe('ComparisonSession', () => {
       events,
       changeNode: async () => undefined,
       traceRequests: async () => undefined,
+      findPublishers: async () => [],
       clients: [],
       refreshNodes: async () => undefined,
     };
