@@ -9,6 +9,7 @@ export type IconName =
   | 'arrow-down'
   | 'arrow-swap'
   | 'arrow-up'
+  | 'beaker'
   | 'chevron-down'
   | 'chevron-up'
   | 'check'

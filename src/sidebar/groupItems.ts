@@ -3,6 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
+import type { Stall } from '../client/groups/stallDetector.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
 import type { GroupSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import { type BlockedPartition, findBlockedPartition } from '../clusters/live/transactionSnapshot.ts';
@@ -16,7 +17,7 @@ import {
   streamsTaskTexts,
 } from './groupTypeLabels.ts';
 import { asOfText, commaList, joinLabels, membersText } from './labels.ts';
-import { knownLagText, lagText, lagTooltipLines } from './lagLabels.ts';
+import { knownLagText, lagText, lagTooltipLines, stallTooltipLines } from './lagLabels.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
 
@@ -24,6 +25,7 @@ import type { TreeNode } from './tree.ts';
 export function groupNode(
   group: GroupSnapshot,
   blockedPartitions: readonly BlockedPartition[],
+  allStalls: readonly Stall[],
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { groupId, members } = group;
@@ -34,7 +36,10 @@ export function groupNode(
     members.length === 0
       ? undefined
       : transactionWaitText(findBlockedPartition(group.partitions, blockedPartitions), l10n);
+  // A group without members is stopped, not stuck.
+  const stalls = members.length === 0 ? [] : allStalls.filter((stall) => stall.groupId === groupId);
   const descriptionParts = [
+    stalls.length === 0 ? undefined : l10n.t('not committing'),
     knownLagText(total, l10n),
     groupTypeText(group, l10n),
     group.failure === undefined ? membersText(members.length, l10n) : unknownMembersText(group.failure, l10n),
@@ -48,8 +53,9 @@ export function groupNode(
     view: {
       label: groupId,
       description: joinLabels([...descriptionParts, notableStateText(group, l10n)]),
-      tooltip: appendWaitText(groupTooltip(group, idleCount, l10n), waitText),
+      tooltip: appendWaitText(groupTooltip(group, idleCount, stalls, l10n), waitText),
       icon: isLastKnown ? 'history' : stateIcon(group.state),
+      ...(stalls.length === 0 ? {} : { icon: 'warning', color: 'list.warningForeground' }),
       ...(isLastKnown ? { color: 'disabledForeground' } : {}),
       context: groupContext(group),
       collapsible: group.failure === undefined ? 'collapsed' : 'none',
@@ -95,9 +101,15 @@ function groupTypeText({ type }: GroupSnapshot, l10n: FormattingLocalizer): stri
   return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
 }
 
-function groupTooltip(group: GroupSnapshot, idleCount: number, l10n: FormattingLocalizer): string {
+function groupTooltip(
+  group: GroupSnapshot,
+  idleCount: number,
+  stalls: readonly Stall[],
+  l10n: FormattingLocalizer,
+): string {
   return [
     group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
+    ...stallTooltipLines(stalls, l10n),
     ...(group.lastKnown === true
       ? [l10n.t('The group coordinator is not responding. This is the last known state.')]
       : []),

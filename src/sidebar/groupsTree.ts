@@ -26,10 +26,12 @@ export function groupsTree(
     const errorRow = noticeNode('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
     return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
   }
-  const { groups, at, transactions } = snapshot;
+  const { groups, at, transactions, stalls = [] } = snapshot;
   const matchesFilter = createNameFilter(viewOptions.filter);
   const matchingGroups = groups.filter(({ groupId }) => matchesFilter(groupId));
-  const rows = matchingGroups.map((group) => groupNode(group, transactions?.blockedPartitions ?? [], l10n));
+  const rows = matchingGroups.map((group) =>
+    groupNode(group, transactions?.blockedPartitions ?? [], stalls, l10n),
+  );
   const countText =
     matchingGroups.length === groups.length
       ? l10n.count(groups.length)

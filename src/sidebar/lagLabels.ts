@@ -2,6 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';
+import type { Stall } from '../client/groups/stallDetector.ts';
 import type { GroupPartition } from '../client/model.ts';
 
 /**
@@ -57,6 +58,26 @@ export function lagTooltipLines(
 }
 
 /**
- * The maximum number of partitions that a tooltip lists. Any others show the problem only in their own rows.
+ * Explains why a group is marked as stuck. It states a time of day and not a duration, because VS Code closes
+ * a tooltip whenever its text changes.
  */
+export function stallTooltipLines(stalls: readonly Stall[], l10n: FormattingLocalizer): readonly string[] {
+  if (stalls.length === 0) return [];
+  return [
+    ...stalls
+      .slice(0, maxListedPartitions)
+      .map(({ topic, partition, offset, since }) =>
+        l10n.t(
+          'Offset {0} of {1}, partition {2}, has been waiting for a commit since {3}.',
+          String(offset),
+          topic,
+          partition,
+          l10n.time(since),
+        ),
+      ),
+    l10n.t('A consumer may be failing on a message, or may be paused or slow. Check its log.'),
+  ];
+}
+
+/** The maximum number of partitions that a tooltip lists. */
 const maxListedPartitions = 3;

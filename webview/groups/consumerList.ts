@@ -23,6 +23,8 @@ const maxPartitionMarkers = 1;
 
 export interface ConsumersInput extends PracticeInput {
   readonly snapshot: GroupSnapshot;
+  /** False for an application's group, where a practice consumer would commit the application's messages. */
+  readonly offersPractice: boolean;
 }
 
 export function renderConsumerList(input: ConsumersInput): TemplateResult {
@@ -59,6 +61,7 @@ export function renderConsumerList(input: ConsumersInput): TemplateResult {
 
 function renderNoConsumers({
   strings,
+  offersPractice,
   canAddConsumers,
   setCount,
   snapshot,
@@ -69,15 +72,16 @@ function renderNoConsumers({
     retentionMinutes === null || kind === 'share'
       ? strings.noActiveConsumers
       : fillPlaceholders(strings.noConsumersRetention, numbers.span(retentionMinutes));
+  const addButton = button({
+    label: strings.addPractice,
+    icon: 'add',
+    appearance: 'primary',
+    disabled: !canAddConsumers,
+    onPress: () => setCount(1),
+  });
   return html`<div class="nobody">
     <p class="muted">${state === 'Dead' ? strings.noSuchGroup : text}</p>
-    ${button({
-      label: strings.addPractice,
-      icon: 'add',
-      appearance: 'primary',
-      disabled: !canAddConsumers,
-      onPress: () => setCount(1),
-    })}
+    ${offersPractice ? addButton : nothing}
   </div>`;
 }
 

@@ -35,6 +35,10 @@ export function runGroupAction(action: GroupAction): void {
   post({ type: 'groupAction', action, group: watched.watch.value.group });
 }
 
+export function togglePracticeBar(group: string): void {
+  state.practiceOpenFor.value = state.practiceOpenFor.value === group ? null : group;
+}
+
 export function setUnit(unit: state.LagUnit): void {
   state.unit.value = unit;
 }

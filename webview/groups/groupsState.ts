@@ -12,6 +12,8 @@ export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = signal<LagUnit>('messages');
 export const span = signal<ChartSpan>('auto');
+/** The application's group for which the user has opened the practice consumer bar. */
+export const practiceOpenFor = signal<string | null>(null);
 export const shownGroup = computed(() => pausedGroup.value ?? live.value ?? undefined);
 
 /** Applies a message from the host. */

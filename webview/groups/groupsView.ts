@@ -31,11 +31,12 @@ import { watchGroup } from '../practice/watchedGroup.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { describeDiagnosis, describeRemovedMessages } from './describeDiagnosis.ts';
 import { renderGroupState } from './groupState.ts';
-import { runGroupAction, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';
+import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
 import { getSpanMs, LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { renderPartitionTable } from './partitionTable.ts';
+import { isPracticeGroup } from './practiceVisibility.ts';
 import { toTimeLagPoints } from './series.ts';
 import { renderTopology } from './topology.ts';
 
@@ -56,6 +57,7 @@ export interface GroupsInput {
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   readonly failure: GroupFailure | undefined;
+  readonly practiceOpenFor: string | null;
   readonly paused: boolean;
   readonly theme: number;
   readonly unit: LagUnit;
@@ -68,9 +70,12 @@ export interface GroupsInput {
 
 export function renderGroupsView(input: GroupsInput): TemplateResult {
   const snapshot = input.group?.snapshot;
+  const showsPractice =
+    snapshot !== undefined &&
+    (isPracticeGroup(snapshot, input.practice) || input.practiceOpenFor === snapshot.group);
   return html`<div class="above">
       <div class="bar groups-bar" role="toolbar" aria-label=${input.strings.group} data-region>${renderToolbar(input)}</div>
-      ${snapshot === undefined ? nothing : renderPracticeBar(buildPracticeInput(input, snapshot))}
+      ${showsPractice ? renderPracticeBar(buildPracticeInput(input, snapshot)) : nothing}
     </div>
     <div class="main groups" id="view" role="tabpanel" aria-labelledby="tab-groups">${renderContent(input)}</div>`;
 }
@@ -122,7 +127,7 @@ function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
     <section class="assign" aria-label=${strings.assignment} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
       ${renderPartitionTable({ group: groupInUnit, strings, numbers })}
       ${renderLinks(snapshot, height, strings)}
-      ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot })}
+      ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot, offersPractice: isPracticeGroup(snapshot, input.practice) })}
     </section>
     ${renderTopology(snapshot, strings)}`;
 }
@@ -255,14 +260,22 @@ function renderToolbar(input: GroupsInput): TemplateResult {
     ${
       snapshot === undefined
         ? nothing
-        : html`${renderGroupState(snapshot, input.isStale, strings, input.numbers)}<span class="grow"></span>${renderActions(snapshot, strings)}`
+        : html`${renderGroupState(snapshot, input.isStale, strings, input.numbers)}<span class="grow"></span>${renderActions(snapshot, input)}`
     }`;
 }
 
 /** Renders the group's buttons. Kafka cannot remove members from some group types. */
-function renderActions({ canRemove, kind }: GroupSnapshot, strings: DashboardStrings): TemplateResult {
-  const isRemovable = canRemove || kind === 'classic';
-  return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => runGroupAction('delete') })}</span>`;
+function renderActions(snapshot: GroupSnapshot, { strings, practice }: GroupsInput): TemplateResult {
+  const isRemovable = snapshot.canRemove || snapshot.kind === 'classic';
+  const practiceButton =
+    isPracticeGroup(snapshot, practice) || isUnsupportedGroupType(snapshot)
+      ? nothing
+      : iconButton({
+          icon: 'beaker',
+          label: strings.practiceConsumers,
+          onPress: () => togglePracticeBar(snapshot.group),
+        });
+  return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${practiceButton}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => runGroupAction('delete') })}</span>`;
 }
 
 /** Returns all topic names, starting with those that the group reads. */

@@ -156,7 +156,7 @@ export class LagChart {
     const labels = [
       { legend: html`<span>${getTotalLabel(input)}</span><span></span>`, value: last?.total ?? null },
       ...columns.lines.map(({ partition }) => ({
-        legend: html`${renderPartitionMarker(partition)}<span>${partition}</span>`,
+        legend: html`${renderPartitionMarker(partition)}<span class="muted">${fillPlaceholders(strings.partitionNumber, partition)}</span>`,
         value: last?.lags[partition] ?? null,
       })),
     ];

@@ -31,6 +31,7 @@ export const groupsTab: View = {
       failure: watched.failure.value,
       paused: watched.pausedGroup.value !== null,
       theme: frame.theme.value,
+      practiceOpenFor: state.practiceOpenFor.value,
       unit: state.unit.value,
       span: state.span.value,
       isStale: staleGroups.includes(watched.watch.value.group) || frame.error.value?.source === 'poll',

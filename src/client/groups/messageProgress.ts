@@ -60,18 +60,19 @@ export function getMessageProgress(
     }))
     .filter(({ item, last }) => item === undefined || !hasPassed(item, last));
   if (pending.length === 0) return { ...common, state: 'committed' };
+  const findStalledOffset = (partition: number): number | undefined =>
+    stalls.find(
+      (stall) => stall.groupId === groupId && stall.topic === topic && stall.partition === partition,
+    )?.offset;
   if (group.members.length === 0) {
     const [next] = pending.flatMap(({ item, partition, first, last }) => {
-      const offset = (item && nextOffset(item)) ?? 0;
+      const offset = findStalledOffset(partition) ?? (item && nextOffset(item)) ?? item?.start ?? 0;
       return kind !== 'share' && offset >= first && offset <= last ? [{ topic, partition, offset }] : [];
     });
     return { ...common, state: 'stopped', next };
   }
   for (const { partition, first, last } of pending) {
-    const { offset } =
-      stalls.find(
-        (stall) => stall.groupId === groupId && stall.topic === topic && stall.partition === partition,
-      ) ?? {};
+    const offset = findStalledOffset(partition);
     if (offset === undefined || offset > last) continue;
     return {
       ...common,

@@ -11,15 +11,17 @@ import { findNextMessage, type MessageLookup } from './nextMessage.ts';
 /** A stuck partition. `offset` is the first message that the group has not committed. */
 export interface Stall extends PartitionOffset {
   readonly groupId: string;
-  /** The observed time during which the partition had an owner and no commit. It is a lower bound. */
-  readonly durationMs: number;
+  /** The time at which the lag was first observed at this offset, in milliseconds since the epoch. */
+  readonly since: number;
 }
 
 /** A partition with lag, since its last commit. */
 interface Wait {
   readonly position: number;
   /** The end offset when the wait began. Later messages have not been waiting for the whole duration. */
-  until: number;
+  readonly until: number;
+  readonly since: number;
+  /** The observed time during which the partition had an owner. */
   durationMs: number;
   /** The time of the previous description, if the partition had an owner then. */
   ownedAt: number | undefined;
@@ -30,13 +32,10 @@ interface Wait {
 /** Each lookup opens a connection, so further partitions wait for the next update. */
 const maxLookupsPerUpdate = 3;
 
-/**
- * Returns the longest normal time without a commit. By default, consumers commit every 5 s, and Kafka Streams
- * commits every 30 s.
- */
-export function getStallThresholdMs(group: Pick<GroupDetail, 'type' | 'members'>): number {
-  return isStreamsApplication(group) ? 45_000 : 8_000;
-}
+/** Clients commit every 5 s by default, so a shorter period without commits is normal. */
+export const stallThresholdMs = 8_000;
+/** Kafka Streams commits every 30 s by default. */
+const streamsStallThresholdMs = 45_000;
 
 export class StallDetector {
   readonly #minDurationMs: number;
@@ -49,7 +48,8 @@ export class StallDetector {
 
   /**
    * Returns the stuck partitions. A partition is read once when it reaches the threshold, to confirm that its
-   * lag contains a message. Never rejects. Calls must not overlap.
+   * lag contains a message. A stall is still returned after the group's members have left. Never rejects.
+   * Calls must not overlap.
    */
   async update(
     service: MessageLookup,
@@ -59,14 +59,17 @@ export class StallDetector {
     const waits = new Map<string, Wait>();
     const overdue: { groupId: string; topic: string; partition: number; wait: Wait }[] = [];
     for (const group of groups.filter(({ type }) => type !== 'share')) {
-      const thresholdMs = Math.max(this.#minDurationMs, getStallThresholdMs(group));
+      const thresholdMs = Math.max(
+        this.#minDurationMs,
+        isStreamsApplication(group) ? streamsStallThresholdMs : stallThresholdMs,
+      );
       for (const item of group.partitions) {
         const { topic, partition } = item;
         const key = JSON.stringify([group.groupId, topic, partition]);
         const wait = advanceWait(this.#waits.get(key), item, now);
         if (wait === undefined) continue;
         waits.set(key, wait);
-        if (group.members.length > 0 && wait.durationMs >= thresholdMs) {
+        if (wait.durationMs >= thresholdMs) {
           overdue.push({ groupId: group.groupId, topic, partition, wait });
         }
       }
@@ -82,8 +85,8 @@ export class StallDetector {
         wait.next = next;
       }),
     );
-    return overdue.flatMap(({ wait: { next, durationMs }, ...partition }) =>
-      typeof next === 'number' && durationMs > 0 ? [{ ...partition, offset: next, durationMs }] : [],
+    return overdue.flatMap(({ wait: { next, durationMs, since }, ...partition }) =>
+      typeof next === 'number' && durationMs > 0 ? [{ ...partition, offset: next, since }] : [],
     );
   }
 }
@@ -98,7 +101,7 @@ function advanceWait(previous: Wait | undefined, item: GroupPartition, now: numb
   if (position === undefined || end === undefined || position >= end) return undefined;
   const ownedAt = item.memberId === undefined ? undefined : now;
   if (previous?.position !== position || (previous.next === 'none' && end > previous.until)) {
-    return { position, until: end, durationMs: 0, ownedAt };
+    return { position, until: end, since: now, durationMs: 0, ownedAt };
   }
   const isCounted = ownedAt !== undefined && previous.next !== 'none';
   const elapsedMs = isCounted ? now - (previous.ownedAt ?? now) : 0;

@@ -1,6 +1,7 @@
 /** A snapshot of the cluster data that the views show, and the requests that read it. */
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import type { Stall } from '../../client/groups/stallDetector.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
 import { readTransactions, type TransactionSnapshot } from './transactionSnapshot.ts';
 
@@ -18,6 +19,8 @@ export interface ClusterSnapshot {
   /** The partition reassignments in progress. */
   readonly reassignments?: readonly PartitionReassignmentInfo[];
   readonly transactions?: TransactionSnapshot;
+  /** The partitions on which a group is stuck. */
+  readonly stalls?: readonly Stall[];
 }
 
 export interface GroupSnapshot extends GroupDetail {
@@ -38,7 +41,7 @@ export type ClusterDetails = Pick<ClusterSnapshot, 'offsets' | 'groups' | 'reass
 
 export type ReadableCluster = Pick<
   ClusterService,
-  'metadata' | 'offsets' | 'describeGroups' | 'describeGroup'
+  'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
 > & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
 
 /**

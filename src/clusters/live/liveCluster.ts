@@ -7,6 +7,7 @@ import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../base/poller.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
+import { type Stall, StallDetector } from '../../client/groups/stallDetector.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
@@ -43,6 +44,8 @@ const remotePollIntervalMs = 5_000;
  * waiting any longer.
  */
 const detailsGraceMs = 1_000;
+/** The tree warns later than the Groups view, because a consumer may need a while for one large batch. */
+const minStallMs = 30_000;
 
 export class LiveCluster {
   readonly #clusters: WatchedCluster;
@@ -56,6 +59,8 @@ export class LiveCluster {
   #metadata: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
   /** Undefined until a view has watched the cluster. */
   #details: ClusterDetails | undefined;
+  #stallDetector = new StallDetector(minStallMs);
+  #stalls: readonly Stall[] = [];
   #failure: KafkaErrorFields | undefined;
   #cluster: ClusterInfo | undefined;
   #snapshot: ClusterSnapshot | undefined;
@@ -192,6 +197,7 @@ export class LiveCluster {
         transactions,
       );
       if (this.#clusters.current?.service === service) this.#details = details;
+      await this.#detectStalls(service, details);
       // The requests above contacted every broker. Read the metadata again, because an unreachable broker may
       // now be reachable.
       if (cluster.brokers.some(({ unreachable }) => unreachable))
@@ -199,6 +205,13 @@ export class LiveCluster {
     } finally {
       clearTimeout(earlyUpdateTimer);
     }
+  }
+
+  async #detectStalls(service: ReadableCluster, { groups }: ClusterDetails): Promise<void> {
+    if (this.#clusters.current?.service !== service) return;
+    const currentGroups = groups.filter(({ lastKnown }) => lastKnown !== true);
+    const stalls = await this.#stallDetector.update(service, currentGroups, Date.now());
+    if (this.#clusters.current?.service === service) this.#stalls = stalls;
   }
 
   /** Returns false, without storing anything, if another cluster has been selected. */
@@ -215,6 +228,8 @@ export class LiveCluster {
   #reset(): void {
     this.#metadata = undefined;
     this.#details = undefined;
+    this.#stallDetector = new StallDetector(minStallMs);
+    this.#stalls = [];
     this.#failure = undefined;
     this.#fireChange();
     void this.refresh();
@@ -228,6 +243,7 @@ export class LiveCluster {
       this.#metadata &&
       this.#details && {
         ...this.#details,
+        stalls: this.#stalls,
         cluster,
         at: this.#metadata.at,
         withoutMajority: !hasMajority(cluster, nodes),

@@ -3,6 +3,7 @@
  * webview turns the result into a sentence.
  */
 import { type ConsumerProgress, isBeyondEnd } from '../../client/groups/lag.ts';
+import { stallThresholdMs } from '../../client/groups/stallDetector.ts';
 import type { GroupDiagnosis } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
@@ -25,6 +26,11 @@ export interface DiagnosisInput {
   readonly sessionTimeoutMs: number;
   readonly idleConsumers: number;
   readonly partitions: readonly DiagnosisPartition[];
+  /**
+   * The partitions that `StallDetector` reports, which excludes transaction markers and the longer commit
+   * interval of Kafka Streams. undefined for a share group.
+   */
+  readonly stalledPartitions?: readonly number[] | undefined;
 }
 
 const rebalancingStates: ReadonlySet<string> = new Set([
@@ -33,9 +39,6 @@ const rebalancingStates: ReadonlySet<string> = new Set([
   'Assigning',
   'Reconciling',
 ]);
-
-/** Clients commit every 5 s by default, so a shorter period without commits is normal. */
-const stallThresholdMs = 8_000;
 
 /** Returns true for the rebalancing states of both the classic and the consumer protocol. */
 export function isRebalancing(state: string): boolean {
@@ -109,6 +112,7 @@ function checkStalled(input: DiagnosisInput): GroupDiagnosis | undefined {
   const stalled = input.partitions.find(
     (partition) =>
       partition.consumer !== undefined &&
+      (input.stalledPartitions?.includes(partition.partition) ?? true) &&
       (partition.lag ?? 0) > 0 &&
       partition.consumedPerSecond === 0 &&
       partition.observedMs >= stallThresholdMs,

@@ -27,6 +27,7 @@ import {
 } from './rates.ts';
 
 export interface SnapshotInput {
+  readonly stalledPartitions?: readonly number[];
   readonly detail: GroupDetail;
   readonly topic: TopicInfo;
   /** All topics of the cluster. */
@@ -119,6 +120,7 @@ export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
         : diagnoseGroup({
             state: detail.state,
             members: detail.members.length,
+            stalledPartitions: detail.type === 'share' ? undefined : input.stalledPartitions,
             sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
             killed: consumers.find((consumer) => consumer.killed && consumer.partitions.length > 0)?.name,
             idleConsumers: consumers.filter(

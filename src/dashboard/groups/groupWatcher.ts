@@ -5,6 +5,7 @@
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
+import { StallDetector } from '../../client/groups/stallDetector.ts';
 import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
 import type { GroupEvent, GroupSnapshot, WatchTarget } from '../dashboardProtocol.ts';
@@ -32,6 +33,7 @@ const maxEvents = 50;
 
 interface GroupRecording {
   readonly history: LagHistory;
+  readonly stallDetector: StallDetector;
   members: readonly GroupMember[] | undefined;
   events: readonly GroupEvent[];
   rebalancingSince: number | null;
@@ -65,7 +67,7 @@ export class GroupWatcher {
    * exists.
    */
   async poll(
-    service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin'>,
+    service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'read' | 'admin'>,
     cluster: ClusterInfo,
     watch: WatchTarget,
     practice: (group: string) => ReadonlyMap<string, PracticeConsumerInfo>,
@@ -104,6 +106,8 @@ export class GroupWatcher {
     if (detail.type === 'consumer' && [...practiceConsumers.values()].some(({ killed }) => killed)) {
       recording.sessionTimeoutMs ??= fetchSessionTimeout(service.admin, watch.group);
     }
+    const partitions = detail.partitions.filter((item) => item.topic === topic.name);
+    const stalls = await recording.stallDetector.update(service, [{ ...detail, partitions }], at);
     const key = historyKey(watch.group, topic.name);
     const since = key === this.#sentKey ? this.#sentUntil : Number.NEGATIVE_INFINITY;
     this.#sentKey = key;
@@ -113,6 +117,7 @@ export class GroupWatcher {
       topic,
       topics: cluster.topics,
       history: recording.history,
+      stalledPartitions: stalls.map(({ partition }) => partition),
       events:
         timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
         recording.events,
@@ -150,6 +155,7 @@ export class GroupWatcher {
     const key = historyKey(group, topic);
     const recording = this.#recordings.get(key) ?? {
       history: new LagHistory(),
+      stallDetector: new StallDetector(),
       members: undefined,
       events: [],
       rebalancingSince: null,

@@ -39,6 +39,8 @@ export class ProgressSession implements ViewSession {
   #sampling = new AbortController();
   #appliedGroups: readonly GroupDetail[] | undefined;
   #isVisible = true;
+  /** A send that began before this time went to another cluster. */
+  #connectedAt = 0;
 
   constructor(frame: DashboardFrame, dependencies: ProgressDependencies) {
     this.#frame = frame;
@@ -81,6 +83,7 @@ export class ProgressSession implements ViewSession {
   }
 
   reconnect(): void {
+    this.#connectedAt = this.#frame.now();
     if (this.#tracker === undefined) return;
     this.#sampling.abort();
     for (const id of this.#topics.keys()) this.#remove(id);
@@ -98,7 +101,7 @@ export class ProgressSession implements ViewSession {
 
   async #follow(send: PublishResult): Promise<void> {
     const { connection } = this.#frame;
-    if (connection === undefined) return;
+    if (connection === undefined || send.at < this.#connectedAt) return;
     const { id, topic, partitions } = send;
     const tracker = this.#tracker ?? new ProgressTracker(connection.service, () => this.#frame.now());
     this.#tracker = tracker;

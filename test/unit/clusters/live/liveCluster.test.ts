@@ -35,6 +35,7 @@ describe('LiveCluster', () => {
       await offsetsGate;
       return known.offsets;
     },
+    read: () => Promise.reject(new Error('not used')),
     describeGroups: async () => {
       requests.push('groups');
       onGroups();
