@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
-import { eventually } from '../conformance/support.ts';
+import { cleanUp, eventually } from '../conformance/support.ts';
 import {
   captureTestEnd,
   dashboardFrame,
@@ -24,6 +25,7 @@ describe('closing the dashboard', function () {
   let workbench: Workbench | undefined;
   let page: Page;
   let port: number;
+  const clean = cleanUp();
 
   before('install the VSIX, and start with the example', async function () {
     this.timeout(600_000);
@@ -120,5 +122,45 @@ describe('closing the dashboard', function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Stop all' }).click();
     await row('Running').waitFor({ state: 'detached' });
     await page.locator('.statusbar-item', { hasText: /running$/ }).waitFor({ state: 'detached' });
+  });
+
+  /** Starts a KafkaJS consumer at the end of the topic, and resolves when it has joined its group. */
+  async function startConsumer(groupId: string, eachMessage: () => Promise<void>): Promise<kafkajs.Consumer> {
+    const kafka = new kafkajs.Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: kafkajs.logLevel.NOTHING });
+    const admin = kafka.admin();
+    await admin.connect();
+    clean.defer(() => admin.disconnect());
+    await admin.setOffsets({ groupId, topic, partitions: await admin.fetchTopicOffsets(topic) });
+    const retry = { retries: 1_000, maxRetryTime: 300 };
+    const consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 100, retry });
+    clean.defer(() => consumer.disconnect());
+    await consumer.subscribe({ topics: [topic] });
+    await consumer.run({ eachMessage });
+    return consumer;
+  }
+
+  it("shows each group's progress, and completes a skip while the dashboard is closed", async () => {
+    const [, stock, audit] = await Promise.all([
+      startConsumer('payment', () => Promise.resolve()),
+      startConsumer('stock', () => Promise.reject(new Error('Cannot deserialize the message.'))),
+      startConsumer('audit', () => Promise.resolve()),
+    ]);
+    await audit.disconnect();
+    await runCommand(page, 'Eddy: Open Dashboard');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.getByRole('button', { name: 'Clear history' }).click();
+    await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
+    await dashboard.getByRole('option', { name: 'once' }).click();
+    await dashboard.getByRole('button', { name: /^Publish( anyway)?$/i }).click();
+    const progress = (group: string): Locator => dashboard.locator('.group-row', { hasText: group });
+    await progress('payment').getByText('committed it within').waitFor();
+    await progress('audit').getByText('has no running consumers').waitFor();
+    await progress('stock').getByRole('button', { name: 'Skip This Message' }).click();
+    await progress('stock').getByText('Stop the consumers of stock (running: 1)').waitFor();
+    await runCommand(page, 'View: Close All Editors');
+    await stock.disconnect();
+    await runCommand(page, 'Eddy: Open Dashboard');
+    await progress('stock').getByText('skipped it').waitFor();
   });
 });

@@ -95,10 +95,7 @@ export class ProgressTracker {
     const pending = groups.map((group) => ({ ...group, partitions: this.#listPendingPartitions(group) }));
     this.#stalls = await this.#detector.update(this.#service, pending, this.#now());
     this.#isDetecting = false;
-    this.#apply(
-      groups.filter(({ groupId }) => this.#stalls.some((stall) => stall.groupId === groupId)),
-      false,
-    );
+    this.#apply(groups, false);
   }
 
   /**

@@ -96,6 +96,7 @@ export class GroupsSession implements ViewSession {
       {
         describeGroup: (id) => this.#deps.live.describeGroup(id),
         offsets: (topics) => service.offsets(topics),
+        read: (options, handlers) => service.read(options, handlers),
         admin: service.admin,
       },
       cluster,

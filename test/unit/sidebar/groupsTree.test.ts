@@ -33,6 +33,15 @@ describe('groups tree', () => {
     assert.deepEqual(buildTree({ snapshot: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
   });
 
+  it('warns about a stuck group with the reason, but not after its consumers have stopped', () => {
+    const stalls = [{ groupId: 'billing', topic: orders, partition: 1, offset: 1000, since: 0 }];
+    const { view } = node('group billing', { stalls });
+    assert.equal(view.icon, 'warning');
+    assert.match(view.tooltip ?? '', /Offset 1000 of .+, partition 1, has been waiting for a commit since/);
+    const groups = createSnapshot().groups.map((group) => ({ ...group, state: 'Empty', members: [] }));
+    assert.equal(node('group billing', { stalls, groups }).view.icon, 'circle-slash');
+  });
+
   it('shows the details of consumer, share and streams groups', () => {
     const member = {
       memberId: 'm',

@@ -100,6 +100,7 @@ describe('diagnoseGroup', () => {
       waiting: 12,
     });
     assert.equal(diagnose([partition(0, { ...stalled, observedMs: 4_000 })]).kind, 'keepingUp');
+    assert.equal(diagnose([partition(0, stalled)], { stalledPartitions: [] }).kind, 'keepingUp');
     assert.equal(diagnose([partition(0, { ...stalled, producedPerSecond: 32 })]).kind, 'stalled');
   });
 

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { KafkaError } from '../../../../src/client/errors.ts';
+import { type SkipOptions, skipMessage } from '../../../../src/client/groups/skipMessage.ts';
+import { FakeGroupService, topic } from './fakeGroupService.ts';
+
+describe('skipMessage', () => {
+  let service: FakeGroupService;
+
+  beforeEach(() => {
+    service = new FakeGroupService();
+  });
+
+  async function skip(options: Partial<SkipOptions> = {}) {
+    const defaults = { signal: new AbortController().signal, pollIntervalMs: 0, timeoutMs: 60_000 };
+    const outcome = await skipMessage(
+      service,
+      'stock',
+      { topic, partition: 0, offset: 2 },
+      { ...defaults, ...options },
+    );
+    return [outcome, service.committed];
+  }
+
+  function stopConsumer(): void {
+    service.clientId = undefined;
+  }
+
+  it('waits for the consumers to stop, then commits the offset after the message', async () => {
+    assert.deepEqual(await skip({ onWaiting: stopConsumer }), ['skipped', 3]);
+  });
+
+  it('changes nothing if the group commits the message during the wait', async () => {
+    const onWaiting = () => void Object.assign(service, { committed: 5, end: 5, clientId: undefined });
+    assert.deepEqual(await skip({ onWaiting }), ['moved', 5]);
+  });
+
+  it('skips a transaction marker before the message, but never another message', async () => {
+    stopConsumer();
+    service.committed = undefined;
+    assert.deepEqual(await skip(), ['moved', undefined]);
+    service.committed = 1;
+    assert.deepEqual(await skip(), ['moved', 1]);
+    service.messages = [0, 2];
+    assert.deepEqual(await skip(), ['skipped', 3]);
+  });
+
+  it('changes nothing after cancellation or the timeout', async () => {
+    assert.deepEqual(await skip({ timeoutMs: 0 }), ['timedOut', 2]);
+    stopConsumer();
+    assert.deepEqual(await skip({ signal: AbortSignal.abort() }), ['cancelled', 2]);
+  });
+
+  it('continues if a consumer joins just before the commit, and fails on other errors', async () => {
+    const toError = (name: string) => new KafkaError({ code: 1, name, retriable: false, message: name });
+    stopConsumer();
+    service.commitErrors = [toError('GROUP_AUTHORIZATION_FAILED'), toError('UNKNOWN_MEMBER_ID')];
+    await assert.rejects(skip(), { name: 'GROUP_AUTHORIZATION_FAILED' });
+    assert.deepEqual(await skip(), ['skipped', 3]);
+  });
+
+  it('rejects a share group and a read-only cluster without waiting', async () => {
+    service.type = 'share';
+    await assert.rejects(skip(), { name: 'UNSUPPORTED' });
+    service.profile.readOnly = true;
+    await assert.rejects(skip(), { name: 'READ_ONLY' });
+  });
+});
