@@ -149,10 +149,10 @@ describe('closing the dashboard', function () {
     await runCommand(page, 'Eddy: Open Dashboard');
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
-    await dashboard.getByRole('button', { name: 'Clear history' }).click();
+    await dashboard.getByRole('button', { name: 'Clear list' }).click();
     await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
-    await dashboard.getByRole('option', { name: 'once' }).click();
-    await dashboard.getByRole('button', { name: /^Publish( anyway)?$/i }).click();
+    await dashboard.getByRole('option').first().click();
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
     const progress = (group: string): Locator => dashboard.locator('.group-row', { hasText: group });
     await progress('payment').getByText('committed it within').waitFor();
     await progress('audit').getByText('has no running consumers').waitFor();
