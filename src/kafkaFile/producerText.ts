@@ -5,7 +5,13 @@ import { type FileRecord, normalizeLineEndings, type ProducerPlan, planFields } 
 import { type ProducerField, readProducerFields } from './producerFields.ts';
 import { renderRecord } from './render.ts';
 import { strayLineProblems } from './strayLines.ts';
-import { findPragma, type KafkaFileProblem, type TextSpan, type ValueOrProblem } from './syntax.ts';
+import {
+  findPragma,
+  type KafkaFileProblem,
+  type ProducerBlock,
+  type TextSpan,
+  type ValueOrProblem,
+} from './syntax.ts';
 import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';
 import { readHeaders } from './values.ts';
 
@@ -119,7 +125,10 @@ export function readProducerText(text: string): ProducerText | undefined {
   const block = parseKafkaFile(text)
     .blocks.map((item) => item.block)
     .find((item) => item.kind === 'producer');
-  if (block === undefined) return undefined;
+  return block && toProducerText(block);
+}
+
+export function toProducerText(block: ProducerBlock): ProducerText {
   const fields = readProducerFields(block, () => undefined);
   const { key, value, partition } = fields;
   const textOrEmpty = (field: TextSpan | undefined): string => field?.text ?? '';
@@ -200,7 +209,7 @@ function headerLines(headers: readonly HeaderText[]): readonly string[] {
 /**
  * Returns true if the header can be written into a `headers:` property and parsed again without any change.
  */
-function fitsHeadersProperty(key: string, value: string): boolean {
+export function fitsHeadersProperty(key: string, value: string): boolean {
   if (!fitsOnLine(key) || !fitsOnLine(value)) return false;
   const [header, ...others] = readHeaders(`${key}=${value}, ${key}x=`).headers;
   return header?.key.text === key && header.value.text === value && others.length === 1;
@@ -254,7 +263,7 @@ function base64(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
-function fitsOnLine(text: string): boolean {
+export function fitsOnLine(text: string): boolean {
   return text === text.trim() && !/[\r\n]/.test(text);
 }
 

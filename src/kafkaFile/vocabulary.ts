@@ -228,6 +228,12 @@ export const pragmaTerms: readonly LanguageTerm[] = [
     choices: rowSources,
   },
   {
+    name: 'allow-mismatch',
+    locations: ['producer'],
+    example: '-- @allow-mismatch',
+    description: 'Turns off the warning that the message differs from the recent messages of the topic.',
+  },
+  {
     name: 'expect',
     locations: ['consumer'],
     example: '-- @expect: value.status == "PAID"',

@@ -21,6 +21,7 @@ import { Producers } from './producers.ts';
 import { produceSelection } from './produceSelection.ts';
 import { RowFileCache } from './rowFileCache.ts';
 import { SchemaChecks } from './schemaChecks.ts';
+import { ShapeChecks } from './shapeChecks.ts';
 import { registerVariableChecks } from './variableChecks.ts';
 import { variableCommands } from './variableCommands.ts';
 
@@ -52,6 +53,7 @@ export function registerKafkaFiles(
     lenses,
     diagnostics,
     schemaChecks,
+    new ShapeChecks(dependencies, environments, lensOwner),
     registerTopicIndex(dependencies.names),
     registerLanguage(dependencies, environments, lensOwner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),

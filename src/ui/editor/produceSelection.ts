@@ -12,6 +12,7 @@ import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
+import { confirmShape } from '../schemas/confirmShape.ts';
 import { loadEncodersOrPrompt, noEncoders, offerUnencoded } from '../schemas/topicEncoding.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { FailureNotifier } from './failureNotifier.ts';
@@ -50,7 +51,8 @@ export async function produceSelection(
   });
   if (key === undefined) return;
   const { topic } = picked;
-  const messages = await encodeSelection(connection.registry, topic, key, values);
+  const encoded = await encodeSelection(connection.registry, topic, key, values);
+  const messages = encoded && (await confirmShape(connection, topic, encoded));
   if (messages === undefined) return;
   await send(connection, topic, new Set(messages.map((message) => ({ ...message, topic }))), failures);
 }

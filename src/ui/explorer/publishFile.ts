@@ -22,6 +22,7 @@ import { LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
+import { confirmShape } from '../schemas/confirmShape.ts';
 import {
   describeEncoders,
   ensurePeriod,
@@ -82,8 +83,9 @@ async function readAndPublish(
   if (messages.length === 0) return showInfo(l10n.t('{0} has no messages.', file.name));
   const choice = await confirmPublish(target, content, encoders, limits.partitionCount);
   if (choice === 'unencoded') return await readAndPublish(target, file, noEncoders);
-  if (choice === undefined) return;
-  notifyResult(await send(target, messages, choice === 'keepPartitions'), messages.length, target);
+  const confirmed = choice && (await confirmShape(target, topic, messages));
+  if (confirmed === undefined) return;
+  notifyResult(await send(target, confirmed, choice === 'keepPartitions'), messages.length, target);
 }
 
 /** Returns true if the user selects to publish the file without encoding. */

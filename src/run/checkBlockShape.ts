@@ -1,0 +1,60 @@
+/** Compares the message of a PRODUCER block with the recent messages of its topic, without sending it. */
+import type { EncoderRequest, LoadedEncoder } from '../client/schemas/encoder.ts';
+import { planProducer } from '../kafkaFile/plan.ts';
+import { readProducerFields } from '../kafkaFile/producerFields.ts';
+import { findPragma, findProperty, type ProducerBlock, type Span } from '../kafkaFile/syntax.ts';
+import { renderMessage } from '../kafkaFile/variables/renderMessage.ts';
+import type { VariableScope } from '../kafkaFile/variables/scope.ts';
+import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
+import type { TopicShape } from '../messages/shape/topicShape.ts';
+import { withEncoders } from './planEncoders.ts';
+
+/** Marks a block that sends a different message on purpose. */
+export const allowMismatchPragma = 'allow-mismatch';
+
+export interface BlockShapeWarning extends ShapeWarning {
+  /** Relative to the block. */
+  readonly span: Span;
+}
+
+export interface ShapeLoaders {
+  loadShape(topic: string): Promise<TopicShape | undefined>;
+  loadEncoder(request: EncoderRequest): Promise<LoadedEncoder>;
+}
+
+/**
+ * Checks the first message of the block. Returns no warnings if the block has errors, which are reported
+ * elsewhere, or if its message depends on a data file, a secret or the result of another block.
+ */
+export async function checkBlockShape(
+  block: ProducerBlock,
+  scope: VariableScope,
+  { loadShape, loadEncoder }: ShapeLoaders,
+): Promise<readonly BlockShapeWarning[]> {
+  if (findPragma(block, allowMismatchPragma) !== undefined) return [];
+  const planned = planProducer(block, scope.variables.functions, scope);
+  if ('problems' in planned || planned.plan.rowFile !== undefined) return [];
+  const shape = await loadShape(planned.plan.topic.text);
+  const loaded = shape && (await withEncoders(planned.plan, loadEncoder));
+  if (shape === undefined || loaded === undefined || 'failure' in loaded) return [];
+  const template = loaded.plan.values?.[0];
+  const rendered = renderMessage(loaded.plan, scope, template && { template }, 0, Date.now());
+  if ('problem' in rendered) return [];
+  return compareShape(rendered.value.record, shape).map((warning) => ({
+    ...warning,
+    span: findSpan(block, warning),
+  }));
+}
+
+/** A missing key or header is reported at the topic, and a value at its first line. */
+function findSpan(block: ProducerBlock, { field, values: [path = ''] }: ShapeWarning): Span {
+  const fields = readProducerFields(block, () => undefined);
+  const span = field === 'headers' ? findProperty(block, 'headers')?.value : fields[field];
+  if (span === undefined || span.text === '') return fields.topic ?? block.keyword;
+  if (span !== block.value) return span;
+  // A warning about a field has its path as the first value.
+  const name = JSON.stringify(path.replaceAll('[]', '').replace(/^.*\./, ''));
+  const index = span.text.indexOf(`${name}:`);
+  const [start, length] = index === -1 ? [0, span.text.search(/[\r\n]|$/)] : [index, name.length];
+  return { start: span.start + start, end: span.start + start + length };
+}
