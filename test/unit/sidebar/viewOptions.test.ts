@@ -38,6 +38,7 @@ describe('arrangeTopics', () => {
         remote: undefined,
         snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics: manyTopics } }),
         failure: undefined,
+        showInternal: false,
         streamsTopics: new Map(),
         viewOptions: defaultViewOptions,
         activities: [],
