@@ -125,7 +125,7 @@ describe('closing the dashboard', function () {
   });
 
   /** Starts a KafkaJS consumer at the end of the topic, and resolves when it has joined its group. */
-  async function startConsumer(groupId: string, eachMessage: () => Promise<void>): Promise<kafkajs.Consumer> {
+  async function startConsumer(groupId: string, handle: () => Promise<void>): Promise<kafkajs.Consumer> {
     const kafka = new kafkajs.Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: kafkajs.logLevel.NOTHING });
     const admin = kafka.admin();
     await admin.connect();
@@ -135,7 +135,8 @@ describe('closing the dashboard', function () {
     const consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 100, retry });
     clean.defer(() => consumer.disconnect());
     await consumer.subscribe({ topics: [topic] });
-    await consumer.run({ eachMessage });
+    // KafkaJS sends no heartbeats while it retries, so its session would expire.
+    await consumer.run({ eachMessage: ({ heartbeat }) => heartbeat().then(handle) });
     return consumer;
   }
 
@@ -156,6 +157,7 @@ describe('closing the dashboard', function () {
     const progress = (group: string): Locator => dashboard.locator('.group-row', { hasText: group });
     await progress('payment').getByText('committed it within').waitFor();
     await progress('audit').getByText('has no running consumers').waitFor();
+    await dashboard.locator('.result').getByText('stock may be stuck').waitFor();
     await progress('stock').getByRole('button', { name: 'Skip This Message' }).click();
     await progress('stock').getByText('Stop the consumers of stock (running: 1)').waitFor();
     await runCommand(page, 'View: Close All Editors');

@@ -4,6 +4,12 @@ import type { DashboardUpdate, ProgressUpdate } from '../../src/dashboard/dashbo
 
 export const progress = signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 
+/** Returns the groups that are stuck on one of the send's messages. */
+export function listStuckGroups(sendId: string): readonly string[] {
+  const groups = progress.value.sends.find(({ id }) => id === sendId)?.groups ?? [];
+  return groups.filter(({ state }) => state === 'stuck').map(({ groupId }) => groupId);
+}
+
 export function receive(message: DashboardUpdate): void {
   if (message.type === 'groupProgress') progress.value = message;
 }

@@ -4,17 +4,19 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { DashboardStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import type { IconName } from '../icons.ts';
+import { listStuckGroups } from '../progress/progressState.ts';
 
 /**
- * Returns the colour and icon. A send with retries is a warning, and an acks=0 send is neutral because it is
- * unconfirmed.
+ * Returns the colour and icon. A send with retries or a stuck group is a warning, and an acks=0 send is
+ * neutral because it is unconfirmed.
  */
 export function getResultStyle(result: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
 } {
   if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  if (result.retries.count > 0) return { className: 'warn', iconName: 'warning' };
+  if (result.retries.count > 0 || listStuckGroups(result.id).length > 0)
+    return { className: 'warn', iconName: 'warning' };
   return result.acks === '0'
     ? { className: 'muted', iconName: 'send' }
     : { className: 'ok', iconName: 'pass' };
@@ -37,6 +39,9 @@ export function describePublishResult(
       : cause;
   }
   if (result.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
+  // In a narrow window, the history is below the visible area.
+  const stuckGroups = listStuckGroups(result.id);
+  if (stuckGroups.length > 0) return fillPlaceholders(strings.progressStuckResult, stuckGroups.join(', '));
   const line = describeSuccess(result, sent, strings, numbers);
   return result.retries.count === 0 ? line : `${line}, ${describeRetries(result, strings, numbers)}`;
 }

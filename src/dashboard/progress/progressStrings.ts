@@ -18,6 +18,7 @@ export function progressStrings(l10n: Localizer) {
     progressStopped: l10n.t('has no running consumers'),
     progressStuck: l10n.t('It may be stuck at offset {0} of partition {1}. Check its log.'),
     progressStuckEarlier: l10n.t('It may be stuck on an earlier message, at offset {0} of partition {1}.'),
+    progressStuckResult: l10n.t('Published, but {0} may be stuck. See the publish history.'),
     progressSkipped: l10n.t('skipped it'),
     progressNoGroups: l10n.t('No consumer group reads this topic.'),
     progressMoreGroups: l10n.t('Groups not shown: {0}'),
