@@ -7,6 +7,8 @@ import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onPageHide, post, readState, writeState } from './host.ts';
 import * as progress from './progress/progressState.ts';
+import { stringOr } from './saved.ts';
+import { shareTopic } from './sharedTopic.ts';
 import * as state from './state.ts';
 import type { ViewModel } from './view.ts';
 
@@ -28,6 +30,7 @@ export function connect(views: readonly ViewModel[]): void {
   });
   for (const view of views) {
     view.start?.();
+    if (view.topic !== undefined) shareTopic(view.id, view.topic);
   }
   post({ type: 'ready', view: state.view.value });
   persistState(views);
@@ -50,11 +53,12 @@ export function retry(): void {
   post({ type: 'retry' });
 }
 
-/** Restores the saved state. The open view is stored under `view`, and each view's state under its ID. */
+/** Restores the open view, the selected topic, and each view's state, which is stored under its ID. */
 function restore(views: readonly ViewModel[], saved: unknown): void {
   const viewStates =
     typeof saved === 'object' && saved !== null ? (saved as Readonly<Record<string, unknown>>) : {};
   state.view.value = views.find(({ id }) => id === viewStates.view)?.id ?? state.view.value;
+  state.selectedTopic.value = stringOr(viewStates.topic, '');
   for (const view of views) {
     view.restore(viewStates[view.id]);
   }
@@ -69,11 +73,12 @@ function persistState(views: readonly ViewModel[]): void {
   const write = (): void => {
     clearTimeout(timer);
     const viewStates = views.map((view) => [view.id, view.saved.peek()] as const);
-    writeState({ view: state.view.peek(), ...Object.fromEntries(viewStates) });
+    writeState({ view: state.view.peek(), topic: state.selectedTopic.peek(), ...Object.fromEntries(viewStates) });
   };
   effect(() => {
     void [
       state.view.value,
+      state.selectedTopic.value,
       ...views.filter((view) => view.debouncesSave !== true).map((view) => view.saved.value),
     ];
     write();

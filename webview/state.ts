@@ -32,9 +32,15 @@ export const clusters = signal<ClusterChoices>({ selected: 'embedded', all: [] }
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
+/** The topic that was selected last, in any view. It may not exist. */
+export const selectedTopic = signal('');
 export const error = signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = signal(0);
+
+export function hasTopic(name: string): boolean {
+  return cluster.value.topics.some((topic) => topic.name === name);
+}
 
 /** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
@@ -47,6 +53,7 @@ export function receive(message: DashboardUpdate): void {
       isUtc.value = message.utc;
       break;
     case 'show':
+      selectedTopic.value = message.topic ?? selectedTopic.value;
       view.value = message.view;
       break;
     case 'cluster':

@@ -7,6 +7,13 @@ import type {
   DashboardViewId,
 } from '../src/dashboard/dashboardProtocol.ts';
 
+/** The topic of a view that shares its selection with the other views. */
+export interface ViewTopic {
+  get(): string;
+  /** Called when the view opens, with the topic that was selected last, if that topic exists. */
+  open(selected: string | undefined): void;
+}
+
 /** The state and behaviour of a view, without its rendering. */
 export interface ViewModel {
   readonly id: DashboardViewId;
@@ -16,6 +23,7 @@ export interface ViewModel {
    * Called after `restore` and before the page sends `ready`. The view can send its initial requests here.
    */
   start?(): void;
+  readonly topic?: ViewTopic;
   /** The state that is saved while the page is hidden or VS Code restarts. */
   readonly saved: ReadonlySignal<unknown>;
   /** True if `saved` changes on every keystroke. It is then written when the user pauses typing. */

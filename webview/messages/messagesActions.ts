@@ -25,6 +25,10 @@ export const messagesModel: ViewModel = {
   id: 'messages',
   receive: handleMessage,
   start,
+  topic: {
+    get: () => state.query.value.topic,
+    open: (selected) => selected !== undefined && showTopic(selected, undefined),
+  },
   saved: computed(() => ({
     query: state.query.value,
     filter: state.filter.value,

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
+import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { nullFormat } from './formats.ts';
@@ -16,7 +17,7 @@ export function renderHeaders({ strings, draft, problems }: FormInput): Template
   return html`<div class="line"><span class="label">${strings.headers}</span>
     <div class="headers">${withEmptyRow(headers).map((row, index) => renderHeaderRow(headers, row, index, strings))}</div>
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'headers', strings)}
-    ${renderFieldProblems(problems, 'headers')}
+    ${renderFieldProblems(problems, 'headers')}${renderWarnings('headers')}
   </div>`;
 }
 

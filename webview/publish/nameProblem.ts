@@ -34,6 +34,15 @@ export function renderNameProblem(
   </div>`;
 }
 
+/** Renders the problem on one line, for an existing topic. Kafka cannot rename a topic. */
+export function renderNameHint(name: string, problem: TopicNameProblem, strings: DashboardStrings): TemplateResult {
+  const text = problem.messages.join(' ');
+  return html`<div class="hint naming" role="group" aria-label=${strings.nameProblem}>
+    <span class="fact" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>
+    ${renderLink(strings.why, explainNaming)}${renderLink(strings.keepNameShort, () => keepName(name))}
+  </div>`;
+}
+
 /** Applies the suggestion and selects its placeholder, so that the user can type over it. */
 function useName(suggestion: string, placeholder: TopicNameProblem['placeholder']): void {
   changeDraft({ topic: suggestion });

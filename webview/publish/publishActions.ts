@@ -4,10 +4,12 @@ import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
-import { asFields } from '../saved.ts';
+import { asFields, stringOr } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
+import { handleAdviceMessage, suggestWhileShown, warnWhileTyping } from './adviceState.ts';
 import { isLarge } from './largeValue.ts';
+import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { parseDraft } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
@@ -25,17 +27,34 @@ export const publishModel: ViewModel = {
     checkWhileTyping('key');
     checkWhileTyping('value');
     syncLargeValues();
+    suggestWhileShown();
+    warnWhileTyping();
+    effect(() => {
+      const { topic } = state.draft.value;
+      if (frame.hasTopic(topic)) state.existingTopic.value = topic;
+    });
   },
+  topic: { get: () => state.draft.value.topic, open: openOnTopic },
   saved: computed(() => {
     const draft = state.draft.value;
     const value = isLarge(draft.value) ? smallValue : draft.value;
     const keptNames = [...state.keptNames.value];
-    return { ...draft, value, keptNames, onlyThisTopic: state.onlyThisTopic.value };
+    return {
+      ...draft, value, keptNames, onlyThisTopic: state.onlyThisTopic.value,
+      editedFields: [...state.editedFields.value],
+      suggestedTopic: state.suggestedTopic.value,
+      existingTopic: state.existingTopic.value,
+    };
   }),
   debouncesSave: true,
   restore(saved) {
     state.draft.value = parseDraft(saved, state.draft.value);
-    const { keptNames, onlyThisTopic } = asFields(saved);
+    const { keptNames, onlyThisTopic, editedFields, suggestedTopic, existingTopic } = asFields(saved);
+    // Older versions did not track edits.
+    const edited = Array.isArray(editedFields) ? editedFields : findDifferences(state.draft.value, state.initialDraft);
+    state.editedFields.value = new Set(trackedFields.filter((name) => edited.includes(name)));
+    state.suggestedTopic.value = stringOr(suggestedTopic, '');
+    state.existingTopic.value = stringOr(existingTopic, state.draft.value.topic);
     state.keptNames.value = new Set(Array.isArray(keptNames) ? keptNames : []);
     state.onlyThisTopic.value = onlyThisTopic === true;
   },
@@ -44,11 +63,24 @@ export const publishModel: ViewModel = {
 export function changeDraft(change: Partial<Draft>): void {
   const { value } = state.draft.value;
   if (change.value !== undefined && isLarge(change.value) && !isLarge(value)) smallValue = value;
-  state.draft.value = { ...state.draft.value, ...change };
+  const changed = { ...state.draft.value, ...change };
+  const edited = findDifferences(state.draft.value, changed);
+  state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
+  state.draft.value = changed;
   state.problems.value = [];
   if (change.topic !== undefined) {
     state.result.value = null;
   }
+}
+
+/** Follows the topic of the other views, unless the form has a draft for a topic that was not deleted. */
+function openOnTopic(selected: string | undefined): void {
+  const { topic } = state.draft.value;
+  const isDeleted = topic === state.existingTopic.value && !frame.hasTopic(topic);
+  const hasDraft = state.editedFields.value.size > 0 || state.schedule.value !== null;
+  const fallback = isDeleted ? '' : topic;
+  const next = hasDraft && fallback !== '' ? topic : (selected ?? fallback);
+  if (next !== topic) changeDraft({ topic: next });
 }
 
 /** Removes the large value and restores the previous one. */
@@ -128,10 +160,11 @@ export function editAgain(send: PublishResult): void {
 }
 
 export function clearForm(): void {
-  fillForm({ ...state.initialDraft, topic: state.draft.value.topic, value: '' });
+  fillForm({ ...state.initialDraft, topic: state.draft.value.topic, value: '' }, []);
 }
 
-function fillForm(draft: Draft): void {
+function fillForm(draft: Draft, edited: readonly TrackedField[] = trackedFields): void {
+  state.editedFields.value = new Set(edited);
   smallValue = '';
   state.draft.value = draft;
   state.result.value = null;
@@ -157,6 +190,7 @@ export function explainNaming(): void {
 /** Applies a message from the host, then selects the requested topic, or the cluster's only topic. */
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
+  handleAdviceMessage(message);
   const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);
   if (message.type === 'largeValue') {

@@ -18,13 +18,14 @@ import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { renderSuggestionSource, renderWarnings } from './adviceLines.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
 import { renderHeaders, renderLiteralHint } from './headerLines.ts';
 import { truncateForDisplay } from './largeValue.ts';
-import { renderNameProblem } from './nameProblem.ts';
+import { renderNameHint, renderNameProblem } from './nameProblem.ts';
 import {
   cancelPublish,
   canPublish,
@@ -81,6 +82,7 @@ function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: For
   const currentInfo = isKnown && draftInfo !== null ? draftInfo : undefined;
   const nameProblem = currentInfo?.nameProblem ?? null;
   const showsProblem = nameProblem !== null && (nameProblem.blocking || !keptNames.has(draft.topic));
+  const renderProblem = currentInfo?.exists === true ? renderNameHint : renderNameProblem;
   return html`<div class="line"><label for="topic">${strings.topic}</label>
     <div>${topicCombobox.template({
       label: strings.topic,
@@ -90,19 +92,20 @@ function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: For
       placeholder: strings.topicPlaceholder,
       noMatch: strings.noMatch,
       more: (count) => fillPlaceholders(strings.moreOptions, count),
-      invalid: showsProblem || currentInfo?.exists === false,
+      invalid: currentInfo?.exists === false,
       onInput: (topic) => changeDraft({ topic: topic.trim() }),
       onChoose: (topic) => changeDraft({ topic: topic.trim() }),
     })}</div>
     <div class="hint topic">${currentInfo === undefined ? nothing : renderTopicStatus(currentInfo, strings)}</div>
-    ${showsProblem ? renderNameProblem(draft.topic, nameProblem, strings) : nothing}
+    ${showsProblem ? renderProblem(draft.topic, nameProblem, strings) : nothing}
   </div>`;
 }
 
 /** Shows whether the topic exists, and offers to create it if it does not. */
 function renderTopicStatus(info: DraftInfo, strings: DashboardStrings): TemplateResult {
   if (info.exists) {
-    return html`<span>${fillPlaceholders(strings.topicShape, info.partitions, info.replicas)}</span>`;
+    return html`<span>${fillPlaceholders(strings.topicShape, info.partitions, info.replicas)}</span>
+      ${renderSuggestionSource(strings)}`;
   }
   if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
     // The name is a suggestion with a placeholder that the user still has to replace.
@@ -143,7 +146,7 @@ function renderKeyField(input: FormInput): TemplateResult {
       })}
     </div>
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'key', strings)}
-    ${renderSchemaSection('key', input)}
+    ${renderSchemaSection('key', input)}${renderWarnings('key')}
     ${renderFieldProblems(problems, 'key', 'keyFormat', 'keySchema')}
   </div>`;
 }

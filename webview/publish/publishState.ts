@@ -8,6 +8,7 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import type { TrackedField } from './mergeSuggestion.ts';
 
 /** The initial content of the form, an example record that is ready to send. */
 export const initialDraft: Draft = {
@@ -27,6 +28,14 @@ export const initialDraft: Draft = {
 };
 
 export const draft = signal<Draft>(initialDraft);
+/** The fields that contain the user's input. A suggestion never replaces them. */
+export const editedFields = signal<ReadonlySet<TrackedField>>(new Set());
+/** The topic whose suggestion was last applied to the form. */
+export const suggestedTopic = signal('');
+/** The form's last topic that existed. It distinguishes a deleted topic from one that is not created yet. */
+export const existingTopic = signal('');
+/** True if the user has expanded the practice consumers for a topic that does not show them by default. */
+export const showsPractice = signal(false);
 export const draftInfo = signal<DraftInfo | null>(null);
 export const sends = signal<readonly PublishResult[]>([]);
 /** The publish in progress, if any. */

@@ -9,6 +9,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { DashboardStrings, SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
+import { getWarnings } from './adviceState.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
@@ -55,7 +56,8 @@ function renderSuggestion(
   status: SchemaStatus | undefined,
   strings: DashboardStrings,
 ): Rendered {
-  if (!status?.resolved) return nothing;
+  // A warning about this field already offers the format of the topic's messages.
+  if (!status?.resolved || getWarnings(side).some(({ fix }) => fix?.change[`${side}Format`])) return nothing;
   const { label, format } = status.resolved;
   return html`<div class="schema">
     <span class="fact warn">${icon('warning')}<span>${fillPlaceholders(strings.topicHasSchema, label)}</span></span>

@@ -5,6 +5,7 @@ import type { DashboardStrings, Draft } from '../../src/dashboard/dashboardProto
 import { button, dropdown } from '../controls.ts';
 import { byteLength, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
+import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { countEncodedBytes, parseSchemaFormat, schemaFormats } from './formats.ts';
@@ -49,7 +50,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
     ${isTruncated ? html`<div class="hint problem">${strings.largeValue}</div>` : nothing}
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'value', strings)}
     ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
-    ${renderSchemaSection('value', input)}
+    ${renderSchemaSection('value', input)}${renderWarnings('value')}
   </div>`;
 }
 

@@ -22,6 +22,9 @@ export type PublishUpdate =
       readonly schema: string;
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
+  /** `suggestion` is null if nothing is known about the topic's messages. */
+  | { readonly type: 'suggestion'; readonly topic: string; readonly suggestion: DraftSuggestion | null }
+  | { readonly type: 'draftWarnings'; readonly id: number; readonly warnings: readonly DraftWarning[] }
   /** Restores the form's large value after the webview has loaded again. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** The validation problems that prevented publishing. */
@@ -43,6 +46,24 @@ export interface SchemaStatus {
   readonly problems: readonly SchemaProblem[];
   /** The encoded size. null if the text was not validated or does not match the schema. */
   readonly bytes: number | null;
+}
+
+/** The fields of the form that a suggestion can fill in. */
+export type MessageFields = Pick<Draft, RecordSide | `${RecordSide}${'Format' | 'Schema'}` | 'headers'>;
+
+export interface DraftSuggestion {
+  /** The localized description of where the suggestion came from. */
+  readonly source: string;
+  /** Omitted fields get the form's initial content. */
+  readonly fields: Partial<MessageFields>;
+}
+
+/** A difference between the form's message and the topic's recent messages. It never blocks publishing. */
+export interface DraftWarning {
+  readonly field: RecordSide | 'headers';
+  /** The localized message. */
+  readonly message: string;
+  readonly fix: { readonly label: string; readonly change: Partial<Draft> } | null;
 }
 
 /** A problem that prevents the form from being published. */
@@ -133,6 +154,8 @@ export interface PublishResult {
   /** The number of retries and the distinct errors that caused them. */
   readonly retries: { readonly count: number; readonly reasons: readonly string[] };
   readonly error: PublishError | null;
+  /** The localized differences from the topic's recent messages at the time of the send. */
+  readonly warnings?: readonly string[];
   /** The draft for "Edit and publish again". null if it was too large to retain. */
   readonly draft: Draft | null;
 }

@@ -86,6 +86,10 @@ export const publishRequest = z.discriminatedUnion('type', [
   // The host responds with `schemaStatus`.
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
+  // The host responds with `suggestion`.
+  request('suggest', { topic: resourceName }),
+  // The host responds with `draftWarnings`.
+  request('checkDraft', { id: integer(0, Number.MAX_SAFE_INTEGER), draft }),
   request('publish', send),
   // Sends one part of a value that is too long for the webview's saved state. `length` is the length of the
   // whole value. An empty value deletes the stored value.

@@ -4,15 +4,12 @@
 
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import {
-  isTemplate,
   planProducerText,
   readProducerText,
   writeProducerText,
 } from '../../kafkaFile/producerText.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
-import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import type {
   DashboardViewId,
@@ -22,7 +19,8 @@ import type {
   ScheduleStatus,
 } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
+import { type AdvisorDependencies, DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
+import { DraftSchemas } from './draftSchemas.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
@@ -31,14 +29,11 @@ import type { DraftInfo } from './publishProtocol.ts';
 import type { PublishRequest } from './publishRequests.ts';
 import { publishRequest } from './publishRequests.ts';
 
-export interface PublishDependencies {
+export interface PublishDependencies extends AdvisorDependencies {
   readonly rules: TopicNameRules;
   /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
   explainNaming(): void;
-  readonly formSchemas: FormSchemas;
-  /** Loads the template functions when a record first needs them. */
-  loadTemplates(): Promise<TemplateFunctions>;
   /** Returns the localized message for a template or format problem. */
   problemText(problem: KafkaFileProblem): string;
   /** The localized message that is shown if the pasted text contains no PRODUCER block. */
@@ -56,15 +51,12 @@ export interface PublishDependencies {
 
 type SendRequest = Extract<PublishRequest, { readonly type: 'publish' | 'schedule' }>;
 
-interface PreparedSend {
+interface PreparedSend extends PlannedDraft {
   readonly id: string;
   /**
    * The connection that was selected when the user clicked Publish. The send never goes to another cluster.
    */
   readonly connection: SessionConnection;
-  readonly draft: Draft;
-  readonly plan: ProducerPlan;
-  readonly functions: TemplateFunctions | undefined;
 }
 
 const maxHistoryEntries = 100;
@@ -74,6 +66,7 @@ export class PublishSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: PublishDependencies;
   readonly #schemas: DraftSchemas;
+  readonly #advisor: DraftAdvisor;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   #history: readonly PublishResult[] = [];
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
@@ -90,6 +83,7 @@ export class PublishSession implements ViewSession {
     this.#frame = frame;
     this.#deps = dependencies;
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
+    this.#advisor = new DraftAdvisor(frame, dependencies);
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -131,6 +125,10 @@ export class PublishSession implements ViewSession {
         return await this.#schemas.check(request.field);
       case 'schemaAction':
         return await this.#schemas.runAction(request.action, request.field);
+      case 'suggest':
+        return await this.#advisor.suggest(request.topic);
+      case 'checkDraft':
+        return await this.#advisor.check(request.id, request.draft);
       case 'publish':
         return await this.#publish(request);
       case 'storeLargeValue': {
@@ -198,8 +196,7 @@ export class PublishSession implements ViewSession {
   async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
     const { connection } = this.#frame;
     if (connection === undefined || !this.#canSend(draft)) return undefined;
-    const texts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)];
-    const functions = texts.some(isTemplate) ? await this.#deps.loadTemplates() : undefined;
+    const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
     const planResult = planProducerText(draft, functions);
     if ('plan' in planResult)
       return await this.#withSchemas({ id, connection, draft, plan: planResult.plan, functions });
@@ -245,6 +242,7 @@ export class PublishSession implements ViewSession {
     this.#abortControllers.set(id, controller);
     return await publish(connection.service, {
       ...prepared,
+      warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
       partitions: topic.partitions.length,
       signal: controller.signal,
       now: () => this.#frame.now(),

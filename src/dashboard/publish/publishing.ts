@@ -25,6 +25,8 @@ export interface PublishOptions {
   readonly functions: TemplateFunctions | undefined;
   /** The topic's partition count. Copies without a key or partition are distributed evenly. */
   readonly partitions: number;
+  /** The localized differences from the topic's recent messages, for the history entry. */
+  readonly warnings?: readonly string[];
   /** Aborts publishing with the error `CANCELLED`. */
   readonly signal: AbortSignal;
   readonly now: () => number;
@@ -43,7 +45,7 @@ export async function publish(
   service: Pick<ClusterService, 'produce'>,
   options: PublishOptions,
 ): Promise<{ readonly send: PublishResult } | { readonly problem: KafkaFileProblem }> {
-  const { draft, now, signal } = options;
+  const { draft, now, signal, warnings = [] } = options;
   const startMs = now();
   const sent: SentRecord[] = [];
   let error: PublishResult['error'] = null;
@@ -85,6 +87,7 @@ export async function publish(
       replicas: findSmallestIsr(sent),
       retries: { count: retries.length, reasons: [...new Set(retries)] },
       error,
+      ...(warnings.length > 0 && { warnings }),
       draft: draftLength(draft) <= maxRetainedDraftLength ? draft : null,
     },
   };

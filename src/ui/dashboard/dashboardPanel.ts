@@ -29,6 +29,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { loadWorkspaceEncoder, openEncoderSchema, registerSchema } from '../schemas/encoders.ts';
+import { findWorkspaceSerializers } from '../schemas/workspaceSerializers.ts';
 import { chooseExport } from './exportDialog.ts';
 import { renderWebviewHtml } from './html.ts';
 import { pickColumn } from './pickColumn.ts';
@@ -224,6 +225,7 @@ function createSession(
       open: openEncoderSchema,
       register: registerSchema,
     },
+    findSerializers: findWorkspaceSerializers,
     noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
     readClipboard: async () => await vscode.env.clipboard.readText(),
     openKafkaText: async (text) => await openDocument('kafka', text),

@@ -120,6 +120,7 @@ describe('DashboardSession', () => {
       },
       problemText: ({ code }) => code,
       formSchemas: formSchemas(),
+      findSerializers: async () => undefined,
       noProducerText: 'no producer',
       readClipboard: async () => clipboard,
       openKafkaText: async (text) => void opened.push(text),
