@@ -30,6 +30,7 @@ export type IconName =
   | 'fold'
   | 'folder-opened'
   | 'history'
+  | 'info'
   | 'list-flat'
   | 'loading'
   | 'lock'

@@ -16,11 +16,14 @@ import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '..
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
 import { renderPublishHistory } from './publishHistory.ts';
+import { showsPractice } from './publishState.ts';
 
 export interface PublishInput extends FormInput {
   readonly sends: readonly PublishResult[];
   readonly onlyThisTopic: boolean;
   readonly practice: PracticeStatus;
+  /** If false, the practice consumers are collapsed into a link. */
+  readonly isPracticeTopic: boolean;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   /** The group and topic for practice consumers that are started from this view. */
@@ -29,11 +32,8 @@ export interface PublishInput extends FormInput {
 }
 
 export function renderPublishView(input: PublishInput): TemplateResult {
-  const { strings, numbers, cluster, draft, practice, target, snapshot } = input;
-  const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
-  const running = getRunningConsumers(practice, target);
-  const watchedGroup =
-    snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
+  const { strings, cluster } = input;
+  const isPracticeShown = input.isPracticeTopic || showsPractice.value;
   return html`<div class="above"><div class="bar" role="toolbar" aria-label=${strings.recordTools} data-region>
       <span class="muted">${strings.record}</span>
       ${button({ label: strings.pasteKafka, icon: 'copy', onPress: pasteKafka })}
@@ -45,9 +45,32 @@ export function renderPublishView(input: PublishInput): TemplateResult {
         onPress: publishFile,
       })}
       <span class="grow"></span>
+      ${input.isPracticeTopic ? nothing : renderPracticeToggle(input)}
       ${button({ label: strings.clearForm, icon: 'trash', onPress: clearForm })}
     </div>
-    ${renderPracticeBar(
+    ${isPracticeShown ? renderPractice(input) : nothing}</div>
+    <div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
+    ${renderPublishForm(input)}
+    <aside class="side">
+      ${renderPublishHistory(input)}
+    </aside>
+  </div>`;
+}
+
+function renderPracticeToggle({ strings }: PublishInput): TemplateResult {
+  const toggle = (): void => {
+    showsPractice.value = !showsPractice.value;
+  };
+  return html`<button type="button" class="link" title=${strings.practiceExplained} aria-expanded=${showsPractice.value ? 'true' : 'false'} @click=${toggle}>${strings.practiceConsumers}</button>`;
+}
+
+function renderPractice(input: PublishInput): TemplateResult {
+  const { strings, numbers, cluster, draft, practice, target, snapshot } = input;
+  const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
+  const running = getRunningConsumers(practice, target);
+  const watchedGroup =
+    snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
+  return renderPracticeBar(
       {
         strings,
         numbers,
@@ -63,13 +86,7 @@ export function renderPublishView(input: PublishInput): TemplateResult {
         elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
       },
       renderGroupsLink(watchedGroup, input),
-    )}</div>
-    <div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
-    ${renderPublishForm(input)}
-    <aside class="side">
-      ${renderPublishHistory(input)}
-    </aside>
-  </div>`;
+    );
 }
 
 function renderGroupsLink(

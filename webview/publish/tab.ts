@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import { example } from '../example/exampleState.ts';
 import { icon } from '../icons.ts';
 import { getPracticeTarget } from '../practice/practiceActions.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -12,6 +13,8 @@ import { publishModel } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { renderPublishView } from './publishView.ts';
 
+/** The start of `learnTopic` in `src/learn/lesson.ts`, which the webview cannot import. */
+const lessonTopicPrefix = 'learn.order.';
 const publishKey = globalThis.navigator?.userAgent.includes('Mac') ? '⌘ Enter' : 'Ctrl Enter';
 
 export const publishTab: View = {
@@ -34,6 +37,7 @@ export const publishTab: View = {
       onlyThisTopic: state.onlyThisTopic.value,
       sends: state.sends.value,
       practice: practice.value,
+      isPracticeTopic: isPracticeTopic(state.draft.value.topic),
       protocol: protocol.value,
       support: support.value,
       target: getPracticeTarget(state.draft.value.topic),
@@ -42,6 +46,12 @@ export const publishTab: View = {
     }),
   status: renderStatus,
 };
+
+/** Returns true for the topics of the example and the lessons, and for one that practice consumers read. */
+function isPracticeTopic(topic: string): boolean {
+  const hasConsumers = practice.value.topic === topic && practice.value.consumers.length > 0;
+  return hasConsumers || topic === example.value?.topic || topic.startsWith(lessonTopicPrefix);
+}
 
 function renderStatus(strings: DashboardStrings): TemplateResult {
   const reason = getDisabledReason(strings);

@@ -17,16 +17,19 @@ import {
 } from '../../../webview/practice/practiceActions.ts';
 import { pendingRequest } from '../../../webview/practice/practiceState.ts';
 import { live, pausedGroup, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
+import { acceptSuggestion, getWarnings, isFixCurrent } from '../../../webview/publish/adviceState.ts';
 import * as publishing from '../../../webview/publish/publishActions.ts';
 import {
   draft,
   draftInfo,
+  editedFields,
   initialDraft,
   keptNames,
   sending,
   sends,
 } from '../../../webview/publish/publishState.ts';
 import { cluster, view } from '../../../webview/state.ts';
+import { useFakeClock } from '../fakeClock.ts';
 import { sampleGroupSnapshot, sampleHostMessages, topicName } from './fixtures/sampleData.ts';
 
 /**
@@ -83,6 +86,11 @@ describe('dashboard actions', () => {
   const page = new FakePage();
   const practice = { group: 'billing', topic: topicName };
 
+  function setTopics(...names: readonly string[]): void {
+    const topics = names.map((name) => ({ name, partitions: 3 }));
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, topics } });
+  }
+
   before(() => {
     page.saved = { view: 'groups', groups: { group: 'billing', topic: '' } };
     page.install();
@@ -103,6 +111,7 @@ describe('dashboard actions', () => {
       page.receive(message);
     }
     publishing.changeDraft({ ...initialDraft, topic: topicName });
+    editedFields.value = new Set();
     draftInfo.value = {
       topic: topicName,
       key: '',
@@ -145,6 +154,9 @@ describe('dashboard actions', () => {
       ...typed,
       keptNames: ['orderCreated'],
       onlyThisTopic: false,
+      editedFields: ['value'],
+      suggestedTopic: '',
+      existingTopic: topicName,
     });
     publishing.publishModel.restore(page.savedState.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
@@ -265,6 +277,119 @@ describe('dashboard actions', () => {
     assert.deepEqual(page.last('watch'), { type: 'watch', watch: { group: 'billing', topic: '' } });
     page.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(live.value?.snapshot.group, 'billing');
+  });
+
+  describe('with suggestions', () => {
+    const clock = useFakeClock();
+    const headers = [{ key: '__TypeId__', value: 'shop.Order' }];
+    const suggest = (key: string, keyFormat = 'long', topic = 'orders'): void => {
+      const fields = { key, keyFormat, value: `{"id":${key}}`, headers };
+      page.receive({ type: 'suggestion', topic, suggestion: { source: '', fields } });
+    };
+    const content = () => [draft.value.key, draft.value.keyFormat, draft.value.value];
+
+    beforeEach(() => {
+      setTopics(topicName, 'orders');
+      openView('publish');
+      suggest('1', '', topicName);
+      publishing.changeDraft({ topic: 'orders' });
+    });
+
+    it('fills in an untouched form, and renews it after a publish', () => {
+      assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'orders' });
+      suggest('14');
+      assert.deepEqual([...content(), draft.value.headers], ['14', 'long', '{"id":14}', headers]);
+      const [send] = sends.value;
+      assert.ok(send !== undefined);
+      page.posted = [];
+      sending.value = { id: send.id, sent: 0, total: 1 };
+      page.receive({ type: 'sends', sends: [{ ...send, error: null }], finished: send.id });
+      assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'orders' });
+      suggest('15');
+      assert.deepEqual(content(), ['15', 'long', '{"id":15}']);
+    });
+
+    it('keeps typed text and gives it the suggested format, until the user resets the form', () => {
+      publishing.changeDraft({ key: '13' });
+      suggest('14');
+      suggest('15');
+      assert.deepEqual(content(), ['13', 'long', '{"id":14}']);
+      acceptSuggestion();
+      assert.deepEqual(content(), ['15', 'long', '{"id":15}']);
+    });
+
+    it('keeps a selected format', () => {
+      publishing.changeDraft({ keyFormat: 'integer' });
+      suggest('14');
+      assert.deepEqual(content(), ['1', 'integer', '{"id":14}']);
+    });
+
+    it('does not reinterpret typed text as bytes', () => {
+      publishing.changeDraft({ key: 'anna' });
+      suggest('14', 'string(base64)');
+      assert.deepEqual(content().slice(0, 2), ['anna', '']);
+    });
+
+    it('keeps a pasted message, including its empty fields', () => {
+      page.receive({ type: 'draft', draft: { ...initialDraft, topic: 'orders' } });
+      suggest('14');
+      assert.deepEqual(draft.value, { ...initialDraft, topic: 'orders' });
+    });
+
+    it("removes the previous topic's suggestion, and ignores a late one", () => {
+      page.receive({ type: 'suggestion', topic: 'orders', suggestion: null });
+      suggest('2', '', topicName);
+      assert.deepEqual(content(), ['', '', initialDraft.value]);
+    });
+
+    it('checks once after typing, and disables a fix that would overwrite newer input', async () => {
+      suggest('14');
+      for (const value of ['{', '{"id":"1"}']) publishing.changeDraft({ value });
+      await clock.advance(300);
+      const checks = page.posted.filter((request) => request.type === 'checkDraft');
+      assert.deepEqual(checks.map((check) => check.draft.value), ['{"id":"1"}']);
+      const change = { value: '{"id":1}' };
+      const warnings = [{ field: 'value', message: '', fix: { label: '', change } }] as const;
+      page.receive({ type: 'draftWarnings', id: checks[0]?.id ?? 0, warnings });
+      assert.deepEqual([getWarnings('value'), isFixCurrent(change)], [warnings, true]);
+      publishing.changeDraft({ value: '{"id":"12"}' });
+      assert.equal(isFixCurrent(change), false);
+    });
+  });
+
+  describe('with several topics', () => {
+    beforeEach(() => {
+      setTopics(topicName, 'orders', 'payments');
+      page.receive({ type: 'show', view: 'messages', topic: 'orders' });
+    });
+
+    it('shares the selected topic between Messages and Publish', () => {
+      openView('publish');
+      assert.equal(draft.value.topic, 'orders');
+      publishing.changeDraft({ topic: 'payments' });
+      openView('messages');
+      assert.deepEqual([list.query.value.topic, page.savedState.topic], ['payments', 'payments']);
+    });
+
+    it('keeps the topic of a draft, even if that topic is not created yet', () => {
+      for (const topic of [topicName, 'new']) {
+        publishing.changeDraft({ topic, value: 'typed' });
+        page.receive({ type: 'show', view: 'messages', topic: 'orders' });
+        openView('publish');
+        assert.equal(draft.value.topic, topic);
+      }
+    });
+
+    it('does not open on a deleted topic, and keeps the draft', () => {
+      publishing.changeDraft({ value: 'typed' });
+      setTopics('orders', 'payments');
+      openView('publish');
+      assert.deepEqual([draft.value.topic, draft.value.value], ['orders', 'typed']);
+      openView('groups');
+      setTopics('payments', 'stock');
+      openView('publish');
+      assert.equal(draft.value.topic, '');
+    });
   });
 
   describe('in the Messages view', () => {

@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict';
+import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
+import { createTopicDecoder } from '../../../../src/client/formats/createTopicDecoder.ts';
+import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
+import type { DashboardUpdate, Draft } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { DraftAdvisor } from '../../../../src/dashboard/publish/draftAdvisor.ts';
+import type { ConfiguredSerializers } from '../../../../src/dashboard/publish/suggestDraft.ts';
+import { initialDraft } from '../../../../webview/publish/publishState.ts';
+import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { record } from '../messages/recordFixtures.ts';
+import { formSchemas } from './formSchemas.ts';
+
+const typeHeader = { key: '__TypeId__', value: 'shop.Order' };
+const serializers = { keyFormat: 'long', valueFormat: undefined, headers: [typeHeader], file: 'application.yml' };
+
+function setup(configured?: ConfiguredSerializers) {
+  const cluster = new FakeCluster();
+  for (const topic of ['orders', 'payments', 'logs']) cluster.topics.set(topic, [0]);
+  const posted: DashboardUpdate[] = [];
+  const frame = { connection: cluster.connection, now: () => 0, post: (update: DashboardUpdate) => void posted.push(update) };
+  const options = { registry: undefined, teamChoices: noChoices, detects: true, l10n };
+  const advisor = new DraftAdvisor(frame, {
+    formSchemas: formSchemas(),
+    topicSchemas: { createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options), problems: [] }) },
+    loadTemplates: async () => countingFunctions(),
+    findSerializers: async () => configured,
+  });
+  const suggest = async (topic: string) => {
+    await advisor.suggest(topic);
+    return posted.findLast((update) => update.type === 'suggestion')?.suggestion;
+  };
+  const check = async (draft: Draft) => {
+    await advisor.check(1, draft);
+    return posted.findLast((update) => update.type === 'draftWarnings')?.warnings ?? [];
+  };
+  const addPayments = () =>
+    cluster.add(
+      [1, 2, 3].map((id) =>
+        record(id - 1, {
+          topic: 'payments',
+          key: Uint8Array.of(0, 0, 0, 0, 0, 0, 0, id),
+          value: { id, price: 200 },
+          headers: { [typeHeader.key]: typeHeader.value },
+        }),
+      ),
+    );
+  return { cluster, frame, posted, advisor, suggest, check, addPayments };
+}
+
+describe('DraftAdvisor', () => {
+  it('suggests a message like the recent ones, which causes no warning', async () => {
+    const { suggest, check, addPayments } = setup(serializers);
+    await addPayments();
+    const suggestion = await suggest('payments');
+    const draft = { ...initialDraft, topic: 'payments', ...suggestion?.fields };
+    assert.equal(suggestion?.source, 'Suggested from the last 3 messages');
+    assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
+    assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
+    assert.deepEqual(await check(draft), []);
+  });
+
+  it('suggests plain text for a topic with plain text', async () => {
+    const { cluster, suggest } = setup();
+    await cluster.add([record(0, { topic: 'logs', key: null, value: 'started' })]);
+    const { key, value, valueFormat } = (await suggest('logs'))?.fields ?? {};
+    assert.deepEqual([key, value, valueFormat], ['', 'started', '']);
+  });
+
+  it('offers fixes that change only their field and remove all warnings', async () => {
+    const { suggest, check, addPayments } = setup();
+    await addPayments();
+    await suggest('payments');
+    const draft = { ...initialDraft, topic: 'payments', key: '13', value: '{"id":13,"price":"5"}' };
+    const changes = (await check(draft)).map(({ fix }) => fix?.change);
+    assert.deepEqual(changes, [{ keyFormat: 'long' }, { value: '{"id":13,"price":5}' }, { headers: [typeHeader] }]);
+    assert.deepEqual(await check(Object.assign({}, draft, ...changes)), []);
+  });
+
+  it('does not compare a draft with the sample of another topic or cluster', async () => {
+    const { frame, suggest, check, addPayments } = setup();
+    await addPayments();
+    await suggest('payments');
+    assert.deepEqual(await check({ ...initialDraft, topic: 'logs' }), []);
+    frame.connection = new FakeCluster().connection;
+    assert.deepEqual(await check({ ...initialDraft, topic: 'payments' }), []);
+  });
+
+  it("combines an empty topic's schema with the workspace's serializers", async () => {
+    const suggestion = await setup({ ...serializers, headers: [] }).suggest('orders');
+    assert.equal(suggestion?.source, 'Suggested from application.yml, orders-value');
+    assert.deepEqual([suggestion.fields.keyFormat, suggestion.fields.valueFormat], ['long', 'avro']);
+    assert.match(suggestion.fields.value ?? '', /"id"/);
+  });
+
+  it('suggests the serializers for an empty topic without a schema, or else nothing', async () => {
+    assert.deepEqual(await setup(serializers).suggest('logs'), {
+      source: 'Suggested from application.yml',
+      fields: { key: '', keyFormat: 'long', headers: [typeHeader] },
+    });
+    assert.equal(await setup().suggest('logs'), null);
+  });
+
+  it('responds only to the latest request', async () => {
+    const { advisor, posted } = setup();
+    await Promise.all([advisor.suggest('orders'), advisor.suggest('logs')]);
+    assert.deepEqual(posted, [{ type: 'suggestion', topic: 'logs', suggestion: null }]);
+  });
+});
