@@ -73,7 +73,11 @@ function persistState(views: readonly ViewModel[]): void {
   const write = (): void => {
     clearTimeout(timer);
     const viewStates = views.map((view) => [view.id, view.saved.peek()] as const);
-    writeState({ view: state.view.peek(), topic: state.selectedTopic.peek(), ...Object.fromEntries(viewStates) });
+    writeState({
+      view: state.view.peek(),
+      topic: state.selectedTopic.peek(),
+      ...Object.fromEntries(viewStates),
+    });
   };
   effect(() => {
     void [

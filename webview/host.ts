@@ -70,6 +70,8 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   histogram: ['histogram', 'object'],
   draft: ['draft', 'object'],
   largeValue: ['value', 'string'],
+  suggestion: ['topic', 'string'],
+  draftWarnings: ['warnings', 'object'],
   draftInfo: ['info', 'object'],
   schemaStatus: ['status', 'object'],
   schemaPicked: ['format', 'string'],

@@ -35,7 +35,11 @@ export function renderNameProblem(
 }
 
 /** Renders the problem on one line, for an existing topic. Kafka cannot rename a topic. */
-export function renderNameHint(name: string, problem: TopicNameProblem, strings: DashboardStrings): TemplateResult {
+export function renderNameHint(
+  name: string,
+  problem: TopicNameProblem,
+  strings: DashboardStrings,
+): TemplateResult {
   const text = problem.messages.join(' ');
   return html`<div class="hint naming" role="group" aria-label=${strings.nameProblem}>
     <span class="fact" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>

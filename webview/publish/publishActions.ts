@@ -40,7 +40,10 @@ export const publishModel: ViewModel = {
     const value = isLarge(draft.value) ? smallValue : draft.value;
     const keptNames = [...state.keptNames.value];
     return {
-      ...draft, value, keptNames, onlyThisTopic: state.onlyThisTopic.value,
+      ...draft,
+      value,
+      keptNames,
+      onlyThisTopic: state.onlyThisTopic.value,
       editedFields: [...state.editedFields.value],
       suggestedTopic: state.suggestedTopic.value,
       existingTopic: state.existingTopic.value,
@@ -51,7 +54,9 @@ export const publishModel: ViewModel = {
     state.draft.value = parseDraft(saved, state.draft.value);
     const { keptNames, onlyThisTopic, editedFields, suggestedTopic, existingTopic } = asFields(saved);
     // Older versions did not track edits.
-    const edited = Array.isArray(editedFields) ? editedFields : findDifferences(state.draft.value, state.initialDraft);
+    const edited = Array.isArray(editedFields)
+      ? editedFields
+      : findDifferences(state.draft.value, state.initialDraft);
     state.editedFields.value = new Set(trackedFields.filter((name) => edited.includes(name)));
     state.suggestedTopic.value = stringOr(suggestedTopic, '');
     state.existingTopic.value = stringOr(existingTopic, state.draft.value.topic);

@@ -10,7 +10,7 @@ import type {
   WatchTarget,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
-import { button } from '../controls.ts';
+import { button, iconButton } from '../controls.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
@@ -22,7 +22,7 @@ export interface PublishInput extends FormInput {
   readonly sends: readonly PublishResult[];
   readonly onlyThisTopic: boolean;
   readonly practice: PracticeStatus;
-  /** If false, the practice consumers are collapsed into a link. */
+  /** If false, the practice consumers are collapsed into a button. */
   readonly isPracticeTopic: boolean;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
@@ -61,7 +61,7 @@ function renderPracticeToggle({ strings }: PublishInput): TemplateResult {
   const toggle = (): void => {
     showsPractice.value = !showsPractice.value;
   };
-  return html`<button type="button" class="link" title=${strings.practiceExplained} aria-expanded=${showsPractice.value ? 'true' : 'false'} @click=${toggle}>${strings.practiceConsumers}</button>`;
+  return iconButton({ icon: 'beaker', label: strings.practiceConsumers, onPress: toggle });
 }
 
 function renderPractice(input: PublishInput): TemplateResult {
@@ -71,22 +71,22 @@ function renderPractice(input: PublishInput): TemplateResult {
   const watchedGroup =
     snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
   return renderPracticeBar(
-      {
-        strings,
-        numbers,
-        running,
-        count: getPracticeCount(target),
-        canAddConsumers: cluster.status === 'running' && topic !== undefined,
-        setCount: (count) => setPracticeConsumers(target, count),
-        target,
-        partitions: topic?.partitions ?? 0,
-        snapshot: watchedGroup,
-        protocol: getEffectiveProtocol(practice, running, input.protocol),
-        support: input.support,
-        elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
-      },
-      renderGroupsLink(watchedGroup, input),
-    );
+    {
+      strings,
+      numbers,
+      running,
+      count: getPracticeCount(target),
+      canAddConsumers: cluster.status === 'running' && topic !== undefined,
+      setCount: (count) => setPracticeConsumers(target, count),
+      target,
+      partitions: topic?.partitions ?? 0,
+      snapshot: watchedGroup,
+      protocol: getEffectiveProtocol(practice, running, input.protocol),
+      support: input.support,
+      elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
+    },
+    renderGroupsLink(watchedGroup, input),
+  );
 }
 
 function renderGroupsLink(

@@ -4,11 +4,7 @@
 
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import {
-  planProducerText,
-  readProducerText,
-  writeProducerText,
-} from '../../kafkaFile/producerText.ts';
+import { planProducerText, readProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import type {

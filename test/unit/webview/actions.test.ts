@@ -347,7 +347,10 @@ describe('dashboard actions', () => {
       for (const value of ['{', '{"id":"1"}']) publishing.changeDraft({ value });
       await clock.advance(300);
       const checks = page.posted.filter((request) => request.type === 'checkDraft');
-      assert.deepEqual(checks.map((check) => check.draft.value), ['{"id":"1"}']);
+      assert.deepEqual(
+        checks.map((check) => check.draft.value),
+        ['{"id":"1"}'],
+      );
       const change = { value: '{"id":1}' };
       const warnings = [{ field: 'value', message: '', fix: { label: '', change } }] as const;
       page.receive({ type: 'draftWarnings', id: checks[0]?.id ?? 0, warnings });

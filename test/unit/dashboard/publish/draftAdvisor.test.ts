@@ -12,17 +12,28 @@ import { record } from '../messages/recordFixtures.ts';
 import { formSchemas } from './formSchemas.ts';
 
 const typeHeader = { key: '__TypeId__', value: 'shop.Order' };
-const serializers = { keyFormat: 'long', valueFormat: undefined, headers: [typeHeader], file: 'application.yml' };
+const serializers = {
+  keyFormat: 'long',
+  valueFormat: undefined,
+  headers: [typeHeader],
+  file: 'application.yml',
+};
 
 function setup(configured?: ConfiguredSerializers) {
   const cluster = new FakeCluster();
   for (const topic of ['orders', 'payments', 'logs']) cluster.topics.set(topic, [0]);
   const posted: DashboardUpdate[] = [];
-  const frame = { connection: cluster.connection, now: () => 0, post: (update: DashboardUpdate) => void posted.push(update) };
+  const frame = {
+    connection: cluster.connection,
+    now: () => 0,
+    post: (update: DashboardUpdate) => void posted.push(update),
+  };
   const options = { registry: undefined, teamChoices: noChoices, detects: true, l10n };
   const advisor = new DraftAdvisor(frame, {
     formSchemas: formSchemas(),
-    topicSchemas: { createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options), problems: [] }) },
+    topicSchemas: {
+      createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options), problems: [] }),
+    },
     loadTemplates: async () => countingFunctions(),
     findSerializers: async () => configured,
   });
@@ -73,7 +84,11 @@ describe('DraftAdvisor', () => {
     await suggest('payments');
     const draft = { ...initialDraft, topic: 'payments', key: '13', value: '{"id":13,"price":"5"}' };
     const changes = (await check(draft)).map(({ fix }) => fix?.change);
-    assert.deepEqual(changes, [{ keyFormat: 'long' }, { value: '{"id":13,"price":5}' }, { headers: [typeHeader] }]);
+    assert.deepEqual(changes, [
+      { keyFormat: 'long' },
+      { value: '{"id":13,"price":5}' },
+      { headers: [typeHeader] },
+    ]);
     assert.deepEqual(await check(Object.assign({}, draft, ...changes)), []);
   });
 
@@ -86,10 +101,10 @@ describe('DraftAdvisor', () => {
     assert.deepEqual(await check({ ...initialDraft, topic: 'payments' }), []);
   });
 
-  it("combines an empty topic's schema with the workspace's serializers", async () => {
-    const suggestion = await setup({ ...serializers, headers: [] }).suggest('orders');
-    assert.equal(suggestion?.source, 'Suggested from application.yml, orders-value');
-    assert.deepEqual([suggestion.fields.keyFormat, suggestion.fields.valueFormat], ['long', 'avro']);
+  it("prefers an empty topic's schemas to the workspace's serializers", async () => {
+    const suggestion = await setup(serializers).suggest('orders');
+    assert.equal(suggestion?.source, 'Suggested from orders-key, orders-value, application.yml');
+    assert.deepEqual([suggestion.fields.keyFormat, suggestion.fields.valueFormat], ['avro', 'avro']);
     assert.match(suggestion.fields.value ?? '', /"id"/);
   });
 
