@@ -1,4 +1,4 @@
-/** Tests the dashboard's views on the example cluster: filters, lag and its diagnosis. */
+/** Tests the dashboard's views on the example cluster: filters, suggestions, lag and its diagnosis. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
@@ -74,6 +74,21 @@ describe('dashboard views', function () {
     assert.equal(await remove.count(), 0);
     await selectTopic(topicBox(dashboard), 'order');
     await shownCount.waitFor();
+  });
+
+  it('opens Publish on the selected topic with a suggestion, and warns about a missing key', async () => {
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.getByText(/^Suggested from the last \d+ messages$/).waitFor();
+    assert.equal(await topicBox(dashboard).inputValue(), topic);
+    const key = dashboard.getByRole('textbox', { name: 'Key', exact: true });
+    await key.fill('');
+    const warning = dashboard.getByRole('form').getByText('The message has no key');
+    await warning.waitFor();
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    await dashboard.getByRole('listitem').getByText('The message has no key').waitFor();
+    await dashboard.getByRole('button', { name: 'Reset to suggestion' }).click();
+    await warning.waitFor({ state: 'detached' });
+    assert.notEqual(await key.inputValue(), '');
   });
 
   it("navigates from a group's offset to its message", async () => {

@@ -206,6 +206,7 @@ describe('packaged extension', function () {
     await page.getByRole('treeitem', { name: /group billing.*Empty/ }).waitFor({ timeout: 60_000 });
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.getByRole('button', { name: 'Practice consumers' }).click();
     for (const [count, idle] of [
       [1, undefined],
       [3, undefined],

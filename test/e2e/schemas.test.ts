@@ -91,12 +91,14 @@ describe('schemas in the workbench', function () {
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
-  it('offers the schema in the form, and shows where a value does not match it', async () => {
+  it('selects the schema in the form, and shows where a value does not match it', async () => {
     await runCommand(page, 'Eddy: Open Dashboard');
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     await dashboard.locator('#topic').fill(topic);
     await page.keyboard.press('Enter');
-    await clickButton('Use avro');
+    await dashboard.getByText('Matches the schema').waitFor();
+    const value = JSON.stringify({ orderId: 'order-1', amount: 1, currency: 'KRW' }, null, 2);
+    await dashboard.getByRole('textbox', { name: 'Value', exact: true }).fill(value);
     await dashboard.getByText(/Line 4\s+shop.Order has no field "currency"/).waitFor();
     await clickButton('Publish');
     await dashboard.getByText('The message does not match its schema.').waitFor();
