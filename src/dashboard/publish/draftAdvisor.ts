@@ -24,7 +24,7 @@ import { type ConfiguredSerializers, suggestFromConfiguration, suggestFromMessag
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
-  readonly topicSchemas: Pick<TopicSchemas, 'createDecoder'>;
+  readonly topicSchemas: TopicSchemas;
   /** Loads the template functions when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
   findSerializers(topic: string): Promise<ConfiguredSerializers | undefined>;

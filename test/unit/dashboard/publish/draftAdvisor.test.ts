@@ -8,6 +8,7 @@ import type { ConfiguredSerializers } from '../../../../src/dashboard/publish/su
 import { initialDraft } from '../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from '../messages/noSchemas.ts';
 import { record } from '../messages/recordFixtures.ts';
 import { formSchemas } from './formSchemas.ts';
 
@@ -32,6 +33,7 @@ function setup(configured?: ConfiguredSerializers) {
   const advisor = new DraftAdvisor(frame, {
     formSchemas: formSchemas(),
     topicSchemas: {
+      ...noSchemas,
       createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options), problems: [] }),
     },
     loadTemplates: async () => countingFunctions(),
