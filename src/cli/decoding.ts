@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
+import { addTo } from '../base/multimap.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
 import type { RecordDecoder } from '../client/formats/recordDecoder.ts';
@@ -39,49 +40,85 @@ const maxReasons = 5;
  */
 export async function createDecoding(
   query: ReadArguments,
+  topics: readonly string[],
   registry: RegistryService | undefined,
 ): Promise<Decoding | undefined> {
   if (query.raw) return undefined;
   const teamChoices = await findNearestChoices();
   for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
+  const decodings = new Map<string, Decoding>();
+  for (const topic of topics) {
+    const decoding = createTopicDecoding(query, topic, teamChoices, registry);
+    if (decoding !== undefined) decodings.set(topic, decoding);
+  }
+  if (decodings.size === 0) return undefined;
+  if (topics.length === 1) return [...decodings.values()][0];
+  return {
+    decode: (records) => decodeByTopic(records, decodings),
+    forgetSchemas: () => {
+      for (const decoding of decodings.values()) decoding.forgetSchemas();
+    },
+  };
+}
+
+/** Preserves the order of the records. */
+async function decodeByTopic(
+  records: readonly StoredRecord[],
+  decodings: ReadonlyMap<string, Decoding>,
+): Promise<readonly StoredRecord[]> {
+  const byTopic = new Map<string, StoredRecord[]>();
+  for (const record of records) addTo(byTopic, record.topic, record);
+  const decoded = new Map<string, Iterator<StoredRecord, undefined> | undefined>();
+  for (const [topic, topicRecords] of byTopic)
+    decoded.set(topic, (await decodings.get(topic)?.decode(topicRecords))?.values());
+  return records.map((record) => decoded.get(record.topic)?.next().value ?? record);
+}
+
+function createTopicDecoding(
+  query: ReadArguments,
+  topic: string,
+  teamChoices: TopicChoices,
+  registry: RegistryService | undefined,
+): Decoding | undefined {
   const sideChoices = {
-    key: chooseDecoding(query, 'key', teamChoices),
-    value: chooseDecoding(query, 'value', teamChoices),
+    key: chooseDecoding(query, topic, 'key', teamChoices),
+    value: chooseDecoding(query, topic, 'value', teamChoices),
   };
   const override = (field: RecordField): SchemaChoice | undefined => {
     if (field === 'key' || field === 'value') return sideChoices[field];
     const format =
       query.headerFormats.get(field.slice('header:'.length)) ??
-      findTopicChoice(teamChoices, query.topic, field)?.format ??
+      findTopicChoice(teamChoices, topic, field)?.format ??
       query.headerFormats.get(anyHeader);
     return format === undefined ? undefined : { format };
   };
   const hasChoice =
     (sideChoices.key ?? sideChoices.value) !== undefined ||
     query.headerFormats.size > 0 ||
-    teamChoices.choices.some(({ side }) => findTopicChoice(teamChoices, query.topic, side));
+    teamChoices.choices.some(({ side }) => findTopicChoice(teamChoices, topic, side));
   // Without a choice or registry, the decoder could only report that the registry is missing. Programs that
   // read JSON or CSV output do not need that hint, so the decoder is skipped to save time.
   if (query.format !== 'text' && registry === undefined && !hasChoice) return undefined;
   // Scripts rely on the output, so formats are detected by default only for a reader at a terminal.
   const detects = query.format === 'text' && getTerminal() !== undefined;
-  const decoder = createTopicDecoder(query.topic, {
+  const decoder = createTopicDecoder(topic, {
     registry,
     teamChoices,
     override,
     detects,
     l10n: englishLocalizer,
   });
+  const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);
   const reportedReasons = new Set<string>();
   const reportedFormats = new Set<string>();
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
-    for (const record of decoded) reportFailures(record, reportedReasons);
-    if (detects) reportDetectedFormats(decoded, reportedFormats);
+    for (const record of decoded) reportFailures(record, reportedReasons, report);
+    if (detects) reportDetectedFormats(decoded, reportedFormats, report);
     const { schemaProblem } = decoder;
     if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
       reportedReasons.add(schemaProblem);
-      printError(escapeUnprintable(schemaProblem));
+      report(escapeUnprintable(schemaProblem));
     }
     return decoded;
   };
@@ -91,6 +128,7 @@ export async function createDecoding(
 /** Options override `.eddy/schemas.json`. */
 function chooseDecoding(
   query: ReadArguments,
+  topic: string,
   side: RecordSide,
   teamChoices: TopicChoices,
 ): SchemaChoice | undefined {
@@ -106,7 +144,7 @@ function chooseDecoding(
     );
   const choice =
     requested === undefined
-      ? findTopicChoice(teamChoices, query.topic, side)
+      ? findTopicChoice(teamChoices, topic, side)
       : { ...requested, protoPaths: teamChoices.protoPaths };
   const message = query.schemas[side].message ?? schemaFormat?.message;
   return (message ?? format) === undefined
@@ -114,20 +152,28 @@ function chooseDecoding(
     : { ...choice, ...(message && { message }), ...(format && { format }) };
 }
 
-function reportDetectedFormats(records: readonly StoredRecord[], reported: Set<string>): void {
+function reportDetectedFormats(
+  records: readonly StoredRecord[],
+  reported: Set<string>,
+  report: (message: string) => void,
+): void {
   for (const side of ['key', 'value'] as const) {
     const format = records.find(({ decoded }) => decoded?.[side]?.isDetected)?.decoded?.[side]?.format;
     if (format === undefined || reported.has(`${side} ${format}`)) continue;
     reported.add(`${side} ${format}`);
-    printError(`${side} format: ${format}, detected; change it with --${side}-format`);
+    report(`${side} format: ${format}, detected; change it with --${side}-format`);
   }
 }
 
-function reportFailures({ partition, offset, decoded }: StoredRecord, reportedReasons: Set<string>): void {
+function reportFailures(
+  { partition, offset, decoded }: StoredRecord,
+  reportedReasons: Set<string>,
+  report: (message: string) => void,
+): void {
   for (const side of ['key', 'value'] as const) {
     const reason = decoded?.[side]?.reason;
     if (reason === undefined || reportedReasons.has(reason) || reportedReasons.size > maxReasons) continue;
-    printError(
+    report(
       reportedReasons.add(reason).size > maxReasons
         ? 'more messages could not be decoded, for other reasons'
         : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,

@@ -77,9 +77,10 @@ ${exitCodes}`,
     examples: ['--bootstrap-servers 127.0.0.1:19092 --format json'],
   },
   read: {
-    summary: 'print the messages of a topic',
-    usage: '[options] TOPIC',
+    summary: 'print the messages of one or more topics',
+    usage: '[options] TOPIC...',
     text: `Prints the messages of a topic, oldest first. The order within each partition is preserved.
+Several topics, or a pattern such as 'orders*', are merged by time, and each message then names its topic.
 
   --from earliest           start position: earliest, latest, an offset, a time, or -100 for the newest 100
   --to latest               stop before this offset or time
@@ -88,6 +89,7 @@ ${exitCodes}`,
   --search TEXT             print only messages that contain this text in the key, value or headers
   --max N                   stop after N messages
   --follow                  also print new messages, until Ctrl+C
+  --latest-per-key          print only the last message of each key; a tombstone removes the key
   --format text             text, json or csv; eddy publish accepts the JSON and the CSV as input
   --key-format FORMAT       decode keys in this format; --value-format does the same for values
   --header-format NAME=FORMAT
@@ -106,7 +108,31 @@ Text on a terminal uses auto by default. Other output uses only the formats from
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).
 ${exitCodes}`,
-    examples: ['orders --from -20', `orders --from 1h --where 'value.amount > 100' --format json`],
+    examples: [
+      'orders --from -20',
+      `orders --from 1h --where 'value.amount > 100' --format json`,
+      `orders '*-orders' --follow`,
+    ],
+  },
+  trace: {
+    summary: 'follow a key, header or field value through all topics',
+    usage: '[options] VALUE',
+    text: `Prints the messages that contain VALUE as a whole key, header or field, with the time between them.
+A traceparent or B3 header matches by its trace ID. Standard error lists what was not searched.
+
+  --key                     VALUE is a key: match keys, id fields and correlation headers, but not other fields
+  --header NAME             VALUE is from this header: match only the same identifier
+  --field PATH              VALUE is from this field, such as customer.id: match only the same identifier
+  --origin-topic TOPIC      the topic of that message; with orders, a key also matches orderId in all topics
+  --topic NAME              search this topic or pattern; can be repeated; default: all except internal topics
+  --max-scan N              search the newest N messages; default: 1000000, or fewer if they exceed 256 MB
+  --format text             text, or json with one line per message
+  --schema-registry URL     schema registry, optionally with user:password@; default: from --config
+${connectionOptions}
+
+A value that looks unique, such as a UUID, always matches any key, header or field.
+Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster request failed, 130 Ctrl+C.`,
+    examples: ['13 --key', `7 --field customerId --topic '*orders'`, '4bf92f3577b34da6a3ce929d0e0e4736'],
   },
   publish: {
     summary: 'publish messages from a file or standard input',

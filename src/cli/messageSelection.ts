@@ -73,7 +73,8 @@ export class MessageSelection {
     if (from.kind === 'time' && !this.#isFollowing && record.timestamp < from.time) return false;
     if (to.kind === 'time' && record.timestamp >= to.time) {
       // With LogAppendTime, timestamps never decrease, so all following messages are past the end too.
-      this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime';
+      // Another topic can use CreateTime.
+      this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime' && !this.#query.isMultiTopic;
       return false;
     }
     this.#warningCollector.add(record);

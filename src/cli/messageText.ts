@@ -17,15 +17,30 @@ const minColumnsForDate = 60;
 /** The maximum number of bytes shown for a binary value. */
 const maxHexBytes = 64;
 
-type LineFormatter = (record: StoredRecord) => string;
+/** @param labels the texts of additional columns after the time */
+type LineFormatter = (record: StoredRecord, labels: readonly string[]) => string;
 
-/** Returns a function that formats one line per record. */
+/**
+ * Returns a function that formats one line per record.
+ * @param listLabels returns the texts of additional columns after the time, such as the topic
+ */
 export function createTextFormatter(
   terminal: TerminalInfo | undefined,
+  listLabels: (record: StoredRecord) => readonly string[] = () => [],
 ): (records: readonly StoredRecord[]) => string {
-  const formatLine = terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal);
+  const labelWidths: number[] = [];
+  const formatLine =
+    terminal === undefined ? formatTabSeparated : createTerminalFormatter(terminal, labelWidths);
   const toText = terminal === undefined ? decodedText : decodedSummary;
-  return (records) => records.map((record) => `${formatLine(withDecodedText(record, toText))}\n`).join('');
+  return (records) => {
+    for (const record of terminal === undefined ? [] : records) {
+      for (const [column, label] of listLabels(record).entries())
+        labelWidths[column] = Math.max(labelWidths[column] ?? 0, displayWidth(label));
+    }
+    return records
+      .map((record) => `${formatLine(withDecodedText(record, toText), listLabels(record))}\n`)
+      .join('');
+  };
 }
 
 /** Replaces a decoded key or value with its text. */
@@ -43,9 +58,13 @@ function withDecodedText(
 }
 
 /** Formats the fields without truncation. */
-function formatTabSeparated({ timestamp, partition, offset, key, value }: StoredRecord): string {
+function formatTabSeparated(
+  { timestamp, partition, offset, key, value }: StoredRecord,
+  labels: readonly string[],
+): string {
   const fields = [
     formatDateTime(timestamp),
+    ...labels,
     partition,
     offset,
     formatKeyOrValue(key),
@@ -58,12 +77,12 @@ function formatTabSeparated({ timestamp, partition, offset, key, value }: Stored
  * Returns a line formatter for a terminal. A column can become wider but never narrower, so that most lines
  * stay aligned.
  */
-function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
+function createTerminalFormatter(terminal: TerminalInfo, labelWidths: readonly number[]): LineFormatter {
   let positionWidth = 0;
   let keyWidth = 0;
   const styled = (style: 'dim' | 'cyan', text: string): string =>
     terminal.isColoured ? styleText(style, text, { validateStream: false }) : text;
-  return ({ timestamp, partition, offset, key, value, decoded }) => {
+  return ({ timestamp, partition, offset, key, value, decoded }, labels) => {
     const { columns } = terminal;
     const time = columns < minColumnsForDate ? formatClockTime(timestamp) : formatDateTime(timestamp);
     const position = `${partition}:${offset}`;
@@ -71,11 +90,17 @@ function createTerminalFormatter(terminal: TerminalInfo): LineFormatter {
     const decodedKeyWidth = decoded?.key?.json === undefined ? 0 : Math.floor(columns * maxDecodedKeyShare);
     const keyText = truncateToWidth(formatKeyOrValue(key, columns), Math.max(maxKeyWidth, decodedKeyWidth));
     keyWidth = Math.max(keyWidth, displayWidth(keyText));
-    const prefix = truncateToWidth(`${time}  ${padToWidth(position, positionWidth)}  `, columns);
-    const keyColumn = truncateToWidth(`${padToWidth(keyText, keyWidth)}  `, columns - prefix.length);
+    const labelColumns = labels
+      .map((label, column) => `${padToWidth(label, labelWidths[column] ?? 0)}  `)
+      .join('');
+    const prefix = truncateToWidth(
+      `${time}  ${labelColumns}${padToWidth(position, positionWidth)}  `,
+      columns,
+    );
+    const keyColumn = truncateToWidth(`${padToWidth(keyText, keyWidth)}  `, columns - displayWidth(prefix));
     const text = truncateToWidth(
       formatKeyOrValue(value, columns),
-      columns - prefix.length - displayWidth(keyColumn),
+      columns - displayWidth(prefix) - displayWidth(keyColumn),
     );
     return `${styled('dim', prefix)}${styled('cyan', keyColumn)}${value === null ? styled('dim', text) : text}`;
   };

@@ -1,33 +1,38 @@
 /**
- * Finds where the newest N messages of a topic start. It counts actual messages, so gaps from compaction and
- * transactions do not matter.
+ * Finds where the newest N messages of some partitions start. It counts actual messages, so gaps from
+ * compaction and transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
+import { partitionKey } from '../client/connection/metadata.ts';
 import { type BoundedRange, readRanges } from '../client/consume/readRanges.ts';
 import { type RecordStamp, TailReadPlanner } from '../client/consume/tailReadPlanner.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 
 /**
- * Returns the start offset of each partition. A partition is omitted if it contains none of the newest
- * `count` messages.
+ * Returns the start offset of each partition, by its index in `offsets`. A partition is omitted if it
+ * contains none of the newest `count` messages.
  */
 export async function findNewestOffsets(
   service: Pick<ClusterService, 'read'>,
   offsets: readonly PartitionOffsets[],
   count: number,
 ): Promise<ReadonlyMap<number, number>> {
-  const topic = offsets[0]?.topic ?? '';
+  // The planner handles one topic, so it gets the indexes as partition numbers.
+  const indexes = new Map(
+    offsets.map(({ topic, partition }, index) => [partitionKey(topic, partition), index]),
+  );
   const plan = new TailReadPlanner(
     count,
-    offsets.map(({ partition, low, high }) => ({ partition, low, end: high, lastStableOffset: high })),
+    offsets.map(({ low, high }, partition) => ({ partition, low, end: high, lastStableOffset: high })),
   );
   const stamps: RecordStamp[] = [];
-  for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
-    const batch = await readRecordStamps(
-      service,
-      ranges.map((range) => ({ topic, ...range })),
-    );
+  for (let planned = plan.next(); planned.length > 0; planned = plan.next()) {
+    const ranges = planned.map((range) => {
+      const { topic, partition } = offsets[range.partition] as PartitionOffsets;
+      return { ...range, topic, partition };
+    });
+    const batch = await readRecordStamps(service, ranges, indexes);
     plan.addResults(batch);
     for (const stamp of batch) stamps.push(stamp);
   }
@@ -45,13 +50,15 @@ export async function findNewestOffsets(
 async function readRecordStamps(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly BoundedRange[],
+  indexes: ReadonlyMap<string, number>,
 ): Promise<readonly RecordStamp[]> {
   const stamps: RecordStamp[] = [];
   await readRanges(service, ranges, {
     partitionBytes: 512 * 1024,
     responseBytes: 4 * 1024 * 1024,
     take: (records) => {
-      for (const { partition, offset, timestamp } of records) stamps.push({ partition, offset, timestamp });
+      for (const { topic, partition, offset, timestamp } of records)
+        stamps.push({ partition: indexes.get(partitionKey(topic, partition)) ?? -1, offset, timestamp });
       return true;
     },
   });

@@ -1,4 +1,5 @@
 /** Parses the arguments of the `read` command. */
+import { isPattern } from '../base/wildcard.ts';
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
@@ -11,7 +12,10 @@ import { schemaOptions } from './schemaOptions.ts';
 
 export interface ReadArguments {
   readonly cluster: ClusterArguments;
-  readonly topic: string;
+  /** Names or `*` patterns. */
+  readonly topics: readonly string[];
+  /** If true, the output names the topic of each message, even if a pattern matches only one topic. */
+  readonly isMultiTopic: boolean;
   readonly from: ReadPosition;
   /** The end position (exclusive). */
   readonly to: ReadPosition;
@@ -23,6 +27,7 @@ export interface ReadArguments {
   readonly where: string | undefined;
   readonly max: number;
   readonly follow: boolean;
+  readonly latestPerKey: boolean;
   readonly format: 'text' | 'json' | 'csv';
   /** If true, messages are not decoded. */
   readonly raw: boolean;
@@ -45,6 +50,7 @@ const options = {
   search: { type: 'string' },
   max: { type: 'string' },
   follow: { type: 'boolean', default: false },
+  'latest-per-key': { type: 'boolean', default: false },
   format: { type: 'string' },
   raw: { type: 'boolean', default: false },
   'key-format': { type: 'string' },
@@ -55,14 +61,14 @@ const options = {
 
 /** @throws {UsageError} */
 export function parseReadArguments(args: readonly string[], now: number): ReadArguments {
-  const { values, positionals } = parseClusterArguments(joinNegativeValues(args), options);
-  const [topic, ...extra] = positionals;
-  if (topic === undefined) throw new UsageError('read requires a topic, for example: read orders');
-  if (extra.length > 0) throw new UsageError(`read takes one topic; unexpected: ${extra.join(' ')}`);
+  const { values, positionals: topics } = parseClusterArguments(joinNegativeValues(args), options);
+  if (topics.length === 0) throw new UsageError('read requires a topic, for example: read orders');
   const to = parseReadPosition(values.to, '--to', now);
   if (to.kind === 'newest' || to.kind === 'earliest')
     throw new UsageError(`--to ${values.to}: expected an offset or a time`);
   if (values.follow && to.kind !== 'latest') throw new UsageError('--follow cannot be combined with --to');
+  if (values.follow && values['latest-per-key'])
+    throw new UsageError('--follow cannot be combined with --latest-per-key');
   const formatOption = (['key-format', 'value-format', 'header-format'] as const).find(
     (name) => name in values,
   );
@@ -75,7 +81,8 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
   };
   return {
     cluster: values,
-    topic,
+    topics,
+    isMultiTopic: topics.length > 1 || topics.some(isPattern),
     from: parseReadPosition(values.from, '--from', now),
     to,
     partitions: values.partition === undefined ? undefined : parsePartitions(values.partition),
@@ -84,8 +91,9 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
       ...compileTests(values.search, 'text', '--search'),
     ],
     where: values.where,
-    max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount(values.max),
+    max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount('--max', values.max),
     follow: values.follow,
+    latestPerKey: values['latest-per-key'],
     format: parseFormat(values.format, ['text', 'json', 'csv']),
     raw: values.raw,
     schemas: { key: parseSide('key'), value: parseSide('value') },
@@ -116,9 +124,10 @@ function parsePartitions(text: string): ReadonlySet<number> {
   return new Set(partitions);
 }
 
-function parseCount(text: string): number {
+/** @throws {UsageError} */
+export function parseCount(option: string, text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text);
-  throw new UsageError(`--max ${text}: expected 1 or a higher whole number`);
+  throw new UsageError(`${option} ${text}: expected 1 or a higher whole number`);
 }
 
 function compileTests(

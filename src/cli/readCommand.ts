@@ -1,21 +1,32 @@
 /**
- * The `read` command: prints the messages of a topic, oldest first, up to its current end. With `--follow`,
+ * The `read` command: prints the messages of topics, oldest first, up to their current ends. With `--follow`,
  * it also prints new messages.
  */
 import type { ClusterService } from '../client/clusterService.ts';
+import type { BoundedRange, RecordsCallback } from '../client/consume/readRanges.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import { csvHeader, decodedCsvHeader, writeCsvRow, writeDecodedCsvRow } from '../messages/csvRow.ts';
+import {
+  csvHeader,
+  decodedCsvHeader,
+  toCsvCell,
+  writeCsvRow,
+  writeDecodedCsvRow,
+} from '../messages/csvRow.ts';
 import { JsonLinesWriter } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
+import { UsageError } from '../server/usageError.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';
+import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
 import { MessageSelection } from './messageSelection.ts';
 import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
 import { readInOrder } from './readInOrder.ts';
 import { planRead } from './readPlan.ts';
+
+const recordsPerWrite = 1_000;
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
@@ -27,42 +38,89 @@ async function read(
   registry: RegistryService | undefined,
   query: ReadArguments,
 ): Promise<number> {
-  const decoding = await createDecoding(query, registry);
-  const { ranges, leaderless } = await planRead(service, query);
+  const { ranges, leaderless, skippedTopics } = await planRead(service, query);
+  if (skippedTopics.length > 0)
+    printError(`internal topics and changelogs are read only by name: ${skippedTopics.join(', ')}`);
+  const decoding = await createDecoding(query, [...new Set(ranges.map(({ topic }) => topic))], registry);
   const selection = new MessageSelection(query);
-  const formatRecords = createFormatter(query.format, decoding !== undefined);
-  // As in an export, the byte order mark makes Excel read the file as UTF-8.
-  if (query.format === 'csv')
-    await writeStdout(`\uFEFF${decoding === undefined ? csvHeader : decodedCsvHeader}\r\n`);
+  const formatRecords = createFormatter(query, decoding !== undefined);
+  if (query.format === 'csv') {
+    const header = `${decoding === undefined ? csvHeader : decodedCsvHeader}${query.isMultiTopic ? ',topic' : ''}`;
+    // As in an export, the byte order mark makes Excel read the file as UTF-8.
+    await writeStdout(`\uFEFF${header}\r\n`);
+  }
   const print = async (records: readonly StoredRecord[]): Promise<boolean> => {
     await writeStdout(formatRecords(selection.select((await decoding?.decode(records)) ?? records)));
     return !selection.isFull;
   };
-  const isComplete = await readInOrder(service, ranges, print);
+  const isComplete = query.latestPerKey
+    ? await readLatestPerKey(service, ranges, query, print)
+    : await readInOrder(service, ranges, print);
   if (!isComplete) printError('some messages were removed from the topic before they could be read');
   for (const warning of selection.takeFieldWarnings()) printError(warning);
   selection.follow();
   if (query.follow && !selection.isFull) await followRanges(service, ranges, print, decoding?.forgetSchemas);
   for (const warning of [...selection.takeFieldWarnings(), ...selection.filterWarnings()])
     printError(warning);
-  for (const partition of leaderless) printError(`partition ${partition} has no leader, and was not read`);
+  for (const { topic, partition } of leaderless)
+    printError(
+      `${query.isMultiTopic ? `${topic}: ` : ''}partition ${partition} has no leader, and was not read`,
+    );
   return leaderless.length === 0 ? 0 : 3;
+}
+
+/**
+ * Like `readInOrder`, but delivers only the last message of each key within the time range. The filters apply
+ * afterwards, so that an outdated value never appears as the latest one.
+ * @throws {UsageError} if the messages do not fit in memory
+ */
+async function readLatestPerKey(
+  service: ClusterService,
+  ranges: readonly BoundedRange[],
+  query: ReadArguments,
+  onRecords: RecordsCallback,
+): Promise<boolean> {
+  const timeRange = new MessageSelection({
+    ...query,
+    tests: [],
+    where: undefined,
+    max: Number.POSITIVE_INFINITY,
+  });
+  const latest = new LatestPerKey();
+  const isComplete = await readInOrder(service, ranges, (records) => {
+    latest.add(timeRange.select(records));
+    return !latest.isOverLimit && !timeRange.isFull;
+  });
+  if (latest.isOverLimit)
+    throw new UsageError(
+      `--latest-per-key needs more than ${maxLatestMebibytes} MiB for these keys. Read fewer with --partition or --from`,
+    );
+  if (latest.keylessCount > 0) printError(`messages without a key were skipped: ${latest.keylessCount}`);
+  const { records } = latest;
+  for (let start = 0; start < records.length; start += recordsPerWrite)
+    if (!(await onRecords(records.slice(start, start + recordsPerWrite)))) break;
+  return isComplete;
 }
 
 type RecordsFormatter = (records: readonly StoredRecord[]) => string | Uint8Array;
 
-function createFormatter(format: ReadArguments['format'], decodes: boolean): RecordsFormatter {
+function createFormatter({ format, isMultiTopic }: ReadArguments, decodes: boolean): RecordsFormatter {
   switch (format) {
     case 'text':
-      return createTextFormatter(getTerminal());
+      return createTextFormatter(getTerminal(), ({ topic }) => (isMultiTopic ? [topic] : []));
     case 'csv': {
       const formatRow = decodes ? writeDecodedCsvRow : writeCsvRow;
-      return (records) => records.map((record) => `${formatRow(record)}\r\n`).join('');
+      // The topic is the last column, because `publish` recognises the CSV by the start of its header.
+      const formatTopic = ({ topic }: StoredRecord): string => (isMultiTopic ? `,${toCsvCell(topic)}` : '');
+      return (records) => records.map((record) => `${formatRow(record)}${formatTopic(record)}\r\n`).join('');
     }
     case 'json': {
       const lines = new JsonLinesWriter();
       return (records) => {
-        for (const record of records) lines.add(record);
+        for (const record of records) {
+          if (isMultiTopic) lines.addWithTopic(record);
+          else lines.add(record);
+        }
         return lines.take();
       };
     }

@@ -19,7 +19,7 @@ export async function readInOrder(
   ranges: readonly BoundedRange[],
   onRecords: RecordsCallback,
 ): Promise<boolean> {
-  const merge = new TimeMerge(ranges.map(({ partition }) => partition));
+  const merge = new TimeMerge(ranges);
   const bytesPerRange = Math.floor(responseBytes / Math.max(1, ranges.length));
   const partitionBytes = Math.max(minPartitionBytes, Math.min(maxPartitionBytes, bytesPerRange));
   let isDone = false;
@@ -35,8 +35,8 @@ export async function readInOrder(
       merge.add(records);
       return takeNext();
     },
-    shouldFetch: ({ partition }) => merge.blockedBytes(partition) < partitionBytes,
-    onEnd: ({ partition }) => merge.end(partition),
+    shouldFetch: (partition) => merge.blockedBytes(partition) < partitionBytes,
+    onEnd: (partition) => merge.end(partition),
   });
   await takeNext();
   return isComplete;

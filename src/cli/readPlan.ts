@@ -1,7 +1,9 @@
 /** Determines the partitions and offset ranges for the `read` command. */
 import type { ClusterService } from '../client/clusterService.ts';
+import { partitionKey } from '../client/connection/metadata.ts';
 import type { BoundedRange } from '../client/consume/readRanges.ts';
-import type { PartitionOffsets } from '../client/model.ts';
+import { selectTopics } from '../client/consume/selectTopics.ts';
+import type { PartitionOffsets, TopicInfo, TopicPartition } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
 import type { ReadArguments } from './readArguments.ts';
@@ -10,68 +12,84 @@ import type { ReadPosition } from './readPosition.ts';
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];
   /** Partitions without a leader. Their offsets are unknown. */
-  readonly leaderless: readonly number[];
+  readonly leaderless: readonly TopicPartition[];
+  /** The internal topics and changelogs that a pattern matches. They are not read. */
+  readonly skippedTopics: readonly string[];
 }
+
+/** Each partition buffers at least one batch while the partitions are merged. */
+const maxMergedPartitions = 5_000;
 
 /**
  * Uses the current offsets of the partitions.
- * @throws {UsageError} if the topic or a partition does not exist
+ * @throws {UsageError} if a topic or a partition does not exist
  */
 export async function planRead(service: ClusterService, query: ReadArguments): Promise<ReadPlan> {
-  const { topic, from, to } = query;
-  const partitions = await selectPartitions(service, query);
+  const { from, to } = query;
+  const { selected, skipped, unmatched } = selectTopics((await service.metadata()).topics, query.topics);
+  if (unmatched.length > 0) throw new UsageError(`topic not found: ${unmatched.join(', ')}`);
+  const partitions = selectPartitions(selected, query);
   // A range ends at the first open transaction, because later messages are not committed yet.
-  const allOffsets = await service.offsets([topic], { isolation: 'read_committed' });
-  const offsets = allOffsets.filter(({ partition }) => partitions.includes(partition));
+  const names = selected.map(({ name }) => name);
+  const allOffsets = await service.offsets(names, { isolation: 'read_committed' });
+  const offsets = allOffsets.filter(({ partition }) => query.partitions?.has(partition) !== false);
   const starts = await resolveStartOffsets(service, offsets, from);
-  const ranges = offsets.map(({ partition, low, high }) => {
+  const ranges = offsets.map(({ topic, partition, low, high }, index) => {
     const until = to.kind === 'offset' ? Math.min(to.offset, high) : high;
-    const offset = Math.max(low, Math.min(starts.get(partition) ?? high, high));
+    const offset = Math.max(low, Math.min(starts[index] ?? high, high));
     return { topic, partition, offset, until: Math.max(offset, until) };
   });
-  const partitionsWithOffsets = new Set(offsets.map(({ partition }) => partition));
-  return { ranges, leaderless: partitions.filter((partition) => !partitionsWithOffsets.has(partition)) };
+  const withOffsets = new Set(offsets.map(toKey));
+  const leaderless = partitions.filter((partition) => !withOffsets.has(toKey(partition)));
+  return { ranges, leaderless, skippedTopics: skipped };
 }
 
-async function selectPartitions(
-  service: ClusterService,
-  { topic, partitions: requested }: ReadArguments,
-): Promise<readonly number[]> {
-  const { topics } = await service.metadata();
-  const info = topics.find(({ name }) => name === topic);
-  if (info === undefined) throw new UsageError(`topic not found: ${topic}`);
-  const allPartitions = info.partitions.map(({ partition }) => partition);
-  const missing = [...(requested ?? [])].filter((partition) => !allPartitions.includes(partition));
+/** A requested partition must exist in at least one of the topics. */
+function selectPartitions(topics: readonly TopicInfo[], query: ReadArguments): readonly TopicPartition[] {
+  const count = topics.reduce((max, { partitions }) => Math.max(max, partitions.length), 0);
+  const missing = [...(query.partitions ?? [])].filter((partition) => partition >= count);
   if (missing.length > 0)
     throw new UsageError(
-      `${topic} has no partition ${missing.join(', ')} (partition count: ${allPartitions.length})`,
+      `${query.topics.join(', ')} has no partition ${missing.join(', ')} (partition count: ${count})`,
     );
-  return allPartitions.filter((partition) => requested?.has(partition) !== false);
+  const selected = topics
+    .flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })))
+    .filter(({ partition }) => query.partitions?.has(partition) !== false);
+  if (topics.length > 1 && selected.length > maxMergedPartitions)
+    throw new UsageError(
+      `the topics have ${selected.length} partitions, and the limit is ${maxMergedPartitions}. Select fewer topics`,
+    );
+  return selected;
+}
+
+function toKey({ topic, partition }: TopicPartition): string {
+  return partitionKey(topic, partition);
 }
 
 /**
- * Returns the start offset by partition. A partition is omitted if it has no messages at or after the
- * position.
+ * Returns the start offset for each item of `offsets`. It is undefined if the partition has no messages at or
+ * after the position.
  */
 async function resolveStartOffsets(
   service: ClusterService,
   offsets: readonly PartitionOffsets[],
   position: ReadPosition,
-): Promise<ReadonlyMap<number, number>> {
+): Promise<readonly (number | undefined)[]> {
   switch (position.kind) {
     case 'earliest':
-      return new Map(offsets.map(({ partition, low }) => [partition, low]));
+      return offsets.map(({ low }) => low);
     case 'latest':
-      return new Map();
+      return [];
     case 'offset':
-      return new Map(offsets.map(({ partition }) => [partition, position.offset]));
+      return offsets.map(() => position.offset);
     case 'time': {
       const matches = await service.offsetsForTime(offsets, position.time);
-      return new Map(
-        matches.flatMap(({ partition, offset }) => (offset === undefined ? [] : [[partition, offset]])),
-      );
+      const starts = new Map(matches.map((match) => [toKey(match), match.offset]));
+      return offsets.map((partition) => starts.get(toKey(partition)));
     }
-    case 'newest':
-      return await findNewestOffsets(service, offsets, position.count);
+    case 'newest': {
+      const starts = await findNewestOffsets(service, offsets, position.count);
+      return offsets.map((_, index) => starts.get(index));
+    }
   }
 }

@@ -59,13 +59,23 @@ export class JsonLinesWriter {
     let separator = '[';
     for (const header of headers) {
       this.#writeAscii(separator);
-      this.#writeBytes(this.#encodeHeaderName(header.key));
+      this.#writeBytes(this.#encodeName(header.key));
       this.#writeAscii(',');
       this.#writeField(header.value);
       this.#writeAscii(']');
       separator = ',[';
     }
     this.#writeAscii(']}\n');
+  }
+
+  /** Like `add`, but the line starts with the field `topic`. */
+  addWithTopic(record: JsonLineRecord & { readonly topic: string }): void {
+    this.#writeAscii('{"topic":');
+    this.#writeBytes(this.#encodeName(record.topic));
+    const start = this.#length;
+    this.add(record);
+    // A comma replaces the opening brace of the other fields.
+    this.#bytes.write(',', start);
   }
 
   /** Returns the lines that were added since the last call. The buffer is valid until the next `add`. */
@@ -75,7 +85,7 @@ export class JsonLinesWriter {
     return taken;
   }
 
-  #encodeHeaderName(name: string): Buffer {
+  #encodeName(name: string): Buffer {
     const encoded = this.#names.get(name) ?? Buffer.from(toJsonString(name));
     if (this.#names.size >= maxCachedNames) this.#names.clear();
     this.#names.set(name, encoded);

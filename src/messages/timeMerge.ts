@@ -3,7 +3,10 @@
  * message of each partition and takes the oldest one. The offset order within a partition is preserved, even
  * if its timestamps are out of order.
  */
+import { addTo } from '../base/multimap.ts';
 import type { StoredRecord } from './message.ts';
+
+type MergedPartition = Pick<StoredRecord, 'topic' | 'partition'>;
 
 interface PartitionQueue {
   /** The pending records start at index `next`. */
@@ -11,13 +14,15 @@ interface PartitionQueue {
   next: number;
   /** The size of the pending records. */
   bytes: number;
+  isFinished: boolean;
 }
 
 /** The approximate memory use of a message in addition to its data. */
 const recordOverheadBytes = 300;
 
 export class TimeMerge {
-  readonly #queues: Map<number, PartitionQueue>;
+  /** The queues by topic and partition. */
+  readonly #queues = new Map<string, Map<number, PartitionQueue>>();
   /**
    * The non-empty queues, sorted by the timestamp of their next message. The queue with the oldest message is
    * last.
@@ -26,21 +31,19 @@ export class TimeMerge {
   /** The number of unfinished partitions whose queue is empty. */
   #emptyCount: number;
 
-  constructor(partitions: readonly number[]) {
-    this.#queues = new Map(partitions.map((partition) => [partition, { records: [], next: 0, bytes: 0 }]));
-    this.#emptyCount = this.#queues.size;
+  constructor(partitions: readonly MergedPartition[]) {
+    for (const { topic, partition } of partitions) {
+      const queues = this.#queues.get(topic) ?? new Map<number, PartitionQueue>();
+      this.#queues.set(topic, queues.set(partition, { records: [], next: 0, bytes: 0, isFinished: false }));
+    }
+    this.#emptyCount = partitions.length;
   }
 
   /** The records must be in offset order within each partition. */
   add(records: readonly StoredRecord[]): void {
-    const byPartition = new Map<number, StoredRecord[]>();
-    for (const record of records) {
-      const partitionRecords = byPartition.get(record.partition);
-      if (partitionRecords === undefined) byPartition.set(record.partition, [record]);
-      else partitionRecords.push(record);
-    }
-    for (const [partition, added] of byPartition) {
-      const queue = this.#queues.get(partition);
+    const byQueue = new Map<PartitionQueue | undefined, StoredRecord[]>();
+    for (const record of records) addTo(byQueue, this.#findOpenQueue(record), record);
+    for (const [queue, added] of byQueue) {
       if (queue === undefined) continue;
       const remaining = queue.records.slice(queue.next);
       queue.records = remaining.length === 0 ? added : remaining.concat(added);
@@ -53,18 +56,19 @@ export class TimeMerge {
   }
 
   /** Marks a partition as finished. */
-  end(partition: number): void {
-    const queue = this.#queues.get(partition);
-    this.#queues.delete(partition);
-    if (queue !== undefined && queue.next === queue.records.length) this.#emptyCount -= 1;
+  end(partition: MergedPartition): void {
+    const queue = this.#findOpenQueue(partition);
+    if (queue === undefined) return;
+    queue.isFinished = true;
+    if (queue.next === queue.records.length) this.#emptyCount -= 1;
   }
 
   /**
    * Returns the size of the partition's buffered records while the merge waits for other partitions. Returns
    * 0 if `take` can make progress.
    */
-  blockedBytes(partition: number): number {
-    return this.#emptyCount === 0 ? 0 : (this.#queues.get(partition)?.bytes ?? 0);
+  blockedBytes(partition: MergedPartition): number {
+    return this.#emptyCount === 0 ? 0 : (this.#findOpenQueue(partition)?.bytes ?? 0);
   }
 
   /**
@@ -81,14 +85,14 @@ export class TimeMerge {
       queue.next += 1;
       queue.bytes -= record.size + recordOverheadBytes;
       if (queue.next < queue.records.length) this.#insert(queue);
-      else if (this.#isOpen(queue)) this.#emptyCount += 1;
+      else if (!queue.isFinished) this.#emptyCount += 1;
     }
     return taken;
   }
 
-  #isOpen(queue: PartitionQueue): boolean {
-    const partition = queue.records[0]?.partition;
-    return partition !== undefined && this.#queues.has(partition);
+  #findOpenQueue({ topic, partition }: MergedPartition): PartitionQueue | undefined {
+    const queue = this.#queues.get(topic)?.get(partition);
+    return queue?.isFinished ? undefined : queue;
   }
 
   #insert(queue: PartitionQueue): void {
@@ -99,8 +103,9 @@ export class TimeMerge {
   }
 }
 
-/** Ties go to the lower partition, so that the order is deterministic. */
-function isOlder(queue: PartitionQueue, { timestamp, partition }: StoredRecord): boolean {
+/** Ties go to the first topic by name and then to the lower partition, so that the order is deterministic. */
+function isOlder(queue: PartitionQueue, { timestamp, topic, partition }: StoredRecord): boolean {
   const next = queue.records[queue.next] as StoredRecord;
-  return next.timestamp < timestamp || (next.timestamp === timestamp && next.partition < partition);
+  if (next.timestamp !== timestamp) return next.timestamp < timestamp;
+  return next.topic === topic ? next.partition < partition : next.topic < topic;
 }

@@ -1,8 +1,8 @@
 /** Selects the topics and the offset ranges of a trace, and the order in which they are read. */
-import { matchesPattern } from '../../base/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { PartitionOffsets, TopicInfo } from '../model.ts';
+import { selectTopics } from '../consume/selectTopics.ts';
+import type { PartitionOffsets } from '../model.ts';
 import type { TraceGap } from './traceValue.ts';
 
 interface TracePlan {
@@ -24,7 +24,12 @@ export async function planTrace(
   patterns: readonly string[] | undefined,
   maxMessages: number,
 ): Promise<TracePlan> {
-  const { selected, gaps } = selectTopics((await service.metadata()).topics, patterns ?? []);
+  const cluster = await service.metadata();
+  const { selected, skipped, unmatched } = selectTopics(cluster.topics, patterns?.length ? patterns : ['*']);
+  const gaps = [
+    ...skipped.map((topic): TraceGap => ({ topic, reason: 'internal' })),
+    ...(patterns?.length ? unmatched : []).map((topic): TraceGap => ({ topic, reason: 'notFound' })),
+  ];
   const topics = selected.map(({ name }) => name);
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.
   const uncommitted = await service.offsets(topics);
@@ -43,29 +48,6 @@ export async function planTrace(
     return { topic, partition, offset: high - count, until: high };
   });
   return { topics, reads: splitIntoReads(ranges), gaps };
-}
-
-/** An internal topic is selected only by its name, or by a pattern that shows the intent. */
-function selectTopics(
-  topics: readonly TopicInfo[],
-  patterns: readonly string[],
-): { selected: readonly TopicInfo[]; gaps: TraceGap[] } {
-  const gaps = patterns
-    .filter((pattern) => !topics.some(({ name }) => matchesPattern(pattern, name)))
-    .map((topic): TraceGap => ({ topic, reason: 'notFound' }));
-  const selected = topics.filter(({ name, internal }) => {
-    const matching = (patterns.length === 0 ? ['*'] : patterns).filter((text) => matchesPattern(text, name));
-    if (matching.length === 0) return false;
-    if (!internal && !looksInternal(name)) return true;
-    if (matching.some((pattern) => pattern === name || looksInternal(pattern))) return true;
-    gaps.push({ topic: name, reason: 'internal' });
-    return false;
-  });
-  return { selected, gaps };
-}
-
-function looksInternal(name: string): boolean {
-  return name.startsWith('_') || name.endsWith('-changelog');
 }
 
 /** Gives each partition an equal share of the limit. Larger partitions get what smaller ones do not need. */

@@ -12,10 +12,10 @@ const localTime = (...parts: [number, number, number, number?, number?]): object
 
 describe('parseReadArguments', () => {
   it('requires only a topic', () => {
-    const { topic, from, to, partitions, tests, max, follow, format } = parse();
+    const { topics, from, to, partitions, tests, max, follow, format } = parse();
     assert.deepEqual(
-      [topic, from.kind, to.kind, partitions, tests, max, follow, format],
-      ['orders', 'earliest', 'latest', undefined, [], Number.POSITIVE_INFINITY, false, 'text'],
+      [topics, from.kind, to.kind, partitions, tests, max, follow, format],
+      [['orders'], 'earliest', 'latest', undefined, [], Number.POSITIVE_INFINITY, false, 'text'],
     );
   });
 
@@ -46,7 +46,7 @@ describe('parseReadArguments', () => {
 
   it('rejects invalid arguments with a reason', () => {
     const invalidArguments: readonly (readonly [readonly string[], RegExp])[] = [
-      [['more'], /one topic/],
+      [['--follow', '--latest-per-key'], /cannot be combined/],
       [['--from', 'yesterday'], /--from yesterday: expected/],
       [['--from', '2026-13-40'], /expected/],
       [['--from', '2026-02-30'], /expected/],

@@ -23,7 +23,7 @@ describe('planRead', () => {
   });
 
   function plan(change: Partial<ReadArguments>): ReturnType<typeof planRead> {
-    const query = { topic: 'orders', from: { kind: 'earliest' }, to: { kind: 'latest' }, ...change };
+    const query = { topics: ['orders'], from: { kind: 'earliest' }, to: { kind: 'latest' }, ...change };
     const offsetsForTime: ClusterService['offsetsForTime'] = async (partitions, time) =>
       partitions.map(({ topic, partition }) => ({
         topic,
@@ -65,11 +65,14 @@ describe('planRead', () => {
   it('lists a partition without a leader separately', async () => {
     cluster.leaderless.add(1);
     const { ranges, leaderless } = await plan({});
-    assert.deepEqual([ranges.map(({ partition }) => partition), leaderless], [[0], [1]]);
+    assert.deepEqual(
+      [ranges.map(({ partition }) => partition), leaderless],
+      [[0], [{ topic: 'orders', partition: 1 }]],
+    );
   });
 
   it('rejects an unknown topic or partition', async () => {
-    await assert.rejects(plan({ topic: 'missing' }), /topic not found: missing/);
+    await assert.rejects(plan({ topics: ['orders', 'missing'] }), /topic not found: missing/);
     await assert.rejects(
       plan({ partitions: new Set([1, 7]) }),
       /orders has no partition 7 \(partition count: 2\)/,

@@ -4,8 +4,13 @@ import fc from 'fast-check';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { TimeMerge } from '../../../src/messages/timeMerge.ts';
 
+const inOrders = (partition: number): { topic: string; partition: number } => ({
+  topic: 'orders',
+  partition,
+});
+
 function record(partition: number, offset: number, timestamp: number): StoredRecord {
-  return { partition, offset, timestamp, size: 10 } as unknown as StoredRecord;
+  return { ...inOrders(partition), offset, timestamp, size: 10 } as unknown as StoredRecord;
 }
 
 const formatPosition = ({ partition, offset }: StoredRecord): string => `${partition}:${offset}`;
@@ -19,7 +24,7 @@ describe('TimeMerge', () => {
   it('returns all records in time order and keeps the order within each partition', () => {
     fc.assert(
       fc.property(fetchResponses, (responses) => {
-        const merge = new TimeMerge([0, 1, 2, 3]);
+        const merge = new TimeMerge([0, 1, 2, 3].map(inOrders));
         const counts = [0, 0, 0, 0];
         const latest = [0, 0, 0, 0];
         /** The sort time of each record: the highest timestamp in its partition up to that record. */
@@ -36,7 +41,7 @@ describe('TimeMerge', () => {
           merge.add(records);
           taken.push(...merge.take());
         }
-        for (const partition of counts.keys()) merge.end(partition);
+        for (const partition of counts.keys()) merge.end(inOrders(partition));
         taken.push(...merge.take());
         assert.equal(taken.length, effectiveTimes.size);
         for (const partition of counts.keys()) {
@@ -56,11 +61,11 @@ describe('TimeMerge', () => {
 
   it('orders equal timestamps by partition, regardless of arrival order', () => {
     const orders = [0, 1].map((first) => {
-      const merge = new TimeMerge([0, 1]);
+      const merge = new TimeMerge([0, 1].map(inOrders));
       for (const partition of [first, 1 - first])
         merge.add([0, 1].map((offset) => record(partition, offset, 5)));
-      merge.end(0);
-      merge.end(1);
+      merge.end(inOrders(0));
+      merge.end(inOrders(1));
       return merge.take().map(formatPosition);
     });
     assert.deepEqual(orders, [
@@ -70,12 +75,12 @@ describe('TimeMerge', () => {
   });
 
   it('reports the bytes that wait for other partitions, and zero once they can be taken', () => {
-    const merge = new TimeMerge([0, 1]);
+    const merge = new TimeMerge([0, 1].map(inOrders));
     merge.add([record(0, 0, 1), record(0, 1, 2)]);
-    assert.ok(merge.blockedBytes(0) > 0);
-    assert.equal(merge.blockedBytes(1), 0);
-    merge.end(1);
-    assert.equal(merge.blockedBytes(0), 0);
+    assert.ok(merge.blockedBytes(inOrders(0)) > 0);
+    assert.equal(merge.blockedBytes(inOrders(1)), 0);
+    merge.end(inOrders(1));
+    assert.equal(merge.blockedBytes(inOrders(0)), 0);
     assert.deepEqual(merge.take().map(formatPosition), ['0:0', '0:1']);
   });
 });

@@ -1,0 +1,50 @@
+/** Parses the arguments of the `trace` command. */
+import { maxTraceValueLength, type TraceOrigin, type TraceRequest } from '../client/trace/traceValue.ts';
+import { UsageError } from '../server/usageError.ts';
+import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
+import { parseFormat } from './formats.ts';
+import { parseCount } from './readArguments.ts';
+
+export interface TraceArguments {
+  readonly cluster: ClusterArguments;
+  readonly request: TraceRequest;
+  readonly maxMessages: number | undefined;
+  readonly format: 'text' | 'json';
+}
+
+const options = {
+  topic: { type: 'string', multiple: true },
+  key: { type: 'boolean' },
+  header: { type: 'string' },
+  field: { type: 'string' },
+  'origin-topic': { type: 'string' },
+  'max-scan': { type: 'string' },
+  format: { type: 'string' },
+} as const;
+
+/** @throws {UsageError} */
+export function parseTraceArguments(args: readonly string[]): TraceArguments {
+  const { values, positionals } = parseClusterArguments(args, options);
+  const [value, ...extra] = positionals;
+  if (!value) throw new UsageError('trace requires a value, for example: trace 13 --key');
+  if (extra.length > 0)
+    throw new UsageError(`trace takes one value; unexpected: ${extra.join(' ')}. Select topics with --topic`);
+  if (value.length > maxTraceValueLength)
+    throw new UsageError(`the value is too long: the limit is ${maxTraceValueLength} characters`);
+  const { key, header, field, 'origin-topic': originTopic, 'max-scan': maxScan } = values;
+  if (header === '' || field === '') throw new UsageError('--header and --field require a name');
+  const origins: readonly TraceOrigin[] = [
+    ...(key ? [{ kind: 'key' } as const] : []),
+    ...(header ? [{ kind: 'header', name: header } as const] : []),
+    ...(field ? [{ kind: 'field', path: field.match(/[^.[\]"*]+/g) ?? [] } as const] : []),
+  ];
+  if (origins.length > 1) throw new UsageError('use only one of --key, --header and --field');
+  if (originTopic !== undefined && origins.length === 0)
+    throw new UsageError('--origin-topic requires --key, --header or --field');
+  return {
+    cluster: values,
+    request: { value, origin: origins[0], originTopic, topics: values.topic },
+    maxMessages: maxScan === undefined ? undefined : parseCount('--max-scan', maxScan),
+    format: parseFormat(values.format, ['text', 'json']),
+  };
+}

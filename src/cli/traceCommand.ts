@@ -1,0 +1,81 @@
+/** The `trace` command: prints the messages that contain a value, in all topics, as a timeline. */
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import type { RegistryService } from '../client/schemas/registryService.ts';
+import { describeTraceGaps } from '../client/trace/describeTraceGaps.ts';
+import { type TraceProgress, type TraceResult, traceValue } from '../client/trace/traceValue.ts';
+import { looksUnique } from '../client/trace/valueMatcher.ts';
+import { withCluster } from './clusterCommand.ts';
+import { getTerminal, printError, writeStdout } from './output.ts';
+import { findNearestChoices } from './schemaOptions.ts';
+import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
+import { formatTraceJson, formatTraceText } from './traceText.ts';
+
+const clearLine = '\r\x1b[K';
+
+export async function traceCommand(args: readonly string[]): Promise<number> {
+  const query = parseTraceArguments(args);
+  return await withCluster(query.cluster, async (service, registry) => {
+    const { steps, ...result } = await trace(service, registry, query);
+    await writeStdout(
+      query.format === 'json' ? formatTraceJson(steps) : formatTraceText(steps, getTerminal()),
+    );
+    for (const note of listNotes({ steps, ...result }, query)) printError(escapeUnprintable(note));
+    const reasons = new Set(result.gaps.map(({ reason }) => reason));
+    if (reasons.has('cancelled')) return 130;
+    if (reasons.has('failed')) return 3;
+    return reasons.has('notFound') ? 2 : 0;
+  });
+}
+
+/** Ctrl+C ends the scan, and the steps that were found so far are returned. */
+async function trace(
+  service: ClusterService,
+  registry: RegistryService | undefined,
+  { request, maxMessages }: TraceArguments,
+): Promise<TraceResult> {
+  const teamChoices = await findNearestChoices();
+  for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
+  const controller = new AbortController();
+  const cancel = (): void => controller.abort();
+  const showProgress = (text: string): void => {
+    if (process.stderr.isTTY) process.stderr.write(`${clearLine}${text}`);
+  };
+  process.once('SIGINT', cancel);
+  try {
+    return await traceValue(service, request, {
+      createDecoder: (topic) =>
+        createTopicDecoder(topic, { registry, teamChoices, detects: true, l10n: englishLocalizer }),
+      signal: controller.signal,
+      onProgress: (progress) => showProgress(formatProgress(progress)),
+      maxMessages,
+    });
+  } finally {
+    process.off('SIGINT', cancel);
+    showProgress('');
+  }
+}
+
+function formatProgress({ scanned, total, steps }: TraceProgress): string {
+  return `searched ${Math.floor((100 * scanned) / Math.max(1, total))}%, matches: ${steps.length}`;
+}
+
+function listNotes(
+  { steps, scanned, topics, gaps }: TraceResult,
+  { request }: TraceArguments,
+): readonly string[] {
+  const notes = [
+    `matches: ${steps.length}, messages searched: ${scanned.toLocaleString('en-US')}, topics: ${topics.length}`,
+    ...describeTraceGaps(gaps, englishLocalizer),
+  ];
+  if (gaps.some(({ reason }) => reason === 'limit'))
+    notes.push('To search further back, raise --max-scan or select fewer topics with --topic.');
+  const isAmbiguous = request.origin === undefined && !looksUnique(request.value);
+  if (isAmbiguous && new Set(steps.map(({ matchedIn }) => matchedIn)).size > 1)
+    notes.push(
+      'The value matched in different fields. To follow one of them, add --key, --header or --field.',
+    );
+  return notes;
+}

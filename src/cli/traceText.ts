@@ -1,0 +1,44 @@
+/** Formats the timeline of a trace as text or as JSON lines. */
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { TraceStep } from '../client/trace/traceValue.ts';
+import { toJsonString, writeJsonLine } from '../messages/jsonLine.ts';
+import { createTextFormatter } from './messageText.ts';
+import type { TerminalInfo } from './output.ts';
+
+/** Each line is a line of `read` with more columns after the time. */
+export function formatTraceText(steps: readonly TraceStep[], terminal: TerminalInfo | undefined): string {
+  const rows = steps.map(({ record, matchedIn }, index) => {
+    const cells = [formatElapsed(measureElapsedMs(steps, index)), escapeUnprintable(matchedIn), record.topic];
+    return [record, cells] as const;
+  });
+  const cellsByRecord = new Map(rows);
+  const format = createTextFormatter(terminal, (record) => cellsByRecord.get(record) ?? []);
+  return format([...cellsByRecord.keys()]);
+}
+
+export function formatTraceJson(steps: readonly TraceStep[]): string {
+  const lines = steps.map(({ record, matchedIn }, index) => {
+    const step = `"elapsedMs":${measureElapsedMs(steps, index) ?? null},"matchedIn":${toJsonString(matchedIn)}`;
+    return `{"topic":${toJsonString(record.topic)},${step},${writeJsonLine(record).slice(1)}\n`;
+  });
+  return lines.join('');
+}
+
+/** Returns the time since the previous step, or undefined if there is none or it has no timestamp. */
+function measureElapsedMs(steps: readonly TraceStep[], index: number): number | undefined {
+  const previous = steps[index - 1]?.record.timestamp ?? -1;
+  return previous < 0 ? undefined : (steps[index]?.record.timestamp ?? previous) - previous;
+}
+
+const units = [
+  ['d', 86_400_000],
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1_000],
+] as const;
+
+function formatElapsed(elapsedMs: number | undefined): string {
+  if (elapsedMs === undefined) return '-';
+  const unit = units.find(([, unitMs]) => elapsedMs >= unitMs);
+  return unit === undefined ? `+${elapsedMs} ms` : `+${(elapsedMs / unit[1]).toFixed(1)} ${unit[0]}`;
+}

@@ -1,0 +1,31 @@
+/** Resolves topic names and `*` patterns to the topics of a cluster. */
+import { matchesPattern } from '../../base/wildcard.ts';
+import type { TopicInfo } from '../model.ts';
+
+interface TopicSelection {
+  readonly selected: readonly TopicInfo[];
+  /** The internal topics and Kafka Streams changelogs that only a general pattern matches. */
+  readonly skipped: readonly string[];
+  /** The names and patterns that match no topic. */
+  readonly unmatched: readonly string[];
+}
+
+/** An internal topic or a changelog is selected only by its name, or by a pattern such as `*-changelog`. */
+export function selectTopics(topics: readonly TopicInfo[], patterns: readonly string[]): TopicSelection {
+  const selected: TopicInfo[] = [];
+  const skipped: string[] = [];
+  const unmatched = new Set(patterns);
+  for (const topic of topics) {
+    const matching = patterns.filter((pattern) => matchesPattern(pattern, topic.name));
+    for (const pattern of matching) unmatched.delete(pattern);
+    const isInternal = topic.internal || looksInternal(topic.name);
+    if (matching.some((pattern) => !isInternal || pattern === topic.name || looksInternal(pattern)))
+      selected.push(topic);
+    else if (matching.length > 0) skipped.push(topic.name);
+  }
+  return { selected, skipped, unmatched: [...unmatched] };
+}
+
+function looksInternal(name: string): boolean {
+  return name.startsWith('_') || name.endsWith('-changelog');
+}
