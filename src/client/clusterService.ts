@@ -2,7 +2,14 @@
  * The interface to an embedded or remote cluster. The views and their tests depend on these types, not on the
  * client that implements them. Every method rejects with a `KafkaError`.
  */
-import type { ReceivedRecord, RecordToSend, StoredRecord, Transaction } from '../messages/message.ts';
+import type {
+  ReceivedRecord,
+  RecordToSend,
+  StoredBatch,
+  StoredRecord,
+  Transaction,
+} from '../messages/message.ts';
+import type { RecordFilter } from '../protocol/records.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
 import type { KafkaError } from './errors.ts';
 import type {
@@ -144,13 +151,9 @@ export interface ReadOptions extends IsolationOption {
   readonly maxBytes?: number | undefined;
   /** The maximum size per partition in a fetch response. Defaults to 256 KB. */
   readonly maxPartitionBytes?: number | undefined;
-  readonly batchFilter?: BatchFilter | undefined;
+  /** Returns the filter for a batch. Records that it rejects are not delivered. */
+  readonly selectFilter?: ((topic: string, batch: StoredBatch) => RecordFilter | undefined) | undefined;
 }
-
-/**
- * Receives the uncompressed records of a batch. If it returns false, they are skipped without being parsed.
- */
-export type BatchFilter = (topic: string, bytes: Buffer) => boolean;
 
 export interface ReadHandlers {
   /**
@@ -166,7 +169,7 @@ export interface ReadHandlers {
   shouldFetch?(partition: TopicPartition): boolean;
   /**
    * Called when a partition has advanced to `offset` past entries that are not delivered, such as transaction
-   * markers and filtered batches. All earlier records have been delivered.
+   * markers and filtered records. All earlier records have been delivered.
    */
   onSkipped?(position: PartitionOffset): void;
   /** Called after the last records of a partition, when it has reached its `until`. */

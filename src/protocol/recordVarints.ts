@@ -34,6 +34,15 @@ export class VarintReader {
     this.#end = end;
   }
 
+  get position(): number {
+    return this.#position;
+  }
+
+  /** Returns to an earlier `position`. */
+  rewind(position: number): void {
+    this.#position = position;
+  }
+
   /** Reads a 32-bit zigzag varint. */
   varint(): number {
     const value = this.varlong();
@@ -43,6 +52,12 @@ export class VarintReader {
 
   /** Reads a 64-bit zigzag varint. Throws if a JavaScript number cannot represent the value exactly. */
   varlong(): number {
+    // Most lengths and deltas have one byte, which needs no floating-point arithmetic.
+    const first = this.#position < this.#end ? (this.#buffer[this.#position] as number) : 128;
+    if (first < 128) {
+      this.#position++;
+      return (first >>> 1) ^ -(first & 1);
+    }
     let value = 0;
     let scale = 1;
     for (let length = 0; length < 10; length++) {
@@ -50,7 +65,7 @@ export class VarintReader {
       if (byte === undefined) throw RecordError.invalid('Record ends inside a varint');
       value += (byte & 127) * scale;
       if (value > Number.MAX_SAFE_INTEGER) throw RecordError.invalid('Varint exceeds 2^53');
-      if (byte < 128) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
+      if (byte < 128) return (first & 1) === 0 ? value / 2 : -(value + 1) / 2;
       scale *= 128;
     }
     throw RecordError.invalid('Varint is longer than 10 bytes');

@@ -92,6 +92,21 @@ export interface NewBatch {
   readonly compression?: Compression;
 }
 
+/**
+ * Receives the uncompressed records of a batch. Returns a test that is called for each record in order, or
+ * undefined to skip the whole batch.
+ */
+export type RecordFilter = (records: Buffer) => RecordBytesTest | undefined;
+
+/** The key, the value and the headers of a record are between `keyStart` and `end`. */
+type RecordBytesTest = (
+  keyStart: number,
+  keyLength: number,
+  valueStart: number,
+  valueLength: number,
+  end: number,
+) => boolean;
+
 /** The default limit for a batch's uncompressed size. */
 const defaultMaxBytes = 64 * 1024 * 1024;
 /** A record has at least a length, attributes, two deltas, two lengths and a header count. */
@@ -101,21 +116,22 @@ const minRecordBytes = 7;
  * Lazily yields the records of the first batch in `batch`.
  * @param compression required for compressed batches
  * @param maxBytes the limit for the uncompressed size
- * @param filter receives the uncompressed records. If it returns false, nothing is yielded.
+ * @param filter skips records before any memory is allocated for them
  * @throws RecordError if the input is malformed or cannot be decompressed
  */
 export function* decodeRecords(
   batch: Buffer,
   compression?: Compression,
   maxBytes = defaultMaxBytes,
-  filter?: (records: Buffer) => boolean,
+  filter?: RecordFilter,
 ): Generator<DecodedRecord, void, undefined> {
   const size = batchSizeAt(batch, 0);
   if (size === 0) throw RecordError.corrupt('Record batch is truncated');
   if (readMagic(batch, 0) !== 2) throw RecordError.invalid('Only record batches of magic 2 can be read');
   const count = readRecordCount(batch, 0);
   const records = decompressRecords(batch.subarray(0, size), compression, maxBytes);
-  if (filter?.(records) === false) return;
+  const test = filter?.(records);
+  if (filter !== undefined && test === undefined) return;
   const reader = new VarintReader(records);
   if (count < 0 || count * minRecordBytes > reader.remaining) {
     throw RecordError.invalid(`Record batch declares ${count} records in ${reader.remaining} bytes`);
@@ -123,8 +139,10 @@ export function* decodeRecords(
   const baseOffset = readBaseOffset(batch, 0);
   const baseTimestamp = readBaseTimestamp(batch, 0);
   const appendTime = isLogAppendTime(batch, 0) ? readMaxTimestamp(batch, 0) : undefined;
-  for (let index = 0; index < count; index++)
-    yield decodeRecord(reader, baseOffset, baseTimestamp, appendTime);
+  for (let index = 0; index < count; index++) {
+    if (test === undefined || !skipIfRejected(reader, test))
+      yield decodeRecord(reader, baseOffset, baseTimestamp, appendTime);
+  }
   if (reader.remaining > 0) throw RecordError.invalid(`${reader.remaining} bytes follow the last record`);
 }
 
@@ -189,6 +207,24 @@ function decompressRecords(batch: Buffer, compression: Compression | undefined, 
       `Record batch cannot be decompressed: ${error instanceof Error ? error.message : error}`,
     );
   }
+}
+
+/** Skips the next record and returns true, unless the test accepts it. */
+function skipIfRejected(reader: VarintReader, test: RecordBytesTest): boolean {
+  const start = reader.position;
+  const end = reader.varint() + reader.position;
+  reader.skip(1);
+  reader.varlong();
+  reader.varint();
+  const keyLength = Math.max(0, reader.varint());
+  const keyStart = reader.position;
+  reader.skip(keyLength);
+  const valueLength = Math.max(0, reader.varint());
+  // A malformed record is not skipped, so that decoding reports it.
+  const isRejected = end > reader.position && !test(keyStart, keyLength, reader.position, valueLength, end);
+  if (isRejected) reader.skip(end - reader.position);
+  else reader.rewind(start);
+  return isRejected;
 }
 
 function decodeRecord(

@@ -29,6 +29,7 @@ try {
   printHeading('trace in 20 topics with 1,000,000 messages', 'time', 'CPU time', 'longest stall');
   await measure('a traceparent header', { value: `00-${traceIds[13]}-00f067aa0ba902b7-01` });
   await measure('a text field', { value: 'ORD-00031013' });
+  await measure('a word, which could be an enum symbol', { value: 'REJECTED' });
   await measure('the long key 31013', { value: '31013', origin: { kind: 'key' } });
   await measure('the long key 13, whose bytes are in every batch', { value: '13', origin: { kind: 'key' } });
 } finally {
@@ -51,7 +52,8 @@ function createOrder(topic: string, id: number): RecordToSend {
   const key = Buffer.alloc(8);
   key.writeBigInt64BE(BigInt(id));
   const reference = `ORD-${String(id).padStart(8, '0')}`;
-  const order = { id, reference, customerId: id % 977, productId: id % 100, price: id % 500, status: 'NEW' };
+  const status = id === 13 ? 'REJECTED' : 'NEW';
+  const order = { id, reference, customerId: id % 977, productId: id % 100, price: id % 500, status };
   const headers = [{ key: 'traceparent', value: Buffer.from(`00-${traceIds[id]}-b7ad6b7169203331-01`) }];
   return { topic, key, value: Buffer.from(JSON.stringify(order)), headers };
 }

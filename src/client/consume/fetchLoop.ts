@@ -282,12 +282,12 @@ export class FetchLoop {
         }
         if (error === undefined) {
           if ((result.records?.length ?? 0) > 0) position.lastServed = this.#responseCount;
-          const { isolation, transactions, batchFilter } = this.#options;
+          const { isolation, transactions, selectFilter } = this.#options;
           const records = readFetchedRecords(position, result.records ?? emptyBuffer, {
             aborted: result.abortedTransactions ?? [],
             open: transactions,
             isolation,
-            batchFilter,
+            selectFilter,
           });
           sources.push({ position, records, delivered: position.offset });
         } else {

@@ -40,12 +40,10 @@ export function* readFetchedRecords(
     readonly until?: number | undefined;
   },
   batches: Buffer,
-  options: TransactionOptions & Pick<ReadOptions, 'batchFilter'> = {},
+  options: TransactionOptions & Pick<ReadOptions, 'selectFilter'> = {},
 ): Iterator<StoredRecord> {
   const { topic, partition, until = Number.POSITIVE_INFINITY } = position;
   const findTransaction = createTransactionLookup(position, options);
-  const { batchFilter } = options;
-  const filter = batchFilter && ((bytes: Buffer) => batchFilter(topic, bytes));
   for (const batchPosition of batchPositions(batches)) {
     const batch = batchView(batches, batchPosition);
     const startOffset = position.offset;
@@ -55,6 +53,7 @@ export function* readFetchedRecords(
       const isSkipped = transaction?.outcome === 'aborted' && options.open === undefined;
       if (!isSkipped && !isControl(batch, 0)) {
         const info = toStoredBatch(batch);
+        const filter = options.selectFilter?.(topic, info);
         for (const record of decodeRecords(batch, codecs, undefined, filter)) {
           if (record.offset < startOffset) continue;
           if (record.offset >= until) break;

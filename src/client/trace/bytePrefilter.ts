@@ -1,104 +1,132 @@
 /**
- * Rejects the batches and messages whose bytes cannot contain the traced value, so that they need not be
+ * Rejects the messages whose bytes cannot contain the traced value, so that they need not be
  * decoded. It searches for each encoding of the value. A false positive costs only time.
  */
 import { asBuffer } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import type { RecordFilter } from '../../protocol/records.ts';
 
-const backslash = 0x5c;
 /** JSON writers escape different characters, but none escapes these. */
 const neverEscaped = /^[\w .:@-]*$/;
 /**
- * Values that a binary format can store without their text: enum symbols, booleans, Protobuf's default 0,
- * decimals, dates, times, Base64 and whole structures.
+ * Values that a schema can store without their text: enum symbols, booleans, Protobuf's default 0, decimals,
+ * dates, times and Base64.
  */
-const derivedValue = /^(?:[A-Z_][A-Z\d_]*|[A-Za-z_]+|0|-?\d+\.\d+)$|^\d{4}-\d\d-\d\d|^\d\d:\d\d|=$|^[[{]/;
+const derivedValue = /^(?:[A-Z_][A-Z\d_]*|[A-Za-z_]+|0|-?\d+\.\d+)$|^\d{4}-\d\d-\d\d|^\d\d:\d\d|=$/;
+/** A JSON object or printable ASCII. Shorter binary data can consist of printable bytes by chance. */
+const textField = /^\{".*\}$|^[ -~]{8,}$/s;
 
+/**
+ * The data is searched as Latin-1 text, because a regular expression finds all encodings in one fast pass.
+ */
 export class BytePrefilter {
-  readonly #texts: readonly Buffer[];
-  /** Undefined if any binary data can contain the value. */
-  readonly #encodings: readonly Buffer[] | undefined;
-  readonly #mayBeEscaped: boolean;
+  readonly #value: string;
+  /** Matches any encoding of the value. */
+  readonly #inBinary: RegExp;
+  /** Matches the value as a whole word. */
+  readonly #inText: RegExp;
+  readonly #isDerived: boolean;
+  /** A whole object, such as a windowed key, is formatted differently from its bytes. */
+  readonly #acceptsAll: boolean;
 
   constructor(value: string) {
     const isHex = /^[\da-f-]{16,}$/.test(value);
-    this.#texts = [...new Set([value, isHex ? value.toUpperCase() : value])].map((text) => Buffer.from(text));
-    this.#mayBeEscaped = !neverEscaped.test(value);
-    this.#encodings = derivedValue.test(value)
-      ? undefined
-      : removeRedundant([
-          ...this.#texts,
-          Buffer.from(value, 'utf16le').subarray(0, -1),
-          ...(isHex ? [Buffer.from(value.replaceAll('-', ''), 'hex')] : []),
-          ...(/^-?\d{1,20}$/.test(value) ? encodeInteger(BigInt(value)) : []),
-        ]);
+    const texts = (isHex ? [value, value.toUpperCase()] : [value]).map((text) =>
+      toPattern(Buffer.from(text)),
+    );
+    const escapes = neverEscaped.test(value) ? [] : ['\\\\'];
+    const encodings = [
+      Buffer.from(value, 'utf16le').subarray(0, -1),
+      ...(isHex ? [Buffer.from(value.replaceAll('-', ''), 'hex')] : []),
+      ...(/^-?\d{1,20}$/.test(value) ? encodeInteger(BigInt(value)) : []),
+      ...(/^-?\d+(?:\.\d+)?$/.test(value) ? encodeFloatingPoint(Number(value)) : []),
+    ].filter(({ length }) => length > 0);
+    // In binary data, the length prefix of a longer text can be a digit. Zeros can pad a trace ID.
+    const words = texts.map((text) => (value.length < 8 ? `${text}(?<![\\da-z]${text})` : text));
+    this.#inBinary = new RegExp([...words, ...escapes, ...new Set(encodings.map(toPattern))].join('|'), 'g');
+    // Zeros can follow a decimal number.
+    const wordEnd = value.includes('.') ? '' : '(?![\\da-z])';
+    this.#inText = new RegExp([...words.map((word) => word + wordEnd), ...escapes].join('|'));
+    this.#value = value;
+    this.#isDerived = derivedValue.test(value);
+    this.#acceptsAll = /^[[{]/.test(value);
   }
 
-  /** @param bytes the uncompressed records of a batch */
-  acceptsBatch(bytes: Buffer): boolean {
-    return this.#acceptsBinary(bytes);
-  }
+  /** The first stage, which runs before the records of a batch are parsed. */
+  readonly filterBatch: RecordFilter = (records) => {
+    if (this.#acceptsAll) return () => true;
+    const text = records.toString('latin1');
+    let matchEnd = this.#findMatchEnd(text, 0);
+    if (matchEnd > text.length && !this.#isDerived) return undefined;
+    return (keyStart, keyLength, valueStart, valueLength, end) => {
+      // The last match may have started before the key, so the search is repeated from there.
+      if (matchEnd <= end) matchEnd = this.#findMatchEnd(text, keyStart);
+      if (matchEnd <= end) return true;
+      const isJsonValue = records[valueStart] === 0x7b && records[valueStart + valueLength - 1] === 0x7d;
+      return this.#isDerived && (!isJsonValue || (records[keyStart] === 0 && !isNumberSize(keyLength)));
+    };
+  };
 
+  /** The second stage, which can tell text from binary data. */
   acceptsRecord({ key, value, headers }: StoredRecord): boolean {
     return (
-      this.#accepts(key) || this.#accepts(value) || headers.some((header) => this.#accepts(header.value))
+      this.#acceptsAll ||
+      this.#accepts(key, this.#isDerived && !isNumberSize(key?.length ?? 0)) ||
+      this.#accepts(value, this.#isDerived) ||
+      headers.some((header) => this.#accepts(header.value, false))
     );
   }
 
-  #accepts(data: Uint8Array | null): boolean {
-    if (data === null) return false;
-    const bytes = Buffer.isBuffer(data) ? data : asBuffer(data);
-    const isJsonObject = bytes[0] === 0x7b && bytes[bytes.length - 1] === 0x7d;
-    if (!isJsonObject) return this.#acceptsBinary(bytes);
-    return this.#texts.some((text) => containsToken(bytes, text)) || this.#hasEscape(bytes);
+  #accepts(bytes: Uint8Array | null, acceptsAnyBinary: boolean): boolean {
+    if (bytes === null) return false;
+    const buffer = Buffer.isBuffer(bytes) ? bytes : asBuffer(bytes);
+    // Five zero bytes start a small long, because no schema has the ID 0.
+    if (buffer.length === 8 && buffer.readUIntBE(0, 5) === 0)
+      return String(buffer.readUInt32BE(4)) === this.#value;
+    const text = buffer.toString('latin1');
+    if (textField.test(text)) return this.#inText.test(text);
+    return acceptsAnyBinary || this.#findMatchEnd(text, 0) <= text.length;
   }
 
-  #acceptsBinary(bytes: Buffer): boolean {
-    if (this.#encodings === undefined) return true;
-    for (const encoding of this.#encodings) if (contains(bytes, encoding)) return true;
-    return this.#hasEscape(bytes);
-  }
-
-  #hasEscape(bytes: Buffer): boolean {
-    return this.#mayBeEscaped && bytes.includes(backslash);
+  /** Returns a position beyond the text if there is no match. */
+  #findMatchEnd(text: string, start: number): number {
+    this.#inBinary.lastIndex = start;
+    return this.#inBinary.test(text) ? this.#inBinary.lastIndex : text.length + 1;
   }
 }
 
-/** For a few bytes, a loop is faster than the call to native code. */
-function contains(bytes: Buffer, needle: Buffer): boolean {
-  if (bytes.length > 64) return bytes.includes(needle);
-  const first = needle[0];
-  for (let start = 0; start + needle.length <= bytes.length; start++) {
-    if (bytes[start] !== first) continue;
-    let length = 1;
-    while (length < needle.length && bytes[start + length] === needle[length]) length++;
-    if (length === needle.length) return true;
-  }
-  return false;
+/**
+ * A key of this size is probably an integer or a long. Its first byte can look like the start of a schema ID.
+ */
+function isNumberSize(length: number): boolean {
+  return length === 4 || length === 8;
 }
 
-/** Ignores occurrences within a longer number, such as 13 in 2130. Zeros can pad a trace ID or a decimal. */
-function containsToken(bytes: Buffer, text: Buffer): boolean {
-  const isNonZeroDigit = (byte = 0): boolean => byte > 0x30 && byte <= 0x39;
-  for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at + 1)) {
-    if (!isNonZeroDigit(bytes[at - 1]) && !isNonZeroDigit(bytes[at + text.length])) return true;
-  }
-  return false;
+function toPattern(bytes: Buffer): string {
+  return bytes.toString('hex').replace(/../g, '\\x$&');
+}
+
+function encodeFloatingPoint(value: number): readonly Buffer[] {
+  const [double, float] = [Buffer.alloc(8), Buffer.alloc(4)];
+  double.writeDoubleBE(value);
+  float.writeFloatBE(value);
+  return [double, float].flatMap(inBothByteOrders);
+}
+
+function inBothByteOrders(bytes: Buffer): readonly Buffer[] {
+  return [bytes, Buffer.from(bytes).reverse()];
 }
 
 /**
  * Returns the significant bytes in both byte orders (Kafka's serializers, MessagePack and Protobuf's fixed
- * types), the varint (Protobuf), the zigzag varint (Avro) and the floating-point numbers.
+ * types), the varint (Protobuf) and the zigzag varint (Avro).
  */
 function encodeInteger(value: bigint): readonly Buffer[] {
   const long = Buffer.alloc(8);
   long.writeBigUInt64BE(BigInt.asUintN(64, value));
   const start = long.findIndex((byte, index) => index === 7 || byte !== (value < 0n ? 0xff : 0));
-  const [double, float] = [Buffer.alloc(8), Buffer.alloc(4)];
-  double.writeDoubleBE(Number(value));
-  float.writeFloatBE(Number(value));
   return [
-    ...[long.subarray(start), double, float].flatMap((bytes) => [bytes, Buffer.from(bytes).reverse()]),
+    ...inBothByteOrders(long.subarray(start)),
     encodeVarint(BigInt.asUintN(64, value)),
     encodeVarint(value < 0n ? -value * 2n - 1n : value * 2n),
   ];
@@ -109,10 +137,4 @@ function encodeVarint(value: bigint): Buffer {
   let rest = value;
   for (; rest >= 128n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
   return Buffer.from([...bytes, Number(rest)]);
-}
-
-/** Removes each needle that contains another one. */
-function removeRedundant(needles: readonly Buffer[]): readonly Buffer[] {
-  const sorted = needles.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
-  return sorted.filter((needle, index) => !sorted.slice(0, index).some((other) => needle.includes(other)));
 }

@@ -4,7 +4,9 @@
 import { addTo } from '../../base/multimap.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import { isReadableText } from '../../messages/bytes.ts';
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredBatch, StoredRecord } from '../../messages/message.ts';
+import { RecordError } from '../../protocol/recordBatch.ts';
+import type { RecordFilter } from '../../protocol/records.ts';
 import type { ClusterService, Reading } from '../clusterService.ts';
 import { partitionKey } from '../connection/metadata.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
@@ -12,6 +14,7 @@ import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { BytePrefilter } from './bytePrefilter.ts';
+import { sortSteps } from './sortSteps.ts';
 import type {
   TraceDecoder,
   TraceGap,
@@ -47,6 +50,8 @@ export class TraceScan {
   readonly #prefilter: BytePrefilter;
   readonly #total: number;
   readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
+  /** The number of records that were read without the prefilter for the sample, by topic. */
+  readonly #unfilteredCounts = new Map<string, number>();
   readonly #decoders = new Map<string, TraceDecoder>();
   readonly #undecoded = new Map<string, TraceGap>();
   /** The reason why reading a partition failed, by partition key. */
@@ -57,6 +62,8 @@ export class TraceScan {
   #reading: Reading | undefined;
   #stopCause: GapCause | undefined;
   #lastError: KafkaError | undefined;
+  /** The topic of the batch that was opened last. The error of an unreadable batch does not name it. */
+  #batchTopic = '';
   #remainingBytes: number;
   #stepBytes = 0;
   #scanned = 0;
@@ -108,7 +115,7 @@ export class TraceScan {
         isolation: 'read_committed',
         maxBytes: responseBytes,
         maxPartitionBytes: responseBytes / 4,
-        batchFilter: (topic, bytes) => this.#acceptsBatch(topic, bytes),
+        selectFilter: (topic, batch) => this.#selectFilter(topic, batch),
       },
       {
         onRecords: (records) => {
@@ -126,14 +133,18 @@ export class TraceScan {
     await searching;
   }
 
-  #acceptsBatch(topic: string, bytes: Buffer): boolean {
-    this.#remainingBytes -= bytes.length;
-    return (this.#samples.get(topic)?.seen ?? 0) < sampleSize || this.#prefilter.acceptsBatch(bytes);
+  #selectFilter(topic: string, batch: StoredBatch): RecordFilter | undefined {
+    this.#batchTopic = topic;
+    this.#remainingBytes -= batch.bytes;
+    const count = this.#unfilteredCounts.get(topic) ?? 0;
+    if (count >= sampleSize) return this.#prefilter.filterBatch;
+    this.#unfilteredCounts.set(topic, count + batch.records);
+    return undefined;
   }
 
   async #search(records: readonly StoredRecord[]): Promise<void> {
     const candidates = new Map<string, StoredRecord[]>();
-    const ends = new Map<StoredRecord['batch'], StoredRecord>();
+    const ends = new Map<StoredBatch, StoredRecord>();
     const isRunning = (): boolean => this.#isRunning();
     const collect = (record: StoredRecord): void => {
       this.#addToSample(record);
@@ -206,6 +217,10 @@ export class TraceScan {
   #onError(error: KafkaError): void {
     // Retention has deleted the messages, so there is nothing left to search.
     if (error.name === 'OFFSET_OUT_OF_RANGE') return;
+    if (error.cause instanceof RecordError) {
+      this.#gaps.push({ topic: this.#batchTopic, reason: 'failed', detail: error.message });
+      return;
+    }
     this.#lastError = error;
     if (error.retriable && performance.now() - this.#advancedAtMs > stallTimeoutMs)
       this.#stop(this.#errorCause());
@@ -234,15 +249,6 @@ export class TraceScan {
   }
 
   #progress(): TraceProgress {
-    return { scanned: this.#scanned, total: this.#total, steps: [...this.#steps].sort(compareSteps) };
+    return { scanned: this.#scanned, total: this.#total, steps: sortSteps(this.#steps) };
   }
-}
-
-function compareSteps({ record: a }: TraceStep, { record: b }: TraceStep): number {
-  return (
-    a.timestamp - b.timestamp ||
-    a.topic.localeCompare(b.topic) ||
-    a.partition - b.partition ||
-    a.offset - b.offset
-  );
 }

@@ -1,0 +1,23 @@
+/** Tests topic patterns. */
+import assert from 'node:assert/strict';
+import { matchesPattern } from '../../../src/base/wildcard.ts';
+
+describe('matchesPattern', () => {
+  const names = ['orders', 'orders.v2', 'stock-orders', 'os'];
+  const cases = [
+    ['orders', ['orders']],
+    ['orders*', ['orders', 'orders.v2']],
+    ['*-orders', ['stock-orders']],
+    ['o*r*s', ['orders']],
+    ['os*s', []],
+    ['*', names],
+  ] as const;
+  for (const [pattern, expected] of cases) {
+    it(`matches ${pattern} against whole names`, () => {
+      assert.deepEqual(
+        names.filter((name) => matchesPattern(pattern, name)),
+        expected,
+      );
+    });
+  }
+});
