@@ -31,7 +31,7 @@ async function match(request: TraceRequest, message: Message): Promise<string | 
   const options = { selectFilter: () => prefilter.filterBatch };
   const candidate = readFetchedRecords({ topic, partition: 0, offset: 1 }, batch, options).next().value;
   if (candidate === undefined || !prefilter.acceptsRecord(candidate)) return undefined;
-  const choices = { key: { format: message.keyFormat } };
+  const choices = message.keyFormat === undefined ? {} : { key: { format: message.keyFormat } };
   const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices, l10n: englishLocalizer });
   const [decoded = candidate] = await decoder.decode([candidate]);
   return matcher.match(decoded);
