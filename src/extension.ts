@@ -139,6 +139,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       example,
       nameRules: naming,
       openNamingSettings,
+      onDidSelectRow: explorer.onDidSelect,
       onClusterChanged,
     }),
     ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),

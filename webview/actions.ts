@@ -24,6 +24,7 @@ export function connect(views: readonly ViewModel[]): void {
     // Confirm the new view. Otherwise, a `ready` request that is still in flight could switch the host back
     // to the previous view.
     if (message.type === 'show') post({ type: 'openView', view: message.view });
+    if (message.type === 'treeSelection') followTopic(views, message.row.topic);
     for (const view of views) {
       view.receive(message);
     }
@@ -34,6 +35,13 @@ export function connect(views: readonly ViewModel[]): void {
   }
   post({ type: 'ready', view: state.view.value });
   persistState(views);
+}
+
+/** Selects the topic for all views. The open view follows now, and the others follow when they open. */
+function followTopic(views: readonly ViewModel[], topic: string | undefined): void {
+  if (topic === undefined) return;
+  state.selectedTopic.value = topic;
+  if (state.hasTopic(topic)) views.find(({ id }) => id === state.view.value)?.topic?.open(topic);
 }
 
 export function openView(view: DashboardViewId): void {

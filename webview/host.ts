@@ -54,6 +54,7 @@ export function onPageHide(listener: () => void): void {
 const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
   init: ['strings', 'object'],
   timeZone: ['utc', 'boolean'],
+  treeSelection: ['row', 'object'],
   show: ['view', 'string'],
   cluster: ['cluster', 'object'],
   clusters: ['clusters', 'object'],

@@ -69,6 +69,8 @@ export type FrameUpdate =
       readonly group?: string;
       readonly start?: MessagesStart;
     }
+  /** Reports the row that is selected in the tree. The open view does not change. */
+  | { readonly type: 'treeSelection'; readonly row: { readonly topic?: string; readonly group?: string } }
   | { readonly type: 'cluster'; readonly cluster: ClusterSummary }
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
   | { readonly type: 'error'; readonly error: DashboardError | null };

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import {
   captureTestEnd,
   createTopic,
@@ -11,6 +12,7 @@ import {
   openEddy,
   openWorkbench,
   runCommand,
+  runContextMenuItem,
   screenshotDir,
   type Workbench,
 } from './workbench.ts';
@@ -89,6 +91,28 @@ describe('dashboard views', function () {
     await dashboard.getByRole('button', { name: 'Reset to suggestion' }).click();
     await warning.waitFor({ state: 'detached' });
     assert.notEqual(await key.inputValue(), '');
+  });
+
+  it("follows the tree's selection, and leaves the focus in the tree", async () => {
+    for (const name of [topic, emptyTopic, topic]) {
+      const row = page.getByRole('treeitem', { name }).first();
+      await row.click();
+      await eventually(name, async () => (await topicBox(dashboard).inputValue()) === name || undefined);
+      await page.locator('.sidebar .monaco-list:focus').waitFor();
+      // Collapse the row again, so that both topics stay in view.
+      await page.keyboard.press('ArrowLeft');
+    }
+  });
+
+  it("copies a topic's definition from the Copy As submenu", async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await runContextMenuItem(page, topic, 'Copy As');
+    const item = page.getByRole('menuitem', { name: 'Copy as Terraform' });
+    await item.hover();
+    await page.screenshot({ path: join(screenshotDir, 'topic-menu.png') });
+    await item.press('Enter');
+    const readClipboard = () => page.evaluate<string>('navigator.clipboard.readText()');
+    await eventually('the definition', async () => (await readClipboard()).includes(topic) || undefined);
   });
 
   it("navigates from a group's offset to its message", async () => {

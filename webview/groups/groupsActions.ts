@@ -61,9 +61,17 @@ function handleMessage(message: DashboardUpdate): void {
       watched.watchGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
     }
   }
+  if (message.type === 'treeSelection') followGroup(message.row);
   if (message.type === 'cluster' || message.type === 'practice') {
     selectDefaultGroup();
   }
+}
+
+/** Watches the group that is selected in the tree. The chart is not reset if it already shows that group. */
+function followGroup({ group, topic }: Partial<WatchTarget>): void {
+  const current = watched.watch.value;
+  if (group === undefined || (group === current.group && (topic ?? current.topic) === current.topic)) return;
+  watched.watchGroup({ group, topic: topic ?? '' });
 }
 
 /** If the user has not selected a group, selects the running practice group, or else the first group. */

@@ -23,6 +23,7 @@ import { createLargeValueStore, type LargeValueStore } from '../../dashboard/pub
 import { dashboardStrings } from '../../dashboard/strings.ts';
 import { localizeProblem } from '../../run/formatRecord.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
+import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -48,6 +49,7 @@ export interface DashboardDependencies {
   readonly dashboardState: DashboardViewState;
   /** The rules for validating topic names. */
   readonly nameRules: TopicNameRules;
+  readonly onDidSelectRow: vscode.Event<Target>;
   /** Opens the page or setting that explains the naming convention. */
   openNamingSettings(): void;
   /** Called after a topic is created or a message is sent, so that the tree can refresh. */
@@ -110,6 +112,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   };
   context.subscriptions.push(
     serializer,
+    dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
   );
@@ -123,6 +126,7 @@ class DashboardPanel {
   #timer: NodeJS.Timeout | undefined;
   #isReady = false;
   #pendingShowRequest: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
+  #pendingSelection: DashboardUpdate | undefined;
 
   constructor(panel: vscode.WebviewPanel, session: DashboardSession, clusters: ClusterAccess) {
     this.panel = panel;
@@ -158,7 +162,18 @@ class DashboardPanel {
     this.#flush();
   }
 
+  /** Passes the tree's selection to the page. A hidden page receives it when it is shown again. */
+  follow(row: Target): void {
+    if (row.topic === undefined && row.group === undefined) return;
+    this.#pendingSelection = { type: 'treeSelection', row };
+    this.#flush();
+  }
+
   #flush(): void {
+    if (this.#isReady && this.#pendingSelection !== undefined) {
+      this.#session.post(this.#pendingSelection);
+      this.#pendingSelection = undefined;
+    }
     if (this.#isReady && this.#pendingShowRequest !== undefined) {
       this.#session.show(this.#pendingShowRequest);
       this.#pendingShowRequest = undefined;

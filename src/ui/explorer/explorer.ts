@@ -19,6 +19,7 @@ import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.t
 import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../sidebar/streamsTopics.ts';
+import type { Target } from '../../sidebar/tree.ts';
 import {
   arrangeTopics,
   defaultViewOptions,
@@ -122,6 +123,16 @@ export class Explorer implements vscode.Disposable {
   get onDidChangeVisibility(): vscode.Event<unknown> {
     return this.#clusterPane.view.onDidChangeVisibility;
   }
+
+  /** Fires when the user selects a single row in either view. */
+  readonly onDidSelect: vscode.Event<Target> = (listener) =>
+    vscode.Disposable.from(
+      ...[this.#clusterPane, this.#groupPane].map(({ view }) =>
+        view.onDidChangeSelection(({ selection: [row, ...others] }) => {
+          if (row !== undefined && others.length === 0) listener(row);
+        }),
+      ),
+    );
 
   /** Reloads the cluster and all configs that were loaded before, and updates the rows that changed. */
   async refresh(): Promise<void> {

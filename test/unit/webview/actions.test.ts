@@ -131,6 +131,30 @@ describe('dashboard actions', () => {
     assert.equal(watch.value.group, 'billing');
   });
 
+  it("follows the tree's group without switching the view", () => {
+    openView('messages');
+    page.receive({ type: 'treeSelection', row: { group: 'shipping' } });
+    assert.deepEqual([view.value, watch.value], ['messages', { group: 'shipping', topic: '' }]);
+  });
+
+  it("follows the tree's topic in Messages, but not in a form with a draft", () => {
+    const topics = cluster.value.topics.flatMap((topic) => [topic, { ...topic, name: `${topic.name}2` }]);
+    cluster.value = { ...cluster.value, topics };
+    const select = (topic: string) => page.receive({ type: 'treeSelection', row: { topic } });
+    openView('publish');
+    publishing.clearForm();
+    select(`${topicName}2`);
+    assert.equal(draft.value.topic, `${topicName}2`);
+    publishing.changeDraft({ value: 'typed' });
+    select(topicName);
+    assert.deepEqual([view.value, draft.value.topic], ['publish', `${topicName}2`]);
+    openView('messages');
+    select(`${topicName}2`);
+    assert.equal(list.query.value.topic, `${topicName}2`);
+    select(topicName);
+    assert.equal(list.query.value.topic, topicName);
+  });
+
   it('saves the view and the group immediately', () => {
     openView('publish');
     assert.equal(page.savedState.view, 'publish');
