@@ -87,7 +87,8 @@ export function describeHistoryDetail(
     const message = describeClientError(result.error, strings) ?? result.error.message;
     return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
   }
-  if (result.retries.count > 0) return describeRetries(result, strings, numbers);
+  if (result.retries.count > 0 || result.warnings !== undefined)
+    return describeRetries(result, strings, numbers);
   return result.partitions.length > 1 && result.acks !== '0'
     ? formatOffsetRanges(result).join(', ')
     : result.topic;

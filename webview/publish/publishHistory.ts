@@ -82,6 +82,7 @@ function renderEntry(
     }${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}${
       replicas === '' ? nothing : html`<span title=${strings.inSyncTooltip}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
+    ${send.warnings?.map((warning) => html`<span class="difference cut" title=${warning}>${warning}</span>`)}
     ${renderGroupProgress(send, strings, numbers)}
   </div>`;
 }

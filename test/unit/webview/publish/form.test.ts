@@ -203,6 +203,10 @@ describe('publish result descriptions', () => {
     );
   });
 
+  it('shows a warning icon for a message that differs from the recent ones', () => {
+    assert.equal(getResultStyle({ ...single, warnings: ['The message has no key.'] }).iconName, 'warning');
+  });
+
   it('does not claim delivery with acks=0', () => {
     const line = 'Messages sent: 10. With acks=0, delivery is not confirmed.';
     assert.equal(describePublishResult({ ...many, acks: '0' }, strings, numbers), line);
