@@ -12,6 +12,7 @@ import {
   captureTestEnd,
   dashboardFrame,
   openWorkbench,
+  pickItem,
   repeatUntil,
   runCommand,
   type Workbench,
@@ -126,6 +127,51 @@ describe('editor integration', function () {
     await line('-- @cluster: embedded').waitFor();
     await page.keyboard.press('Control+S');
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+  });
+
+  it('starts a .kafka file from a topic, and fixes a block that differs from the topic', async () => {
+    const topic = 'shop.parcel.event.weighed.v1';
+    const line = (text: string) => page.locator('.view-line', { hasText: text });
+    const open = async (name: string, lines: string): Promise<void> => {
+      writeFileSync(
+        join(workbench?.workspace ?? '', `${name}.kafka`),
+        `PRODUCER ${name}\ntopic: ${topic}\n${lines}`,
+      );
+      await page.getByRole('treeitem', { name: `${name}.kafka`, exact: true }).click();
+      await line(`PRODUCER ${name}`).click();
+    };
+    const typed = 'key: {{row.id}}\nkey-format: long\nheaders: type=parcel\n-- @messages: lines\n';
+    await open('typed', `${typed}{"id":1}\n{"id":2}\n`);
+    await runCommand(page, 'Eddy: Run Block at Cursor');
+    await page
+      .locator('.statusbar-item, .codelens-decoration', { hasText: /2 messages/ })
+      .first()
+      .waitFor();
+
+    await open('untyped', 'key: 4711\n{"id":4711}\n');
+    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Match the recent messages' });
+    await repeatUntil(
+      page,
+      async () => {
+        await page.keyboard.press('Escape');
+        await page.keyboard.press('Control+End');
+        await page.keyboard.type(' ');
+        await line('key: 4711').getByText('4711').click();
+        await page.keyboard.press('Control+.');
+      },
+      () => fix.waitFor({ timeout: 3_000 }),
+    );
+    await page.keyboard.press('Enter');
+    await line('key-format: long').waitFor();
+    await line('headers: type=parcel').waitFor();
+    await page.keyboard.press('Control+S');
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+
+    await runCommand(page, 'Eddy: New .kafka File from Topic');
+    await pickItem(page, 'Select a topic', topic);
+    await line('Based on the recent messages').waitFor();
+    await line('key: 3').waitFor();
+    await runCommand(page, 'View: Revert and Close Editor');
   });
 
   it('adds an ignored name to the settings of the folder that overrides the setting', async () => {

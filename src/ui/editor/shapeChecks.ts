@@ -30,8 +30,8 @@ const diagnosticCode = 'message-shape';
 const maxCheckedBlocks = 200;
 const maxCheckedTopics = 20;
 const maxShapeAgeMs = 60_000;
-/** An empty topic costs only an offset request, and may get its first messages at any time. */
-const maxEmptyAgeMs = 5_000;
+/** A topic with few messages is cheap to read, and its next messages can change the result. */
+const smallSample = { size: 10, maxAgeMs: 5_000 };
 
 interface CachedShape {
   readonly shape: Promise<TopicShape | undefined>;
@@ -169,7 +169,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
     const entry = { shape: readTopicShape(connection, topic), expiresAtMs: Date.now() + maxShapeAgeMs };
     this.#shapes.set(topic, entry);
     void entry.shape.then((shape) => {
-      if (shape === undefined) entry.expiresAtMs = Date.now() + maxEmptyAgeMs;
+      if ((shape?.sampleSize ?? 0) < smallSample.size) entry.expiresAtMs = Date.now() + smallSample.maxAgeMs;
     });
     return entry.shape;
   }
