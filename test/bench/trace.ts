@@ -3,7 +3,6 @@
  * CPU time and the longest event loop stall are those that the extension host would have.
  */
 import { createHash } from 'node:crypto';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { englishLocalizer } from '../../src/base/localizer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { RecordDecoder } from '../../src/client/formats/recordDecoder.ts';
@@ -26,7 +25,13 @@ const service = new ClusterClient({
 });
 try {
   await fillTopics();
-  printHeading('trace in 20 topics with 1,000,000 messages', 'time', 'CPU time', 'longest stall');
+  printHeading(
+    'trace in 20 topics with 1,000,000 messages',
+    'time',
+    'CPU time',
+    'longest stall',
+    'its CPU time',
+  );
   await measure('a traceparent header', { value: `00-${traceIds[13]}-00f067aa0ba902b7-01` });
   await measure('a text field', { value: 'ORD-00031013' });
   await measure('a word, which could be an enum symbol', { value: 'REJECTED' });
@@ -60,8 +65,7 @@ function createOrder(topic: string, id: number): RecordToSend {
 
 async function measure(label: string, request: TraceRequest): Promise<void> {
   const [times, cpuTimes]: [number[], number[]] = [[], []];
-  const delay = monitorEventLoopDelay({ resolution: 1 });
-  delay.enable();
+  const stopMonitor = monitorStalls();
   for (let round = 0; round < rounds; round++) {
     const [startMs, startCpu] = [performance.now(), process.cpuUsage()];
     const { steps, scanned } = await traceValue(service, request, { createDecoder });
@@ -71,8 +75,29 @@ async function measure(label: string, request: TraceRequest): Promise<void> {
     if (steps.length !== topicCount || scanned !== topicCount * messagesPerTopic)
       throw new Error(`${label}: ${steps.length} steps in ${scanned} messages`);
   }
-  delay.disable();
-  printRow(label, ...[median(times), median(cpuTimes), delay.max / 1e6].map(milliseconds));
+  printRow(label, ...[median(times), median(cpuTimes), ...stopMonitor()].map(milliseconds));
+}
+
+/**
+ * Returns a function that stops the monitor. It returns the longest time between two turns of the event loop,
+ * and the most CPU time of this thread between two turns, which excludes waiting for a busy machine.
+ */
+function monitorStalls(): () => readonly number[] {
+  const readClocks = (): readonly number[] => {
+    const { user, system } = process.threadCpuUsage();
+    return [performance.now(), (user + system) / 1000];
+  };
+  let previous = readClocks();
+  let longest = [0, 0];
+  const timer = setInterval(() => {
+    const current = readClocks();
+    longest = longest.map((max, clock) => Math.max(max, (current[clock] ?? 0) - (previous[clock] ?? 0)));
+    previous = current;
+  }, 5);
+  return () => {
+    clearInterval(timer);
+    return longest;
+  };
 }
 
 function createDecoder(): RecordDecoder {

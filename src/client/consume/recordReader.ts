@@ -51,7 +51,7 @@ export function* readFetchedRecords(
     try {
       const transaction = findTransaction(batch);
       const isSkipped = transaction?.outcome === 'aborted' && options.open === undefined;
-      if (!isSkipped && !isControl(batch, 0)) {
+      if (!isSkipped && !isControl(batch, 0) && startOffset < until) {
         const info = toStoredBatch(batch);
         const filter = options.selectFilter?.(topic, info);
         for (const record of decodeRecords(batch, codecs, undefined, filter)) {

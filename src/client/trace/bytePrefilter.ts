@@ -67,7 +67,7 @@ export class BytePrefilter {
     };
   };
 
-  /** The second stage, which can tell text from binary data. */
+  /** The second stage, which distinguishes text from binary data. */
   acceptsRecord({ key, value, headers }: StoredRecord): boolean {
     return (
       this.#acceptsAll ||
