@@ -7,15 +7,15 @@ import type { IconName } from '../icons.ts';
 import { listStuckGroups } from '../progress/progressState.ts';
 
 /**
- * Returns the colour and icon. A send with retries or a stuck group is a warning, and an acks=0 send is
- * neutral because it is unconfirmed.
+ * Returns the colour and icon. A send with retries, warnings or a stuck group is a warning, and an acks=0
+ * send is neutral because it is unconfirmed.
  */
 export function getResultStyle(result: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
 } {
   if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  if (result.retries.count > 0 || listStuckGroups(result.id).length > 0)
+  if (result.retries.count > 0 || result.warnings !== undefined || listStuckGroups(result.id).length > 0)
     return { className: 'warn', iconName: 'warning' };
   return result.acks === '0'
     ? { className: 'muted', iconName: 'send' }
