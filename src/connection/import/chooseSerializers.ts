@@ -82,6 +82,6 @@ function chooseTypeId(
   if (settings.every(({ typeIds }) => typeIds === undefined)) return undefined;
   const configured = settings.flatMap(({ typeIds }) => typeIds ?? []);
   const letters = (text: string): string => text.toLowerCase().replaceAll(/[^a-z]/g, '');
-  const namesake = configured.find((id) => letters(topic).includes(letters(id.replace(/^.*\./, ''))));
-  return namesake ?? configured[0] ?? (new Set(classes).size === 1 ? classes[0] : '');
+  const matching = configured.find((id) => letters(topic).includes(letters(id.replace(/^.*\./, ''))));
+  return matching ?? configured[0] ?? (new Set(classes).size === 1 ? classes[0] : '');
 }
