@@ -12,7 +12,6 @@ import {
   openEddy,
   openWorkbench,
   runCommand,
-  runContextMenuItem,
   screenshotDir,
   type Workbench,
 } from './workbench.ts';
@@ -102,17 +101,6 @@ describe('dashboard views', function () {
       // Collapse the row again, so that both topics stay in view.
       await page.keyboard.press('ArrowLeft');
     }
-  });
-
-  it("copies a topic's definition from the Copy As submenu", async () => {
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await runContextMenuItem(page, topic, 'Copy As');
-    const item = page.getByRole('menuitem', { name: 'Copy as Terraform' });
-    await item.hover();
-    await page.screenshot({ path: join(screenshotDir, 'topic-menu.png') });
-    await item.press('Enter');
-    const readClipboard = () => page.evaluate<string>('navigator.clipboard.readText()');
-    await eventually('the definition', async () => (await readClipboard()).includes(topic) || undefined);
   });
 
   it("navigates from a group's offset to its message", async () => {

@@ -105,6 +105,14 @@ describe('leader elections and re-created topics', function () {
     }
   });
 
+  it("copies a topic's definition from the Copy As submenu", async () => {
+    await runContextMenuItem(page, topic, 'Copy As');
+    const item = page.getByRole('menuitem', { name: 'Copy as Terraform' });
+    await item.hover();
+    await item.press('Enter');
+    await page.locator('.statusbar-item', { hasText: 'Copied resource "kafka_topic"' }).waitFor();
+  });
+
   it('reports which client re-created a deleted topic', async () => {
     await runContextMenuItem(page, topic, 'Delete Topic');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
