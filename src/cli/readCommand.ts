@@ -41,9 +41,10 @@ async function read(
   const { ranges, leaderless, skippedTopics } = await planRead(service, query);
   if (skippedTopics.length > 0)
     printError(`internal topics and changelogs are read only by name: ${skippedTopics.join(', ')}`);
-  const decoding = await createDecoding(query, [...new Set(ranges.map(({ topic }) => topic))], registry);
+  const topics = [...new Set(ranges.map(({ topic }) => topic))];
+  const decoding = await createDecoding(query, topics, registry);
   const selection = new MessageSelection(query);
-  const formatRecords = createFormatter(query, decoding !== undefined);
+  const formatRecords = createFormatter(query, topics, decoding !== undefined);
   if (query.format === 'csv') {
     const header = `${decoding === undefined ? csvHeader : decodedCsvHeader}${query.isMultiTopic ? ',topic' : ''}`;
     // As in an export, the byte order mark makes Excel read the file as UTF-8.
@@ -104,10 +105,17 @@ async function readLatestPerKey(
 
 type RecordsFormatter = (records: readonly StoredRecord[]) => string | Uint8Array;
 
-function createFormatter({ format, isMultiTopic }: ReadArguments, decodes: boolean): RecordsFormatter {
+function createFormatter(
+  { format, isMultiTopic }: ReadArguments,
+  topics: readonly string[],
+  decodes: boolean,
+): RecordsFormatter {
   switch (format) {
-    case 'text':
-      return createTextFormatter(getTerminal(), ({ topic }) => (isMultiTopic ? [topic] : []));
+    case 'text': {
+      const terminal = getTerminal();
+      const width = terminal === undefined ? 0 : topics.reduce((max, { length }) => Math.max(max, length), 0);
+      return createTextFormatter(terminal, ({ topic }) => (isMultiTopic ? [topic.padEnd(width)] : []));
+    }
     case 'csv': {
       const formatRow = decodes ? writeDecodedCsvRow : writeCsvRow;
       // The topic is the last column, because `publish` recognises the CSV by the start of its header.
