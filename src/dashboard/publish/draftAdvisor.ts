@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
+import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../kafkaFile/plan.ts';
@@ -15,7 +16,6 @@ import type { TopicShape } from '../../messages/shape/topicShape.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
-import type { TopicSchemas } from '../messages/messagesDecoder.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftSuggestion, DraftWarning } from './publishProtocol.ts';
@@ -24,7 +24,8 @@ import { type ConfiguredSerializers, suggestFromConfiguration, suggestFromMessag
 
 export interface AdvisorDependencies {
   readonly formSchemas: FormSchemas;
-  readonly topicSchemas: TopicSchemas;
+  /** Creates a decoder that detects formats. Never rejects. */
+  createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
   /** Loads the template functions when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
   findSerializers(topic: string): Promise<ConfiguredSerializers | undefined>;
@@ -59,7 +60,7 @@ export class DraftAdvisor {
     const count = ++this.#suggestCount;
     const isLatest = (): boolean => count === this.#suggestCount && connection === this.#frame.connection;
     this.#encoderCache.clear();
-    const { decoder } = await this.#deps.topicSchemas.createDecoder(topic);
+    const { decoder } = await this.#deps.createDecoder(topic);
     const shape = await loadTopicShape(connection.service, topic, decoder);
     if (!isLatest()) return;
     this.#sample = { connection, topic, shape };

@@ -214,6 +214,8 @@ function createSession(
   largeValueStore: LargeValueStore,
   post: (message: DashboardUpdate) => void,
 ): DashboardSession {
+  const createTopicSchemas = () =>
+    topicSchemas(workspaceState, () => dependencies.clusters.current?.registry);
   return new DashboardSession({
     strings: dashboardStrings(vscode.l10n),
     language: vscode.env.language,
@@ -240,6 +242,7 @@ function createSession(
       open: openEncoderSchema,
       register: registerSchema,
     },
+    createDecoder: createTopicSchemas().createDecoder,
     findSerializers: findWorkspaceSerializers,
     noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
     readClipboard: async () => await vscode.env.clipboard.readText(),
@@ -265,7 +268,7 @@ function createSession(
     workspaceState,
     pickFilter,
     pickColumn,
-    topicSchemas: topicSchemas(workspaceState, () => dependencies.clusters.current?.registry),
+    topicSchemas: createTopicSchemas(),
     copyText: async (text) => await vscode.env.clipboard.writeText(text),
     refreshExplorer: dependencies.onClusterChanged,
     now: () => Date.now(),

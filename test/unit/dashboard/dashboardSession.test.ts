@@ -120,6 +120,7 @@ describe('DashboardSession', () => {
       },
       problemText: ({ code }) => code,
       formSchemas: formSchemas(),
+      createDecoder: noSchemas.createDecoder,
       findSerializers: async () => undefined,
       noProducerText: 'no producer',
       readClipboard: async () => clipboard,

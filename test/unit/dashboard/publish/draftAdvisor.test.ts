@@ -8,7 +8,6 @@ import type { ConfiguredSerializers } from '../../../../src/dashboard/publish/su
 import { initialDraft } from '../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../kafkaFile/countingFunctions.ts';
 import { FakeCluster } from '../fakeCluster.ts';
-import { noSchemas } from '../messages/noSchemas.ts';
 import { record } from '../messages/recordFixtures.ts';
 import { formSchemas } from './formSchemas.ts';
 
@@ -32,10 +31,7 @@ function setup(configured?: ConfiguredSerializers) {
   const options = { registry: undefined, teamChoices: noChoices, detects: true, l10n };
   const advisor = new DraftAdvisor(frame, {
     formSchemas: formSchemas(),
-    topicSchemas: {
-      ...noSchemas,
-      createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options), problems: [] }),
-    },
+    createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options) }),
     loadTemplates: async () => countingFunctions(),
     findSerializers: async () => configured,
   });
