@@ -10,6 +10,8 @@ export interface RecordBounds {
 /** Returns a negative number if `a` comes before `b`. */
 export type RecordOrder = (a: StoredRecord, b: StoredRecord) => number;
 
+type RecordId = Pick<StoredRecord, 'topic' | 'partition' | 'offset'>;
+
 /** The approximate memory use of a record in addition to its data. */
 const recordOverheadBytes = 300;
 
@@ -30,6 +32,8 @@ export class RecordList {
   #bytes = 0;
   /** True once the size limit has evicted a record. */
   evictedBySize = false;
+  /** True once any limit has evicted a record. */
+  hasEvicted = false;
 
   constructor(order: RecordOrder = byTime) {
     this.#order = order;
@@ -59,6 +63,7 @@ export class RecordList {
   /** Adds the records of another list, as if they had arrived after all current ones. */
   append(other: RecordList): void {
     other.#sortEvictionQueue();
+    this.hasEvicted ||= other.hasEvicted;
     this.add(other.#evictionQueue, other.shown);
   }
 
@@ -66,6 +71,7 @@ export class RecordList {
   evict(bounds: RecordBounds): void {
     if (!this.#exceeds(bounds, this.all.length)) return;
     this.#sortEvictionQueue();
+    this.hasEvicted = true;
     let count = 0;
     while (count < this.all.length - 1 && this.#exceeds(bounds, this.all.length - count)) {
       this.#bytes -= memoryCost(this.#evictionQueue[count] as StoredRecord);
@@ -84,7 +90,7 @@ export class RecordList {
     this.#bytes = this.all.reduce((sum, record) => sum + memoryCost(record), 0);
   }
 
-  /** Replaces records with others that have the same partition and offset. */
+  /** Replaces records with others that have the same topic, partition and offset. */
   replace(replacements: ReadonlyMap<StoredRecord, StoredRecord>): void {
     const substitute = (record: StoredRecord): StoredRecord => replacements.get(record) ?? record;
     this.#evictionQueue = this.#evictionQueue.map(substitute);
@@ -100,8 +106,8 @@ export class RecordList {
     this.shown = showsAll ? this.all : this.shown.toSorted(order);
   }
 
-  find(partition: number, offset: number): StoredRecord | undefined {
-    return this.all.find((record) => record.offset === offset && record.partition === partition);
+  find(position: RecordId): StoredRecord | undefined {
+    return this.all.find((record) => isSameRecord(record, position));
   }
 
   /**
@@ -142,26 +148,37 @@ function memoryCost({ size, decoded }: StoredRecord): number {
   return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverheadBytes;
 }
 
-/** A total order by timestamp, then partition, then offset. */
+export function isSameRecord(a: RecordId, b: RecordId): boolean {
+  return a.offset === b.offset && a.partition === b.partition && a.topic === b.topic;
+}
+
+/** A total order by timestamp, then topic, then partition, then offset. */
 export function byTime(a: StoredRecord, b: StoredRecord): number {
-  return a.timestamp - b.timestamp || a.partition - b.partition || a.offset - b.offset;
+  return a.timestamp - b.timestamp || byPartition(a, b) || a.offset - b.offset;
 }
 
-/** A total order by offset, then partition. */
+/** A total order by offset, then topic, then partition. */
 export function byOffset(a: StoredRecord, b: StoredRecord): number {
-  return a.offset - b.offset || a.partition - b.partition;
+  return a.offset - b.offset || byPartition(a, b);
 }
 
-type RecordPosition = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
+/** The topic can be omitted if all records have the same one. */
+type RecordPosition = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'> & { readonly topic?: string };
+
+function byPartition(a: RecordPosition, b: RecordPosition): number {
+  if (a.topic === b.topic) return a.partition - b.partition;
+  return (a.topic ?? '') < (b.topic ?? '') ? -1 : 1;
+}
 
 /** Sorts oldest first by timestamp, but always keeps the offset order within a partition. */
 export function byAge<R extends RecordPosition>(records: readonly R[]): R[] {
-  const sorted = records.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset);
+  const sorted = records.toSorted((a, b) => byPartition(a, b) || a.offset - b.offset);
   const times = new Map<R, number>();
   let previous: R | undefined;
   let latest = 0;
   for (const record of sorted) {
-    latest = record.partition === previous?.partition ? Math.max(latest, record.timestamp) : record.timestamp;
+    const isSamePartition = previous !== undefined && byPartition(record, previous) === 0;
+    latest = isSamePartition ? Math.max(latest, record.timestamp) : record.timestamp;
     times.set(record, latest);
     previous = record;
   }

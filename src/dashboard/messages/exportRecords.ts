@@ -5,6 +5,7 @@ import {
   csvHeader,
   decodedCsvHeader,
   formatIsoTime,
+  toCsvCell,
   writeCsvRow,
   writeDecodedCsvRow,
 } from '../../messages/csvRow.ts';
@@ -32,16 +33,20 @@ const byteOrderMark = '\uFEFF';
 /** The number of characters to buffer before a write. */
 const chunkLength = 64 * 1024;
 
-/** Writes the records. After each chunk, calls `onProgress` with the number of records written so far. */
+/**
+ * Writes the records. After each chunk, calls `onProgress` with the number of records written so far.
+ * @param includesTopic Adds the topic of each record as the first field.
+ */
 export async function writeRecords(
   listedRecords: readonly StoredRecord[],
   format: ExportFormat,
   target: ExportTarget,
   onProgress: (done: number) => void,
+  includesTopic = false,
 ): Promise<void> {
   const records = listedRecords.map(withoutGuesses);
-  const { head, foot, separator, formatRecord } =
-    format === 'csv' ? createCsvLayout(records) : layouts[format];
+  const layout = format === 'csv' ? createCsvLayout(records) : layouts[format];
+  const { head, foot, separator, formatRecord } = includesTopic ? withTopic(layout, format) : layout;
   let chunk: string = head;
   for (const [index, record] of records.entries()) {
     chunk += `${index === 0 ? '' : separator}${formatRecord(record)}`;
@@ -75,6 +80,17 @@ const layouts = {
   json: { head: '[\n', separator: ',\n', foot: '\n]\n', formatRecord: formatRecordJson },
   jsonl: { head: '', separator: '\n', foot: '\n', formatRecord: formatJsonLine },
 } as const;
+
+function withTopic(layout: Layout, format: ExportFormat): Layout {
+  const { head, formatRecord } = layout;
+  return format === 'csv'
+    ? {
+        ...layout,
+        head: head.replace(byteOrderMark, `${byteOrderMark}topic,`),
+        formatRecord: (record) => `${toCsvCell(record.topic)},${formatRecord(record)}`,
+      }
+    : { ...layout, formatRecord: (record) => `{"topic":${toJsonString(record.topic)},${formatRecord(record).slice(1)}` };
+}
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
 function createCsvLayout(records: readonly StoredRecord[]): Layout {

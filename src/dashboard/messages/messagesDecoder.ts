@@ -1,4 +1,4 @@
-/** Decodes the records of the Messages view with the schemas and formats of the current topic. */
+/** Decodes the records of the Messages view with the schemas and formats of their topics. */
 import type { Disposable } from '../../base/disposable.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { InspectedPayload } from '../../client/schemas/schemaDecoder.ts';
@@ -28,13 +28,15 @@ export interface TopicSchemas {
 
 export type InspectedSides = { readonly [side in RecordSide]?: InspectedPayload | undefined };
 
+/** The decoders by topic. Each one is created when it is first needed. */
+type TopicDecoders = Map<string, Promise<TopicDecoder>>;
+
 export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
-  #current: TopicDecoder | undefined;
-  /**
-   * The last decoder. It is retained after `stop`, because the records in the list can still be inspected.
-   */
-  #lastDecoder: RecordDecoder | undefined;
+  /** They are retained after `stop`, because the records in the list can still be inspected. */
+  #decoders: TopicDecoders = new Map();
+  /** The decoders that were created since `start`, or undefined after `stop`. */
+  #active: TopicDecoder[] | undefined;
 
   constructor(schemas: TopicSchemas) {
     this.#schemas = schemas;
@@ -42,28 +44,38 @@ export class MessagesDecoder {
 
   /** A problem that affects the decoding of more than one message, or null. */
   get problem(): string | null {
-    return this.#current?.decoder.schemaProblem ?? this.#current?.problems[0] ?? null;
+    const all = this.#active?.flatMap(({ decoder, problems }) => decoder.schemaProblem ?? problems);
+    return all?.[0] ?? null;
   }
 
-  /** Creates a new decoder, which discards all cached schemas and failures. */
-  async start(topic: string): Promise<void> {
-    this.#current = await this.#schemas.createDecoder(topic);
-    this.#lastDecoder = this.#current.decoder;
+  /** Creates new decoders, which discards all cached schemas and failures. */
+  async start(topics: readonly string[]): Promise<void> {
+    this.#decoders = new Map();
+    this.#active = [];
+    await Promise.all(topics.map((topic) => this.#getDecoder(topic)));
   }
 
   /** Stops decoding. Records in progress remain undecoded. */
   stop(): void {
-    this.#current = undefined;
+    this.#active = undefined;
   }
 
+  /** Decodes each record with the decoder of its topic, and preserves the order. */
   async decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]> {
-    const current = this.#current;
-    return (await current?.decoder.decode(records, () => current === this.#current)) ?? records;
+    const active = this.#active;
+    if (active === undefined) return records;
+    const decodedByTopic = new Map<string, Iterator<StoredRecord>>();
+    for (const topic of new Set(records.map((record) => record.topic))) {
+      const decoder = await this.#getDecoder(topic);
+      const topicRecords = records.filter((record) => record.topic === topic);
+      decodedByTopic.set(topic, (await decoder.decode(topicRecords, () => active === this.#active)).values());
+    }
+    return records.map((record) => decodedByTopic.get(record.topic)?.next().value ?? record);
   }
 
   async inspect(record: StoredRecord | undefined): Promise<InspectedSides> {
-    const decoder = this.#lastDecoder;
-    if (decoder === undefined || record?.decoded === undefined) return {};
+    if (record?.decoded === undefined) return {};
+    const decoder = await this.#getDecoder(record.topic);
     return { key: await decoder.inspect(record, 'key'), value: await decoder.inspect(record, 'value') };
   }
 
@@ -76,5 +88,16 @@ export class MessagesDecoder {
   async open(record: StoredRecord | undefined, side: RecordSide): Promise<void> {
     const schema = (await this.inspect(record))[side]?.decoded.schema;
     if (schema !== undefined) await this.#schemas.open(schema);
+  }
+
+  async #getDecoder(topic: string): Promise<RecordDecoder> {
+    const active = this.#active;
+    let creation = this.#decoders.get(topic);
+    if (creation === undefined) {
+      creation = this.#schemas.createDecoder(topic);
+      this.#decoders.set(topic, creation);
+      active?.push(await creation);
+    }
+    return (await creation).decoder;
   }
 }

@@ -34,7 +34,7 @@ export type MessagesUpdate =
 export type MessagesPhase =
   /** There is no query. */
   | 'idle'
-  /** The topic does not exist yet. */
+  /** None of the topics exists yet. */
   | 'waiting'
   /** The existing records are being read. */
   | 'loading'
@@ -55,6 +55,7 @@ export type MessagesPhase =
 /** The progress of reading and the state of the list. */
 export interface MessagesState {
   readonly query: MessagesQuery;
+  readonly topics: TopicMatches;
   readonly phase: MessagesPhase;
   /** The number of records read, including evicted ones. */
   readonly read: number;
@@ -74,6 +75,8 @@ export interface MessagesState {
   readonly limitBytes: number;
   /** True if the size limit caused records to be evicted or not read. */
   readonly isLimitedByBytes: boolean;
+  /** True if any limit caused records to be evicted. */
+  readonly hasEvicted: boolean;
   readonly isPaused: boolean;
   /** The number of matching records that arrived while the list was paused. */
   readonly newer: number;
@@ -95,6 +98,16 @@ export interface MessagesState {
   readonly schemaProblem: string | null;
 }
 
+/** The result of looking up the query's names and patterns. */
+export interface TopicMatches {
+  /** The topics that are read. */
+  readonly names: readonly string[];
+  /** The named topics that do not exist. */
+  readonly missing: readonly string[];
+  /** The number of matching topics that are not read, because there are too many. */
+  readonly omitted: number;
+}
+
 export interface UnevaluatedRecords {
   readonly count: number;
   /** The most common reasons, in descending order of frequency. */
@@ -113,6 +126,8 @@ export interface SelectedRecord extends RecordPosition {
 export type UncommittedStatus = 'aborted' | 'open';
 
 export interface MessagesProblem {
+  /** The partition's topic. Set only if the query is a list of topics. */
+  readonly topic?: string;
   /** null if the problem affects all partitions. */
   readonly partition: number | null;
   /** Kafka's error name. */

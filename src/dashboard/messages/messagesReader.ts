@@ -1,5 +1,5 @@
 /**
- * Reads a topic from the requested start to its current end, then follows new records unless the query has an
+ * Reads topics from the requested start to their current end, then follows new records unless the query has an
  * end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
  *
  * Existing records are read with read_committed up to the last stable offset, because Kafka reports aborted
@@ -7,8 +7,10 @@
  * uncommitted records, the remaining offsets and all new records are read with read_uncommitted.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
+import { isTopicList } from '../../base/topicList.ts';
+import type { OpenTransactions, Reading } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { TopicPartition } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
@@ -17,10 +19,11 @@ import {
   fetchPartitionBounds,
   type MessageReadClient,
   type PartitionBounds,
+  toPartitionKey,
 } from './partitionBounds.ts';
 import { readNewest } from './readNewest.ts';
+import { ReadPositions, resolveStartOffset } from './readPositions.ts';
 import {
-  type ReadPosition,
   type ReadStep,
   type ReadStepResult,
   type RecordsHandler,
@@ -32,7 +35,7 @@ export interface MessagesReaderOptions {
   readonly service: MessageReadClient;
   readonly query: MessagesQuery;
   /** The partitions that the query selects. */
-  readonly partitions: readonly number[];
+  readonly partitions: readonly TopicPartition[];
   readonly store: RecordStore;
   /** Called when the phase, the problems or the records change. */
   readonly onChange: () => void;
@@ -51,20 +54,22 @@ const leaderPollIntervalMs = 500;
  */
 const maxSearchBytes = 128 * 1024 * 1024;
 
+/** Limits the search for the latest record of each key, which may never fill the store. */
+const maxLoadedRecords = 5_000_000;
+
 export class MessagesReader {
   readonly #options: MessagesReaderOptions;
   readonly #transactions: OpenTransactions = new Map();
-  /** The partitions that use LogAppendTime. Their timestamps increase with the offset. */
-  readonly #logAppendTimePartitions = new Set<number>();
-  #positions: ReadPosition[] = [];
+  readonly #positions = new ReadPositions();
+  #partitions: readonly TopicPartition[];
   #phase: MessagesPhase = 'loading';
-  #problems = new Map<number | null, MessagesProblem>();
-  #total = 0;
+  /** The problems by partition key. The key null is for the error that affects all partitions. */
+  readonly #problems = new Map<string | null, MessagesProblem>();
+  #total: number | undefined;
   #searchedBytes = 0;
   #activeRead: Reading | undefined;
   /** Identifies the current run. Callbacks of an interrupted run are ignored. */
   #runId = 0;
-  #hasStarted = false;
   /**
    * Resolves when the most recently fetched records are in the store. Adding them can be slow, because
    * decoding may have to wait for a schema. The read positions advance only afterwards.
@@ -73,6 +78,7 @@ export class MessagesReader {
 
   constructor(options: MessagesReaderOptions) {
     this.#options = options;
+    this.#partitions = options.partitions;
   }
 
   get phase(): MessagesPhase {
@@ -86,7 +92,7 @@ export class MessagesReader {
 
   /** An upper bound of the number of records to load. It is not exact, because offsets can have gaps. */
   get total(): number {
-    return this.#total;
+    return this.#total ?? 0;
   }
 
   /**
@@ -94,7 +100,7 @@ export class MessagesReader {
    * range.
    */
   get unsearched(): number {
-    return this.#hasEndTime && this.#phase !== 'loading' ? this.#remainingOffsets : 0;
+    return this.#hasEndTime && this.#phase !== 'loading' ? this.#positions.remainingOffsets : 0;
   }
 
   get problems(): readonly MessagesProblem[] {
@@ -106,20 +112,23 @@ export class MessagesReader {
     const runId = ++this.#runId;
     try {
       await this.#pendingAdd;
-      const ends = await this.#fetchBounds();
-      if (!this.#hasStarted) await this.#initPositions(ends);
+      const allBounds = await this.#fetchBounds();
+      await this.#addPositions(allBounds);
       if (runId !== this.#runId) return;
-      this.#hasStarted = true;
+      const { remainingOffsets } = this.#positions;
+      this.#total ??= this.#isTail ? Math.min(remainingOffsets, this.#options.store.bounds.records) : remainingOffsets;
       this.#problems.delete(null); // Clear the error that affects all partitions. If it persists, it is reported again.
-      if (this.#isTail)
-        this.#positions = this.#positions.map((position) =>
-          extendToEnd(position, ends.get(position.partition)),
-        );
+      if (this.#isTail) for (const bounds of allBounds) this.#positions.extendToEnd(bounds);
       this.#options.onChange();
       void this.#continueReading(runId).catch((error: unknown) => this.#fail(error, runId));
     } catch (error) {
       this.#fail(error, runId);
     }
+  }
+
+  /** Extends the query to new topics, from the next `run`. The list must include the current partitions. */
+  include(partitions: readonly TopicPartition[]): void {
+    this.#partitions = partitions;
   }
 
   /** Pauses reading until `run` is called. */
@@ -137,60 +146,31 @@ export class MessagesReader {
     this.#options.onChange();
   }
 
-  async #initPositions(ends: ReadonlyMap<number, PartitionBounds>): Promise<void> {
-    const { service, query, partitions, store } = this.#options;
-    const { from, topic } = query;
-    const starts = await this.#fetchStartOffsets();
-    for (const partition of partitions) {
-      if (!ends.has(partition)) {
-        this.#setProblem({ partition, name: 'LEADER_NOT_AVAILABLE', message: '', offset: null });
-      }
+  /** Adds a position for each partition that has a leader and is not being read yet. */
+  async #addPositions(allBounds: readonly PartitionBounds[]): Promise<void> {
+    const { service, query, partitions: initialPartitions } = this.#options;
+    const { from } = query;
+    const added = allBounds.filter((bounds) => !this.#positions.has(bounds));
+    const fetchOffsets = async (time: number | null) =>
+      time === null || added.length === 0 ? undefined : await fetchOffsetsForTime(service, added, time);
+    const starts = from.kind === 'time' ? await fetchOffsets(from.at) : undefined;
+    const ends = from.kind === 'time' ? await fetchOffsets(from.until) : undefined;
+    const initialTopics = new Set(initialPartitions.map(({ topic }) => topic));
+    for (const bounds of added.filter((candidate) => !this.#positions.has(candidate))) {
+      const key = toPartitionKey(bounds);
+      // All records of a topic that was created later are new, so `latest` must not skip them.
+      const isNewTopic = from.kind === 'latest' && !initialTopics.has(bounds.topic);
+      const next = isNewTopic ? bounds.low : resolveStartOffset(from, bounds, starts?.get(key));
+      this.#positions.add(bounds, next, ends?.get(key));
+      this.#problems.delete(key);
+      if (from.kind === 'offset' && next !== from.offset) this.#setPartitionProblem(bounds, 'OFFSET_OUT_OF_RANGE', next);
     }
-    const isRange = from.kind === 'time' && from.until !== null;
-    const endOffsets = isRange
-      ? await fetchOffsetsForTime(service, topic, partitions, from.until)
-      : undefined;
-    this.#positions = [...ends.values()].map((bounds) => {
-      const position = this.#createPosition(bounds, starts);
-      const until = Math.min(endOffsets?.get(bounds.partition) ?? bounds.end, bounds.end);
-      return { ...position, end: Math.max(position.next, until) };
-    });
-    this.#total =
-      from.kind === 'tail' ? Math.min(this.#remainingOffsets, store.bounds.records) : this.#remainingOffsets;
-  }
-
-  #createPosition(bounds: PartitionBounds, starts: ReadonlyMap<number, number> | undefined): ReadPosition {
-    const { partition, end, lastStableOffset } = bounds;
-    const next = this.#resolveStartOffset(bounds, starts);
-    return { partition, next, end, initialEndOffset: end, lastStableOffset };
-  }
-
-  #resolveStartOffset(
-    { partition, low, high, end }: PartitionBounds,
-    starts: ReadonlyMap<number, number> | undefined,
-  ): number {
-    const { from } = this.#options.query;
-    switch (from.kind) {
-      case 'tail': // `#readNewest` decides how far back to read.
-      case 'earliest':
-        return low;
-      case 'latest':
-        return end;
-      case 'time':
-        return starts?.get(partition) ?? end;
-      case 'offset': {
-        const offset = Math.min(high, Math.max(low, from.offset));
-        if (offset !== from.offset) {
-          this.#setProblem({ partition, name: 'OFFSET_OUT_OF_RANGE', message: '', offset });
-        }
-        return offset;
-      }
-    }
+    for (const partition of this.#leaderless) this.#setPartitionProblem(partition, 'LEADER_NOT_AVAILABLE', null);
   }
 
   async #continueReading(runId: number): Promise<void> {
     const { store, query } = this.#options;
-    const exceedsLimit = this.#isTail && this.#remainingOffsets > store.bounds.records;
+    const exceedsLimit = this.#isTail && this.#positions.remainingOffsets > store.bounds.records;
     if (!(await (exceedsLimit ? this.#readNewest(runId) : this.#readForward(runId)))) return;
     if (this.#hasEndTime) {
       if (await this.#searchAfterRange(runId)) this.#setPhase('ended');
@@ -199,15 +179,11 @@ export class MessagesReader {
     this.#setPhase('live');
     void this.#awaitLeaders(runId);
     const isolation = query.uncommitted ? 'read_uncommitted' : 'read_committed';
-    const ranges = this.#positions.map(({ partition, next }) => ({
-      topic: query.topic,
-      partition,
-      offset: next,
-    }));
+    const ranges = this.#positions.all.map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
     if (ranges.length === 0) return;
     const result = await this.#read({ isolation, ranges }, runId, async (records) => {
       await store.add(records);
-      this.#advance(records);
+      this.#positions.advance(records);
       return true;
     });
     if (result === 'read') this.#setPhase('failed'); // A live read ends only if it fails.
@@ -215,31 +191,30 @@ export class MessagesReader {
 
   /** Reads the existing records in offset order. Returns false if it stopped early. */
   async #readForward(runId: number): Promise<boolean> {
-    const { store, query } = this.#options;
-    const remaining = this.#positions.map(({ partition, next, end }) => ({
+    const positions = this.#positions.all;
+    const remaining = positions.map(({ topic, partition, next, end }) => ({
+      topic,
       partition,
       offset: next,
       until: end,
     }));
-    for (const step of splitByIsolation(query.topic, remaining, this.#positions)) {
+    for (const step of splitByIsolation(remaining, positions)) {
       const result = await this.#read(step, runId, (records) => this.#addRecords(records));
       if (result === 'aborted') return false;
-      if (result === 'enough' && store.isFull) {
+      if (result === 'enough' && this.#isAtLimit) {
         this.#setPhase('full');
         return false;
       }
       if (result === 'enough') return true;
-      this.#advanceToRangeEnds(step.ranges);
+      this.#positions.advanceToRangeEnds(step.ranges);
     }
     return true;
   }
 
   async #readNewest(runId: number): Promise<boolean> {
-    const { store, query } = this.#options;
     return await readNewest({
-      topic: query.topic,
-      store,
-      positions: this.#positions,
+      store: this.#options.store,
+      positions: this.#positions.all,
       transactions: this.#transactions,
       read: (step, handleRecords, transactions) => this.#read(step, runId, handleRecords, transactions),
     });
@@ -248,15 +223,16 @@ export class MessagesReader {
   async #addRecords(records: readonly StoredRecord[]): Promise<boolean> {
     const { store, query } = this.#options;
     const inRange = records.filter((record) => !isOutsideTimeRange(record, query));
-    const accepted = this.#isTail ? inRange : inRange.slice(0, store.remainingCapacity); // At the limit, keep the earliest records.
+    // At the limit, keep the earliest records. A record that replaces another one needs no capacity.
+    const accepted = this.#isTail || store.bounds.latestPerKey ? inRange : inRange.slice(0, store.remainingCapacity);
     await store.add(accepted, false);
-    this.#advance(accepted.length < inRange.length ? accepted : records);
+    this.#positions.advance(accepted.length < inRange.length ? accepted : records);
     if (this.#phase === 'searching') {
       this.#searchedBytes += records.reduce((sum, { storedSize }) => sum + storedSize, 0);
-      this.#skipLogAppendTimePartitions();
-      if (this.#remainingOffsets === 0 || this.#searchedBytes >= maxSearchBytes) return false;
+      this.#positions.extendForSearch();
+      if (this.#positions.remainingOffsets === 0 || this.#searchedBytes >= maxSearchBytes) return false;
     }
-    return this.#isTail || !store.isFull;
+    return this.#isTail || !this.#isAtLimit;
   }
 
   /**
@@ -265,37 +241,18 @@ export class MessagesReader {
    * after `maxSearchBytes`.
    */
   async #searchAfterRange(runId: number): Promise<boolean> {
-    for (const position of this.#positions) position.end = position.initialEndOffset;
-    this.#skipLogAppendTimePartitions();
-    if (this.#remainingOffsets === 0) return true;
+    this.#positions.extendForSearch();
+    if (this.#positions.remainingOffsets === 0) return true;
     this.#setPhase('searching');
     return await this.#readForward(runId);
   }
 
-  /**
-   * Ends the search in partitions that use LogAppendTime. Their timestamps increase with the offset, so no
-   * later record can be in the time range.
-   */
-  #skipLogAppendTimePartitions(): void {
-    for (const position of this.#positions) {
-      if (this.#logAppendTimePartitions.has(position.partition)) position.end = position.next;
-    }
-  }
-
   /** Waits for leaderless partitions, and starts reading each one as soon as it has a leader. */
   async #awaitLeaders(runId: number): Promise<void> {
-    const hasPosition = (partition: number): boolean =>
-      this.#positions.some((position) => position.partition === partition);
-    while (runId === this.#runId && !this.#options.partitions.every(hasPosition)) {
+    while (runId === this.#runId && this.#leaderless.length > 0) {
       await sleep(leaderPollIntervalMs, undefined, { ref: false });
-      const ends = await this.#fetchBounds().catch(() => new Map<number, PartitionBounds>());
-      const recovered = [...ends.values()].filter(({ partition }) => !hasPosition(partition));
-      if (runId !== this.#runId || recovered.length === 0) continue;
-      const starts = await this.#fetchStartOffsets().catch(() => undefined);
-      for (const bounds of recovered) {
-        this.#problems.delete(bounds.partition);
-        this.#positions.push(this.#createPosition(bounds, starts));
-      }
+      const allBounds = await this.#fetchBounds().catch(() => []);
+      if (runId !== this.#runId || allBounds.every((bounds) => this.#positions.has(bounds))) continue;
       await this.interrupt();
       await this.run();
     }
@@ -314,9 +271,6 @@ export class MessagesReader {
     const activeRead = await service.read(query.uncommitted ? { ...options, transactions } : options, {
       onRecords: async (records) => {
         if (!isCurrent() || isEnough) return;
-        for (const { partition, batch } of records) {
-          if (batch.timestampType === 'LogAppendTime') this.#logAppendTimePartitions.add(partition);
-        }
         const pendingAdd = handleRecords(records);
         this.#pendingAdd = pendingAdd;
         isEnough = !(await pendingAdd);
@@ -340,6 +294,16 @@ export class MessagesReader {
     return this.#phase === 'failed' ? 'aborted' : 'read';
   }
 
+  get #leaderless(): readonly TopicPartition[] {
+    return this.#partitions.filter((partition) => !this.#positions.has(partition));
+  }
+
+  /** True if no more existing records can be loaded. */
+  get #isAtLimit(): boolean {
+    const { store } = this.#options;
+    return store.isFull || (this.#phase === 'loading' && store.read >= maxLoadedRecords);
+  }
+
   get #isTail(): boolean {
     const { kind } = this.#options.query.from;
     return kind === 'tail' || kind === 'latest';
@@ -350,41 +314,9 @@ export class MessagesReader {
     return from.kind === 'time' && from.until !== null;
   }
 
-  /** The number of offsets that remain to be read. */
-  get #remainingOffsets(): number {
-    return this.#positions.reduce((sum, { next, end }) => sum + end - next, 0);
-  }
-
-  #advance(records: readonly StoredRecord[]): void {
-    const positions = new Map(this.#positions.map((position) => [position.partition, position]));
-    for (const { partition, offset } of records) {
-      const position = positions.get(partition);
-      if (position !== undefined) position.next = Math.max(position.next, offset + 1);
-    }
-  }
-
-  /**
-   * Moves the read positions to the ends of the ranges. `#advance` is not enough, because the last offsets of
-   * a range may hold no records.
-   */
-  #advanceToRangeEnds(ranges: readonly ReadRange[]): void {
-    const endOffsets = new Map(ranges.map(({ partition, until }) => [partition, until]));
-    for (const position of this.#positions) {
-      position.next = Math.max(position.next, endOffsets.get(position.partition) ?? 0);
-    }
-  }
-
-  async #fetchBounds(): Promise<ReadonlyMap<number, PartitionBounds>> {
-    const { service, query, partitions } = this.#options;
-    return await fetchPartitionBounds(service, query, partitions);
-  }
-
-  async #fetchStartOffsets(): Promise<ReadonlyMap<number, number> | undefined> {
-    const { service, query, partitions } = this.#options;
-    const { from } = query;
-    return from.kind === 'time'
-      ? await fetchOffsetsForTime(service, query.topic, partitions, from.at)
-      : undefined;
+  async #fetchBounds(): Promise<readonly PartitionBounds[]> {
+    const { service, query } = this.#options;
+    return await fetchPartitionBounds(service, this.#partitions, query.uncommitted);
   }
 
   #setPhase(phase: MessagesPhase): void {
@@ -393,7 +325,7 @@ export class MessagesReader {
   }
 
   #reportError({ name, message }: KafkaError): void {
-    this.#setProblem({ partition: null, name, message, offset: null });
+    this.#problems.set(null, { partition: null, name, message, offset: null });
     this.#options.onChange();
   }
 
@@ -404,19 +336,10 @@ export class MessagesReader {
     }
   }
 
-  #setProblem(problem: MessagesProblem): void {
-    this.#problems.set(problem.partition, problem);
+  #setPartitionProblem({ topic, partition }: TopicPartition, name: string, offset: number | null): void {
+    const problem = { partition, name, message: '', offset, ...(isTopicList(this.#options.query.topic) && { topic }) };
+    this.#problems.set(toPartitionKey({ topic, partition }), problem);
   }
-}
-
-/**
- * Extends a position to the partition's current end, so that a live tail also reads the records that arrived
- * during an interruption.
- */
-function extendToEnd(position: ReadPosition, ends: PartitionBounds | undefined): ReadPosition {
-  if (ends === undefined) return position;
-  const end = Math.max(position.next, ends.end);
-  return { ...position, end, initialEndOffset: end, lastStableOffset: ends.lastStableOffset };
 }
 
 /** Returns true if the query has a time range and the record's timestamp is outside it. */

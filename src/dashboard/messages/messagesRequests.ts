@@ -25,7 +25,7 @@ export const messagesFilter = z.object({
 });
 
 export type RecordPosition = Infer<typeof position>;
-const position = z.object({ partition, offset });
+const position = z.object({ topic: resourceName, partition, offset });
 
 /** The sort key of the list. The highest value is at the top. */
 export type MessagesOrder = Infer<typeof order>;
@@ -41,6 +41,8 @@ const from = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('earliest') }),
   // Only new records.
   z.object({ kind: z.literal('latest') }),
+  // The latest record of each key, as after log compaction, and new ones.
+  z.object({ kind: z.literal('latestPerKey') }),
   z.object({ kind: z.literal('offset'), offset }),
   // If `until` is null, reading continues with new records.
   z.object({ kind: z.literal('time'), at: timestamp, until: z.nullable(timestamp) }),
@@ -48,10 +50,10 @@ const from = z.discriminatedUnion('kind', [
 
 export type MessagesQuery = Infer<typeof query>;
 const query = z.object({
-  /** If empty, nothing is read. */
+  /** A name, or a comma-separated list of names and `*` patterns. If empty, nothing is read. */
   topic: resourceName,
   from,
-  /** null selects all partitions. */
+  /** null selects all partitions. It is ignored for a list of topics. */
   partitions: z.nullable(z.array(partition).check(z.maxLength(10_000))),
   /** Includes the records of aborted and open transactions. */
   uncommitted: z.boolean(),
@@ -99,7 +101,8 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('exportRecords', {}),
   // Sends a dead letter to the topic in its headers. If `position` is null, sends all records that are shown.
   request('sendBack', { position: z.nullable(position) }),
-  // Prompts for another schema for the selected record's topic, or opens the current one.
+  // Prompts for another schema for the selected record's topic, or opens the current one. Without a
+  // selection, `decodeAs` uses the newest record that has binary data on that side.
   request('decodeAs', { side: z.union([side, z.templateLiteral(['header:', z.string()])]) }),
   request('openSchema', { side }),
   // Loads the schemas again.

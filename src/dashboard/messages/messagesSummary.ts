@@ -3,18 +3,11 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { ActiveFilter } from './activeFilter.ts';
 import type { MessagesState, TimeRange } from './messagesProtocol.ts';
-import type { MessagesReader } from './messagesReader.ts';
-import type { MessagesQuery } from './messagesRequests.ts';
-import type { RecordStore } from './recordStore.ts';
+import type { MessagesSource } from './messagesSource.ts';
 import { getUncommittedStatus } from './recordViews.ts';
 
 interface SummaryInput {
-  readonly query: MessagesQuery;
-  /** undefined before reading starts. */
-  readonly reader: MessagesReader | undefined;
-  readonly isTopicMissing: boolean;
-  /** The store whose records the view shows. */
-  readonly store: RecordStore;
+  readonly source: MessagesSource;
   readonly selected: StoredRecord | undefined;
   readonly filter: ActiveFilter;
   readonly columns: readonly string[];
@@ -22,11 +15,14 @@ interface SummaryInput {
 }
 
 export function summarizeMessages(input: SummaryInput): MessagesState {
-  const { query, reader, isTopicMissing, store, selected, filter, columns, schemaProblem } = input;
+  const { source, selected, filter, columns, schemaProblem } = input;
+  const { query, reader, isWaiting, visibleStore: store } = source;
+  const { names, missing, omitted } = source.topics;
   const { list } = store;
   return {
     query,
-    phase: isTopicMissing ? 'waiting' : (reader?.phase ?? 'idle'),
+    topics: { names, missing, omitted },
+    phase: isWaiting ? 'waiting' : (reader?.phase ?? 'idle'),
     read: store.read,
     retained: list.all.length,
     shown: list.shown.length,
@@ -35,12 +31,14 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     limit: store.bounds.records,
     limitBytes: store.bounds.bytes,
     isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,
+    hasEvicted: list.hasEvicted,
     isPaused: store.isPaused,
     newer: store.newer,
     selected:
       selected === undefined
         ? null
         : {
+            topic: selected.topic,
             partition: selected.partition,
             offset: selected.offset,
             index: list.indexOf(selected),
@@ -57,13 +55,13 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
   };
 }
 
-/** Returns true if the unfiltered list contains all messages of the topic. */
+/** Returns true if the unfiltered list contains all messages of the query's topics. */
 export function hasWholeTopic(state: MessagesState): boolean {
   const { query, phase, read, retained, limit, isLimitedByBytes, problems } = state;
   const { kind } = query.from;
   const fromBeginning = kind === 'earliest' || (kind === 'tail' && read < limit && !isLimitedByBytes);
   const isRead = phase === 'live' && read === retained && problems.length === 0;
-  return fromBeginning && isRead && query.partitions === null;
+  return fromBeginning && isRead && query.partitions === null && state.topics.omitted === 0;
 }
 
 /** Returns the earliest and latest timestamps, or null if no record has one. */

@@ -1,7 +1,7 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { PartitionOffsets } from '../../client/model.ts';
-import type { MessagesQuery } from './messagesRequests.ts';
+import { partitionKey } from '../../client/connection/metadata.ts';
+import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
 
 export type MessageReadClient = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;
@@ -13,42 +13,40 @@ export interface PartitionBounds extends PartitionOffsets {
   readonly end: number;
 }
 
-/** Returns the bounds by partition. Partitions without a leader are omitted. */
+/** Offsets by `toPartitionKey`. */
+export type OffsetsByPartition = ReadonlyMap<string, number>;
+
+export function toPartitionKey({ topic, partition }: TopicPartition): string {
+  return partitionKey(topic, partition);
+}
+
+/** Partitions without a leader are omitted. */
 export async function fetchPartitionBounds(
   service: MessageReadClient,
-  { topic, uncommitted }: MessagesQuery,
-  partitions: readonly number[],
-): Promise<ReadonlyMap<number, PartitionBounds>> {
+  partitions: readonly TopicPartition[],
+  uncommitted: boolean,
+): Promise<readonly PartitionBounds[]> {
+  const topics = [...new Set(partitions.map(({ topic }) => topic))];
   const [uncommittedOffsets, committedOffsets] = await Promise.all([
-    service.offsets([topic]),
-    service.offsets([topic], { isolation: 'read_committed' }),
+    service.offsets(topics),
+    service.offsets(topics, { isolation: 'read_committed' }),
   ]);
-  const requested = new Set(partitions);
-  const lastStableOffsets = new Map(committedOffsets.map(({ partition, high }) => [partition, high]));
-  const bounds = new Map<number, PartitionBounds>();
-  for (const offsets of uncommittedOffsets) {
-    const lastStableOffset = lastStableOffsets.get(offsets.partition);
-    if (lastStableOffset !== undefined && requested.has(offsets.partition)) {
-      bounds.set(offsets.partition, {
-        ...offsets,
-        lastStableOffset,
-        end: uncommitted ? offsets.high : lastStableOffset,
-      });
-    }
-  }
-  return bounds;
+  const requested = new Set(partitions.map(toPartitionKey));
+  const lastStableOffsets = new Map(committedOffsets.map((offsets) => [toPartitionKey(offsets), offsets.high]));
+  return uncommittedOffsets.flatMap((offsets) => {
+    const key = toPartitionKey(offsets);
+    const lastStableOffset = lastStableOffsets.get(key);
+    if (lastStableOffset === undefined || !requested.has(key)) return [];
+    return { ...offsets, lastStableOffset, end: uncommitted ? offsets.high : lastStableOffset };
+  });
 }
 
 /** Returns the first offset at or after a time, for each partition that has one. */
 export async function fetchOffsetsForTime(
   service: MessageReadClient,
-  topic: string,
-  partitions: readonly number[],
+  partitions: readonly TopicPartition[],
   time: number,
-): Promise<ReadonlyMap<number, number>> {
-  const topicPartitions = partitions.map((partition) => ({ topic, partition }));
-  const { items } = await service.admin.offsetsForTimes(topicPartitions, time);
-  return new Map(
-    items.flatMap(({ partition, offset }) => (offset === undefined ? [] : [[partition, offset]])),
-  );
+): Promise<OffsetsByPartition> {
+  const { items } = await service.admin.offsetsForTimes(partitions, time);
+  return new Map(items.flatMap((item) => (item.offset === undefined ? [] : [[toPartitionKey(item), item.offset]])));
 }

@@ -1,20 +1,11 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
-import type { PlannedRange } from '../../client/consume/tailReadPlanner.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { toPartitionKey } from './partitionBounds.ts';
+import type { ReadPosition } from './readPositions.ts';
 
-export interface ReadPosition {
-  readonly partition: number;
-  /** The next offset to read. */
-  next: number;
-  /** The end of the range that is currently being read. */
-  end: number;
-  /** The partition's end offset when reading started. */
-  readonly initialEndOffset: number;
-  /** The last stable offset when reading started. Transactions after it may be open. */
-  readonly lastStableOffset: number;
-}
+export type BoundedRange = ReadRange & { readonly until: number };
 
 /** Ranges that are read together with the same isolation level. */
 export interface ReadStep {
@@ -42,21 +33,18 @@ export type RunReadStep = (
  * steps are omitted.
  */
 export function splitByIsolation(
-  topic: string,
-  offsetRanges: readonly PlannedRange[],
+  offsetRanges: readonly BoundedRange[],
   positions: readonly ReadPosition[],
 ): readonly ReadStep[] {
   const lastStableOffsets = new Map(
-    positions.map(({ partition, lastStableOffset }) => [partition, lastStableOffset]),
+    positions.map((position) => [toPartitionKey(position), position.lastStableOffset]),
   );
-  const split = offsetRanges.map(({ partition, offset, until }) => {
-    const boundary = Math.min(until, Math.max(offset, lastStableOffsets.get(partition) ?? until));
-    return {
-      settled: { topic, partition, offset, until: boundary },
-      open: { topic, partition, offset: boundary, until },
-    };
+  const split = offsetRanges.map((range) => {
+    const { offset, until } = range;
+    const boundary = Math.min(until, Math.max(offset, lastStableOffsets.get(toPartitionKey(range)) ?? until));
+    return { settled: { ...range, until: boundary }, open: { ...range, offset: boundary } };
   });
-  const isNonEmpty = ({ offset, until }: PlannedRange): boolean => offset < until;
+  const isNonEmpty = ({ offset, until }: BoundedRange): boolean => offset < until;
   const steps: readonly ReadStep[] = [
     { isolation: 'read_committed', ranges: split.map(({ settled }) => settled).filter(isNonEmpty) },
     { isolation: 'read_uncommitted', ranges: split.map(({ open }) => open).filter(isNonEmpty) },

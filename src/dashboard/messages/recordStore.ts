@@ -8,6 +8,7 @@ import { forEachInSlices } from '../../base/slices.ts';
 import type { RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byTime, type RecordBounds, RecordList, type RecordOrder } from '../../messages/recordList.ts';
+import { LatestPerKey } from './latestPerKey.ts';
 
 /** A record is marked as new for this long after it arrives. */
 const newRecordMs = 10_000;
@@ -15,11 +16,17 @@ const newRecordMs = 10_000;
 /** Decodes records with their schemas and preserves their order. Never rejects. */
 type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
 
+export interface StoreBounds extends RecordBounds {
+  /** If true, only the latest record of each key is retained. */
+  readonly latestPerKey?: boolean;
+}
+
 export class RecordStore {
-  readonly bounds: RecordBounds;
+  readonly bounds: StoreBounds;
   readonly list: RecordList;
   readonly #now: () => number;
   readonly #decode: Decode;
+  readonly #latestPerKey: LatestPerKey | undefined;
   /** The time at which each live record was added to the list. */
   readonly #addedAt = new WeakMap<StoredRecord, number>();
   #buffered = new RecordList();
@@ -33,7 +40,7 @@ export class RecordStore {
   #addedCount = 0;
 
   constructor(
-    bounds: RecordBounds,
+    bounds: StoreBounds,
     test: RecordTest | undefined,
     order: RecordOrder = byTime,
     now: () => number = Date.now,
@@ -44,9 +51,10 @@ export class RecordStore {
     this.#test = test;
     this.#now = now;
     this.#decode = decode;
+    this.#latestPerKey = bounds.latestPerKey ? new LatestPerKey() : undefined;
   }
 
-  /** The total number of records added, including evicted ones. */
+  /** The total number of records added, including evicted and replaced ones. */
   get read(): number {
     return this.#addedCount;
   }
@@ -85,7 +93,10 @@ export class RecordStore {
    * @param isLive false for records that existed before reading started.
    */
   async add(records: readonly StoredRecord[], isLive = true): Promise<void> {
-    const task = this.#queue.then(async () => this.#add(await this.#decode(records), isLive));
+    const task = this.#queue.then(async () => {
+      await this.#add(await this.#decode(this.#latestPerKey?.compact(records) ?? records), isLive);
+      this.#addedCount += records.length;
+    });
     this.#queue = task;
     await task;
   }
@@ -100,6 +111,7 @@ export class RecordStore {
     this.#isPaused = false;
     this.#bufferedMatchCount = 0;
     this.#markNew(this.#buffered.all);
+    this.#latestPerKey?.removeMarked(this.list);
     this.list.append(this.#buffered);
     this.list.evict(this.bounds);
     this.#buffered = new RecordList();
@@ -157,13 +169,15 @@ export class RecordStore {
     }
   }
 
-  async #add(records: readonly StoredRecord[], isLive: boolean): Promise<void> {
+  async #add(received: readonly StoredRecord[], isLive: boolean): Promise<void> {
+    const records = this.#latestPerKey ? received.filter(({ value }) => value !== null) : received;
     const shown = await this.#applyFilter(records, this.#test, this.#filterVersion);
     const list = this.#isPaused ? this.#buffered : this.list;
+    if (this.#isPaused) this.#latestPerKey?.markOutdated(this.list, received);
+    this.#latestPerKey?.removeOutdated(list, received);
     if (isLive && !this.#isPaused) this.#markNew(records);
     list.add(records, shown, isLive);
     list.evict(this.bounds);
-    this.#addedCount += records.length;
     this.#bufferedMatchCount += this.#isPaused ? shown.length : 0;
   }
 

@@ -30,7 +30,7 @@ export function toRecordRow(
   cells: readonly (string | null)[] = [],
   sentBack = false,
 ): RecordRow {
-  const { partition, offset, timestamp, headers, size, decoded } = record;
+  const { topic, partition, offset, timestamp, headers, size, decoded } = record;
   const key = previewDecoded(decoded?.key) ?? record.key;
   const value = previewDecoded(decoded?.value) ?? record.value;
   const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
@@ -38,6 +38,7 @@ export function toRecordRow(
   const binaryKey = key !== null && !isReadableText(key);
   const kind = classifyValue(value);
   return {
+    topic,
     partition,
     offset,
     isNew,
@@ -75,6 +76,7 @@ export function toRecordDetail(
   const { batch, headers } = record;
   const maxBytes = isComplete ? maxDetailBytes : previewBytes;
   return {
+    topic: record.topic,
     partition: record.partition,
     offset: record.offset,
     timestamp: record.timestamp,

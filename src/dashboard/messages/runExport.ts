@@ -1,5 +1,6 @@
 /** Runs an export: prompts for the scope and the file, writes the records, and reports the result. */
 import { errorMessage } from '../../base/errors.ts';
+import { isTopicList } from '../../base/topicList.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
@@ -8,6 +9,7 @@ export type ExportScope = 'shown' | 'all' | 'selected';
 
 /** The number of records in each export scope. */
 export interface ExportChoices {
+  /** A name, or a list of names and patterns. */
   readonly topic: string;
   readonly shown: number;
   readonly all: number;
@@ -49,9 +51,8 @@ export async function runExport(
     const scopes = { all, shown, selected: selected === undefined ? [] : [selected] };
     const recordsToExport = scopes[target.scope];
     try {
-      await writeRecords(recordsToExport, target.format, target, (done) =>
-        report({ kind: 'exporting', done, total: recordsToExport.length }),
-      );
+      const onProgress = (done: number): void => report({ kind: 'exporting', done, total: recordsToExport.length });
+      await writeRecords(recordsToExport, target.format, target, onProgress, isTopicList(topic));
     } finally {
       await target.close();
     }

@@ -36,14 +36,15 @@ export function topicSchemas(
       ? findTopicChoice(workspaceChoices, topic, side)
       : { ...userChoice, protoPaths: workspaceChoices.protoPaths };
   };
-  /** Whether the most recent decoder uses schema files. */
-  let usesFiles = false;
+  /** The topics whose most recent decoder uses schema files. */
+  const topicsWithFiles = new Set<string>();
   return {
     async createDecoder(topic) {
       const workspaceChoices = await readWorkspaceSchemaChoices();
       const override = (field: RecordField): SchemaChoice | undefined =>
         getEffectiveChoice(workspaceChoices, topic, field);
-      usesFiles = (override('key')?.file ?? override('value')?.file) !== undefined;
+      if ((override('key')?.file ?? override('value')?.file) === undefined) topicsWithFiles.delete(topic);
+      else topicsWithFiles.add(topic);
       const decoder = createTopicDecoder(topic, {
         registry: registry(),
         teamChoices: workspaceChoices,
@@ -77,7 +78,7 @@ export function topicSchemas(
     open: openSchema,
     onDidSave: (listener) =>
       vscode.workspace.onDidSaveTextDocument(({ uri: { path } }) => {
-        if (path.endsWith(choicesPath) || (usesFiles && /\.(?:avsc|proto|json)$/i.test(path))) listener();
+        if (path.endsWith(choicesPath) || (topicsWithFiles.size > 0 && /\.(?:avsc|proto|json)$/i.test(path))) listener();
       }),
   };
 }
