@@ -6,7 +6,8 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { filterOptions } from './filterOptions.ts';
+import { isPattern } from '../src/base/wildcard.ts';
+import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
 
 interface ComboboxOptions {
@@ -22,6 +23,11 @@ interface ComboboxOptions {
   readonly invalid?: boolean;
   /** If true, Enter selects the first match, and accepts the typed text only if nothing matches. */
   readonly selectsFirstMatch?: boolean;
+  /**
+   * If set, the field accepts a comma-separated list of options and `*` patterns, and this text below the
+   * options explains that. An option then completes the last entry.
+   */
+  readonly listHint?: string;
   /** Called when the user selects an option or presses Enter. */
   readonly onChoose: (value: string) => void;
   /** Called on each keystroke. Without it, typing only filters the list. */
@@ -88,7 +94,7 @@ export class Combobox {
   }
 
   #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
-    const { shown, more } = filterOptions(options.options, open?.typedText ?? '');
+    const { shown, more } = findMatches(options, open?.typedText ?? '');
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
       ${
         open === undefined
@@ -101,12 +107,13 @@ export class Combobox {
                 title=${option}
                 aria-selected=${index === open.activeIndex ? 'true' : 'false'}
                 @mousedown=${(event: MouseEvent) => event.preventDefault()}
-                @click=${() => this.#choose(option, options)}
+                @click=${() => this.#choose(this.#complete(option, options), options)}
               >${option}</li>`,
             )
       }
       ${open !== undefined && shown.length === 0 ? html`<li class="muted none">${options.noMatch}</li>` : nothing}
       ${more > 0 ? html`<li class="muted none">${options.more(more)}</li>` : nothing}
+      ${open === undefined || options.listHint === undefined ? nothing : html`<li class="muted none list-hint">${options.listHint}</li>`}
     </ul>`;
   }
 
@@ -140,14 +147,21 @@ export class Combobox {
   }
 
   #onInput(text: string, options: ComboboxOptions): void {
-    const { shown } = filterOptions(options.options, text);
-    const highlightsMatch = options.selectsFirstMatch === true && text !== '' && shown.length > 0;
+    const { shown } = findMatches(options, text);
+    const entry = options.listHint === undefined ? text : splitLastEntry(text).entry;
+    const highlightsMatch = options.selectsFirstMatch === true && entry !== '' && !isPattern(entry) && shown.length > 0;
     this.#openState.value = {
       initialValue: this.#openState.value?.initialValue ?? options.value,
       typedText: text,
-      activeIndex: highlightsMatch ? Math.max(0, shown.indexOf(text)) : -1,
+      activeIndex: highlightsMatch ? Math.max(0, shown.indexOf(entry)) : -1,
     };
     options.onInput?.(text);
+  }
+
+  /** Returns the value that results from selecting an option. */
+  #complete(option: string, { listHint }: ComboboxOptions): string {
+    const typedText = listHint === undefined ? undefined : this.#openState.value?.typedText;
+    return splitLastEntry(typedText ?? '').prefix + option;
   }
 
   #choose(value: string, options: ComboboxOptions): void {
@@ -176,7 +190,8 @@ export class Combobox {
 
   #onKeyDown(event: KeyboardEvent, options: ComboboxOptions): void {
     const open = this.#openState.value;
-    const { shown } = filterOptions(options.options, open?.typedText ?? '');
+    const { shown } = findMatches(options, open?.typedText ?? '');
+    const active = shown[open?.activeIndex ?? -1];
     switch (event.key) {
       case 'ArrowDown':
       case 'ArrowUp':
@@ -186,7 +201,7 @@ export class Combobox {
         if (open === undefined || event.ctrlKey || event.metaKey) {
           return; // Ignore the key here, because Ctrl+Enter is the shortcut for Publish.
         }
-        this.#choose(shown[open.activeIndex] ?? (open.typedText || open.initialValue), options);
+        this.#choose(active === undefined ? open.typedText || open.initialValue : this.#complete(active, options), options);
         break;
       case 'Escape':
         if (open === undefined) {
@@ -215,6 +230,10 @@ export class Combobox {
       });
     }
   }
+}
+
+function findMatches({ options, listHint }: ComboboxOptions, text: string): FilteredOptions {
+  return listHint === undefined ? filterOptions(options, text) : filterListOptions(options, text);
 }
 
 /**

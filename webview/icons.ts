@@ -7,6 +7,7 @@ import { html, type TemplateResult } from 'lit-html';
 export type IconName =
   | 'add'
   | 'arrow-down'
+  | 'arrow-left'
   | 'arrow-swap'
   | 'arrow-up'
   | 'beaker'
@@ -29,6 +30,7 @@ export type IconName =
   | 'filter'
   | 'fold'
   | 'folder-opened'
+  | 'git-merge'
   | 'history'
   | 'info'
   | 'list-flat'

@@ -17,6 +17,7 @@ import type { ProgressRequest, ProgressUpdate } from './progress/progressProtoco
 import type { PublishUpdate } from './publish/publishProtocol.ts';
 import type { PublishRequest } from './publish/publishRequests.ts';
 import type { DashboardStrings } from './strings.ts';
+import type { TraceUpdate } from './trace/traceProtocol.ts';
 
 export type * from './cluster/clusterProtocol.ts';
 export type * from './cluster/clusterRequests.ts';
@@ -32,6 +33,7 @@ export type * from './progress/progressProtocol.ts';
 export type * from './publish/publishProtocol.ts';
 export type * from './publish/publishRequests.ts';
 export type { DashboardStrings } from './strings.ts';
+export type * from './trace/traceProtocol.ts';
 
 /** A request from the webview to the host. The host validates every field. */
 export type DashboardRequest =
@@ -49,6 +51,7 @@ export type DashboardRequest =
 export type DashboardUpdate =
   | FrameUpdate
   | MessagesUpdate
+  | TraceUpdate
   | FiltersUpdate
   | PublishUpdate
   | ProgressUpdate

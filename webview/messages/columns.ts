@@ -5,7 +5,7 @@ import type { DashboardStrings, MessagesOrder } from '../../src/dashboard/dashbo
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
-import { type ColumnName, type FixedColumn, longestCells, widths } from './messagesState.ts';
+import { type ColumnName, detail, type FixedColumn, hasTopicList, longestCells, records, widths } from './messagesState.ts';
 
 const maxColumnWidthPx = 800;
 /** The editor's default font size. */
@@ -29,14 +29,22 @@ const maxShortValueCharacters = 12;
  * date.
  */
 function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, number>> {
-  return { time: showsDate ? 11.4 : 7.7, partition: 2, offset: 5, key: getKeySize(), size: 5 };
+  return { time: showsDate ? 11.4 : 7.7, topic: getTopicSize(), partition: 2, offset: 5, key: getKeySize(), size: 5 };
 }
 
-/** The key column fits its content. Long keys get more space only if the values do not need it. */
+function getTopicSize(): number {
+  const longest = Math.max(0, ...(records.value?.topics.names.map(({ length }) => length) ?? []));
+  return Math.max(minKeyCharacters, Math.min(longest, detail.value === null ? 32 : 16)) * characterSize;
+}
+
+/**
+ * The key column fits its content. Long keys get more space only if the values do not need it, and less while
+ * the details take part of the width.
+ */
 function getKeySize(): number {
   const { key, value } = longestCells.value;
-  const characters = Math.max(minKeyCharacters, Math.min(key, value <= maxShortValueCharacters ? 40 : 15));
-  return characters * characterSize;
+  const maxCharacters = value <= maxShortValueCharacters ? 40 : detail.value === null ? 15 : 11;
+  return Math.max(minKeyCharacters, Math.min(key, maxCharacters)) * characterSize;
 }
 
 export function buildColumnStyles(
@@ -50,12 +58,13 @@ export function buildColumnStyles(
       ? `calc(${size} * var(--vscode-editor-font-size, 12px))`
       : `${userWidth}px`;
   };
-  const fixedWidths = Object.entries(getDefaultSizes(showsDate)).map(
+  const fixedWidths = Object.entries(getDefaultSizes(showsDate)).filter(([name]) => name !== 'topic' || hasTopicList.value).map(
     ([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const,
   );
   const customWidths = customColumns.map((path) => width(`=${path}`, customColumnSize));
   const sum = [...fixedWidths.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
   return {
+    '--c-topic': '',
     ...Object.fromEntries(fixedWidths),
     '--c-added': customWidths.join(' '),
     // With custom columns, the table gets a minimum width and scrolls horizontally.
@@ -117,9 +126,10 @@ export function renderTableHeader(
     title=${strings.addColumn}
     @click=${chooseColumn}
   >${icon('add')}</button>`;
+  const offsetCell = hasTopicList.value ? cell(strings.columnOffset, 'num position', 'offset') : sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset);
   const time = isUtc.value ? `${strings.columnTime} UTC` : strings.columnTime;
   return html`<div class="tr head" role="row" aria-rowindex="1">
-    ${sortableCell('time', time, '', strings.sortByTime)}${cell(strings.columnPartition, 'num', 'partition', strings.partition)}${sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset)}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${addButton}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
+    ${sortableCell('time', time, '', strings.sortByTime)}${hasTopicList.value ? cell(strings.topic, '', 'topic') : nothing}${cell(strings.columnPartition, 'num position', 'partition', strings.partition)}${offsetCell}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${addButton}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
   </div>`;
 }
 

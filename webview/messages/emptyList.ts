@@ -48,7 +48,7 @@ function explainFilter(
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */
-function explainQuery({ query }: MessagesState, strings: DashboardStrings): EmptyStateOptions | undefined {
+function explainQuery({ query, read }: MessagesState, strings: DashboardStrings): EmptyStateOptions | undefined {
   const { from, partitions } = query;
   const resetAction = (label: string, onPress: () => void): Required<EmptyStateOptions>['action'] => ({
     label,
@@ -61,6 +61,7 @@ function explainQuery({ query }: MessagesState, strings: DashboardStrings): Empt
       action: resetAction(strings.removeTime, () => startFrom('tail')),
     };
   }
+  if (from.kind === 'latestPerKey' && read > 0) return { message: strings.noKeys, detail: strings.noKeysWhy };
   if (partitions !== null) {
     const action = resetAction(strings.showPartitions, () => changeQuery({ partitions: null }));
     return { message: strings.emptyPartitions, action };
@@ -70,9 +71,9 @@ function explainQuery({ query }: MessagesState, strings: DashboardStrings): Empt
     : undefined;
 }
 
-function explainEmptyTopic({ phase, query }: MessagesState, strings: DashboardStrings): EmptyStateOptions {
+function explainEmptyTopic({ phase, query, topics }: MessagesState, strings: DashboardStrings): EmptyStateOptions {
   const publish = (): void => {
-    changeDraft({ topic: query.topic });
+    changeDraft({ topic: topics.names[0] ?? query.topic });
     openView('publish');
   };
   return phase === 'live'

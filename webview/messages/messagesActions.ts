@@ -57,6 +57,8 @@ export function changeQuery(change: Partial<MessagesQuery>): void {
   const isTopicSpecific = previous.from.kind === 'offset' || previous.from.kind === 'time';
   const from: MessagesFrom = isTopicSpecific ? { kind: 'tail' } : previous.from;
   const query = { ...previous, ...(isOtherTopic ? { partitions: null, from } : {}), ...change };
+  // An aborted message must not replace the value of its key.
+  if (query.from.kind === 'latestPerKey') query.uncommitted = false;
   if (isOtherTopic) {
     state.pendingRange.value = null;
   }
@@ -73,6 +75,7 @@ export function changeQuery(change: Partial<MessagesQuery>): void {
 function showTopic(topic: string, start: MessagesStart | undefined): void {
   if (start === undefined) {
     if (topic !== state.query.value.topic) changeQuery({ topic, from: { kind: 'tail' } });
+    else if (state.trace.value !== null) post({ type: 'closeTrace' });
   } else if ('time' in start) {
     changeQuery({ topic, partitions: null, from: { kind: 'time', at: start.time, until: null } });
   } else {
@@ -158,7 +161,7 @@ export function selectRow(index: number): void {
     return;
   }
   state.pendingSelection.value = null;
-  const position = { partition: row.partition, offset: row.offset };
+  const position = state.toPosition(row);
   lastSelected = { ...position, index, uncommitted: row.uncommitted };
   const previous = state.records.value;
   if (previous !== null) {
@@ -168,11 +171,7 @@ export function selectRow(index: number): void {
 }
 
 export function showAll(position: RecordPosition): void {
-  post({
-    type: 'selectRecord',
-    position: { partition: position.partition, offset: position.offset },
-    all: true,
-  });
+  post({ type: 'selectRecord', position: state.toPosition(position), all: true });
 }
 
 /** Closes the details. The list resumes unless it is paused for another reason. */
@@ -287,7 +286,7 @@ export function readTimeRange(at: number, until: number | null): void {
 }
 
 export function chooseFormat(format: state.ValueFormat): void {
-  const { topic } = state.query.value;
+  const { topic } = state.detail.value ?? state.query.value;
   const others = Object.entries(state.formats.value).filter(([name]) => name !== topic);
   state.formats.value = Object.fromEntries([...others.slice(-49), [topic, format]]);
 }
@@ -298,7 +297,7 @@ export function resizeColumn(column: state.ColumnName, width: number): void {
 
 function getSelectedPosition(): RecordPosition | undefined {
   const selected = state.records.value?.selected;
-  return selected ? { partition: selected.partition, offset: selected.offset } : undefined;
+  return selected ? state.toPosition(selected) : undefined;
 }
 
 /** Applies a message from the host, then reads the requested topic, or the cluster's only topic. */
@@ -344,7 +343,7 @@ function keepSelectionInPlace(): void {
   if (selected === null || lastSelected === null || selected.index < 0) {
     return;
   }
-  const isSame = selected.partition === lastSelected.partition && selected.offset === lastSelected.offset;
+  const isSame = state.isSamePosition(selected, lastSelected);
   const shiftPx = isSame ? (selected.index - lastSelected.index) * state.rowHeight : 0;
   lastSelected = selected;
   if (shiftPx !== 0) {
@@ -370,7 +369,7 @@ function start(): void {
     clearTimeout(timer);
     timer = setTimeout(() => post({ type: 'filterRecords', filter }), isTyping ? filterDebounceMs : 0);
   });
-  effect(() => post({ type: 'orderRecords', order: state.order.value }));
+  effect(() => post({ type: 'orderRecords', order: state.effectiveOrder.value }));
   effect(() => {
     const { first, count } = state.requestedWindow.value;
     if (frame.view.value === 'messages') {

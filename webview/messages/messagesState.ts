@@ -1,5 +1,6 @@
 /** The state of the Messages view, and the handler that updates it from the host's messages. */
 import { computed, signal } from '@preact/signals-core';
+import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   DashboardUpdate,
   Histogram,
@@ -9,9 +10,11 @@ import type {
   MessagesQuery,
   MessagesState,
   RecordDetail,
+  RecordPosition,
   RecordRow,
   RecordRows,
   TimeRange,
+  TraceState,
 } from '../../src/dashboard/dashboardProtocol.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
@@ -22,7 +25,7 @@ export type ValueFormat = 'raw' | 'pretty' | 'hex';
  */
 export type PauseReason = 'pause' | 'scroll' | null;
 
-export type FixedColumn = 'time' | 'partition' | 'offset' | 'key' | 'size';
+export type FixedColumn = 'time' | 'topic' | 'partition' | 'offset' | 'key' | 'size';
 /** The name of a custom column is `=` followed by its expression. */
 export type ColumnName = FixedColumn | `=${string}`;
 
@@ -38,6 +41,12 @@ export const query = signal<MessagesQuery>({
 });
 export const filter = signal<MessageFilter>({ text: '', mode: 'text', matchCase: false });
 export const order = signal<MessagesOrder>('time');
+/** True if the query is a list of topics or a pattern. */
+export const hasTopicList = computed(() => isTopicList(query.value.topic));
+/** The offsets of different topics are unrelated, so several topics are always merged by time. */
+export const effectiveOrder = computed(() => (hasTopicList.value ? 'time' : order.value));
+/** The trace that is shown in place of the list. */
+export const trace = signal<TraceState | null>(null);
 /** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
@@ -81,6 +90,20 @@ export const requestedWindow = computed(() => {
 export const total = computed(() => rows.value.total);
 export const selectedIndex = computed(() => records.value?.selected?.index ?? -1);
 
+/** The index of the selected record in the trace, or -1. */
+export const selectedStep = computed(() => {
+  const selected = records.value?.selected;
+  return (selected && trace.value?.steps.findIndex(({ record }) => isSamePosition(record, selected))) ?? -1;
+});
+
+export function toPosition({ topic, partition, offset }: RecordPosition): RecordPosition {
+  return { topic, partition, offset };
+}
+
+export function isSamePosition(a: RecordPosition, b: RecordPosition): boolean {
+  return a.topic === b.topic && a.partition === b.partition && a.offset === b.offset;
+}
+
 export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
@@ -107,6 +130,9 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'recordDetail':
       detail.value = message.detail;
+      break;
+    case 'trace':
+      trace.value = message.trace;
       break;
     case 'histogram':
       histogram.value = message.histogram;

@@ -1,6 +1,7 @@
 /** Lays out the Messages view: toolbar, histogram, table and details. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
+import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   ClusterSummary,
   DashboardStrings,
@@ -10,6 +11,7 @@ import type {
   MessagesState,
   RecordDetail,
   TimeRange,
+  TraceState,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { renderEmptyState } from '../emptyState.ts';
@@ -25,6 +27,7 @@ import { renderRecordDetail } from './recordDetail.ts';
 import { renderRecordTable } from './recordTable.ts';
 import { renderSchemaBanner } from './schemaLine.ts';
 import { renderToolbar } from './toolbar.ts';
+import { renderTrace, renderTraceToolbar } from './traceView.ts';
 
 export interface MessagesInput {
   readonly strings: DashboardStrings;
@@ -35,6 +38,7 @@ export interface MessagesInput {
   readonly startInputError: 'offset' | 'time' | null;
   readonly isEditingTime: boolean;
   readonly records: MessagesState | null;
+  readonly trace: TraceState | null;
   readonly total: number;
   readonly detail: RecordDetail | null;
   readonly histogram: Histogram | null;
@@ -44,18 +48,18 @@ export interface MessagesInput {
 }
 
 export function renderMessagesView(input: MessagesInput): TemplateResult {
-  const { records, query } = input;
-  const loading = query.topic !== '' && records?.phase === 'loading';
+  const { records, query, trace } = input;
+  const loading = trace?.isRunning ?? (query.topic !== '' && records?.phase === 'loading');
   return html`<div class="above">
-      ${renderToolbar(input)}
+      ${trace === null ? renderToolbar(input) : renderTraceToolbar(trace, input)}
       <div class="progress ${loading ? 'busy' : ''}" aria-hidden="true"></div>
-      ${renderHistogramArea(input)}
+      ${trace === null ? renderHistogramArea(input) : nothing}
       ${renderSchemaBanner(records, input.strings)}
     </div>
     <div class="main split ${input.detail === null ? '' : 'with-detail'}" id="view" role="tabpanel" aria-labelledby="tab-messages">
-      ${renderList(input, loading)}
+      ${trace === null ? renderList(input, loading) : renderTrace(trace, input)}
       ${renderDetailArea(input)}
-      ${records === null ? nothing : renderProblemBanner(records, input.strings)}
+      ${records === null || trace !== null ? nothing : renderProblemBanner(records, input.strings)}
     </div>`;
 }
 
@@ -80,7 +84,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   }
   if (records?.phase === 'waiting') {
     return renderEmptyState({
-      message: fillPlaceholders(strings.topicAwaited, query.topic),
+      message: fillPlaceholders(isTopicList(query.topic) ? strings.topicListAwaited : strings.topicAwaited, query.topic),
       detail: strings.topicAwaitedWhy,
     });
   }

@@ -3,20 +3,21 @@
  * read.
  */
 import { effect } from '@preact/signals-core';
-import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
+import type { MessagesPhase, RecordPosition } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from './messagesActions.ts';
-import { query, records, rowHeight } from './messagesState.ts';
+import { isSamePosition, query, records, rowHeight } from './messagesState.ts';
 
 const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 
 let stopWaiting = (): void => {};
 
 /** Reads the partition from that offset, and selects the message once it has been loaded. */
-export function openMessage(topic: string, position: RecordPosition): void {
+export function openMessage(topic: string, { partition, offset }: Omit<RecordPosition, 'topic'>): void {
+  const position = { topic, partition, offset };
   stopWaiting();
-  changeQuery({ topic, from: { kind: 'offset', offset: position.offset }, partitions: [position.partition] });
+  changeQuery({ topic, from: { kind: 'offset', offset }, partitions: [partition] });
   openView('messages');
   const queryKey = JSON.stringify(query.value);
   let hasRequestedSelection = false;
@@ -28,18 +29,11 @@ export function openMessage(topic: string, position: RecordPosition): void {
     } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
       hasRequestedSelection = true;
       post({ type: 'selectRecord', position, all: false });
-    } else if (isSameQuery && hasRequestedSelection && isAt(current.selected, position)) {
+    } else if (isSameQuery && hasRequestedSelection && current.selected && isSamePosition(current.selected, position)) {
       scrollToCentre(current.selected.index);
       stopWaiting();
     }
   });
-}
-
-function isAt(
-  selected: SelectedRecord | null,
-  { partition, offset }: RecordPosition,
-): selected is SelectedRecord {
-  return selected?.partition === partition && selected.offset === offset;
 }
 
 /** Centres the row, so that its neighbours are visible. */

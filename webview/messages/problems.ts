@@ -35,7 +35,8 @@ export function describeProblem(
   { query }: MessagesState,
   strings: DashboardStrings,
 ): string {
-  const { partition, message, offset } = problem;
+  const { topic, message, offset } = problem;
+  const partition = topic === undefined ? problem.partition : `${topic}-${problem.partition}`;
   if (partition !== null && offset !== null && query.from.kind === 'offset') {
     return fillPlaceholders(strings.partitionStarts, partition, query.from.offset, offset);
   }

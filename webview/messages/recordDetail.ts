@@ -22,9 +22,11 @@ import {
   sendBack,
   showAll,
 } from './messagesActions.ts';
-import type { ValueFormat } from './messagesState.ts';
+import { hasTopicList, selectedStep, trace, type ValueFormat } from './messagesState.ts';
 import { renderUncommittedTag, scrollToRow } from './recordTable.ts';
 import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
+import { selectStep, startTrace } from './traceActions.ts';
+import { renderTraceButton } from './traceButton.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 export interface DetailInput {
@@ -42,12 +44,8 @@ const maxInlineHeaderLength = 200;
 const headerPreviewLength = 38;
 
 export function renderRecordDetail(input: DetailInput): TemplateResult {
-  const { strings, detail, selected, total } = input;
-  const index = selected?.index ?? -1;
-  const goToRow = (rowIndex: number): void => {
-    scrollToRow(rowIndex);
-    selectRow(rowIndex);
-  };
+  const { strings, detail } = input;
+  const showsTopic = hasTopicList.value || trace.value !== null;
   return html`<aside
     class="detail"
     id="record-detail"
@@ -56,19 +54,33 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
     tabindex="-1"
   >
     <div class="top">
-      <h2 class="grow cut">${strings.partition} ${detail.partition} <span class="muted thin">${strings.columnOffset.toLowerCase()}</span> ${detail.offset}</h2>
-      ${iconButton({ icon: 'chevron-up', label: strings.previousRecord, onPress: () => goToRow(index - 1), disabled: index < 1 })}
-      ${iconButton({ icon: 'chevron-down', label: strings.nextRecord, onPress: () => goToRow(index + 1), disabled: index < 0 || index + 1 >= total })}
+      <h2 class="grow cut" title=${detail.topic}>${showsTopic ? html`${detail.topic} <span class="muted thin">${strings.columnPartition}</span>` : strings.partition} ${detail.partition} <span class="muted thin">${strings.columnOffset.toLowerCase()}</span> ${detail.offset}</h2>
+      ${renderNavigation(input)}
       ${iconButton({ icon: 'close', label: strings.closeDetail, onPress: clearSelection })}
     </div>
     <div class="acts">
       ${button({ label: strings.editResend, icon: 'edit', appearance: 'primary', onPress: editAndResend, tooltip: 'E' })}
       ${detail.originalTopic === null ? nothing : button({ label: strings.sendBack, icon: 'reply', onPress: sendBack, tooltip: fillPlaceholders(strings.sendBackTo, detail.originalTopic) })}
+      ${button({ label: strings.chooseTrace, icon: 'git-merge', onPress: () => startTrace(null), tooltip: strings.chooseTraceTip })}
       ${button({ label: strings.copyKafka, icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
       ${button({ label: strings.exportRecords, icon: 'export', onPress: exportRecords })}
     </div>
     ${renderMetadata(input)}${renderKey(input)}${renderHeaders(input)}${renderValue(input)}
   </aside>`;
+}
+
+/** Renders the buttons that select the row above and below, in the list or in the trace. */
+function renderNavigation({ strings, selected, total }: DetailInput): TemplateResult {
+  const goToRow = (rowIndex: number): void => {
+    scrollToRow(rowIndex);
+    selectRow(rowIndex);
+  };
+  const [index, count, goTo, up, down] =
+    trace.value === null
+      ? [selected?.index ?? -1, total, goToRow, strings.previousRecord, strings.nextRecord]
+      : [selectedStep.value, trace.value.steps.length, selectStep, strings.previousStep, strings.nextStep];
+  return html`${iconButton({ icon: 'chevron-up', label: up, onPress: () => goTo(index - 1), disabled: index < 1 })}
+    ${iconButton({ icon: 'chevron-down', label: down, onPress: () => goTo(index + 1), disabled: index < 0 || index + 1 >= count })}`;
 }
 
 function renderMetadata({ strings, numbers, detail, selected }: DetailInput): TemplateResult {
@@ -88,6 +100,7 @@ function renderKey({ strings, numbers, detail }: DetailInput): TemplateResult {
   const { key } = detail;
   return html`<div class="sec">
       <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : formatTypeAndSize(key, false, strings, numbers)}</span></h3>
+      ${key === null ? nothing : iconButton({ icon: 'git-merge', label: fillPlaceholders(strings.traceField, 'key'), onPress: () => startTrace(['key']) })}
       ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copySelected('key') })}
     </div>
     ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${key.decoding?.json ? renderExpandable(formatKey(key.decoding.json), formatKey({ ...key, text: false }), strings.showBytes) : formatKey(key)}</div>`}`;
@@ -118,7 +131,7 @@ function renderHeaders({ strings, detail }: DetailInput): TemplateResult {
       headers.length === 0
         ? nothing
         : html`<div class="headers"><table class="mono"><tbody>
-      ${headers.map((header) => html`<tr><th scope="row"><button type="button" title=${strings.addAsColumn} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header, strings)}</td></tr>`)}
+      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${strings.addAsColumn} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header, strings)}${header.value ? renderTraceButton(header.key, () => ['headers', header.key, index], strings) : nothing}</td></tr>`)}
     </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${fillPlaceholders(strings.moreHeaders, moreHeaders)}</span>` : nothing}</div>`
     }`;
 }

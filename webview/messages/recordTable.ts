@@ -41,19 +41,19 @@ export function renderRecordTable(input: RecordTableInput): TemplateResult {
   const selected = records.selected?.index ?? -1;
   const showsDate = spansDays(records);
   return html`<div
-    class="grid records ${loading ? 'old' : ''}"
+    class="grid records ${loading ? 'old' : ''} ${state.hasTopicList.value ? 'with-topic' : ''}"
     id="records"
     role="grid"
     aria-label=${strings.records}
     aria-rowcount=${total + 1}
-    aria-colcount=${7 + records.columns.length}
+    aria-colcount=${(state.hasTopicList.value ? 8 : 7) + records.columns.length}
     aria-readonly="true"
     aria-activedescendant=${selected >= first && selected < last ? `record-${selected}` : nothing}
     tabindex="0"
     data-region
     ${inlineStyle(buildColumnStyles(state.widths.value, showsDate, records.columns))}
   >
-    ${renderTableHeader(strings, state.order.value, records.columns)}
+    ${renderTableHeader(strings, state.effectiveOrder.value, records.columns)}
     <div class="rows" role="rowgroup" tabindex="-1" ${ref(body)} ${ref(observeSize)} @scroll=${onScroll}>
       <div class="all" role="presentation" ${inlineStyle({ height: `${total * state.rowHeight}px` })}>
         <div class="part" role="presentation" ${inlineStyle({ transform: `translateY(${first * state.rowHeight}px)` })}>
@@ -135,10 +135,10 @@ function renderCells(
     return row.undecoded?.[side] ?? (format === undefined ? nothing : formatLabelText(format, strings));
   };
   return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${renderRowTime(row.timestamp, showsDate, strings)}</span
-    ><span role="gridcell" class="num">${row.partition}</span
-    ><span role="gridcell" class="num mono">${row.offset}</span
+    >${state.hasTopicList.value ? html`<span role="gridcell" class="mono cut" title=${row.topic}>${row.topic}</span>` : nothing}<span role="gridcell" class="num position">${row.partition}</span
+    ><span role="gridcell" class="num mono position">${row.offset}</span
     ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
-    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${renderUncommittedTag(row.uncommitted, strings)}${renderUndecodedIcon(row.undecoded?.value)}${renderValue(row, strings)}</span
+    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${renderUncommittedTag(row.uncommitted, strings)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row, strings)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }
@@ -174,7 +174,7 @@ function renderUndecodedIcon(reason: string | undefined): TemplateResult | typeo
     : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
 }
 
-function renderValue(row: RecordRow, strings: DashboardStrings): TemplateResult {
+export function renderRowValue(row: RecordRow, strings: DashboardStrings): TemplateResult {
   switch (row.kind) {
     case 'text':
       return html`<span class="mono">${row.value}</span>`;

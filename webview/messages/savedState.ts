@@ -53,7 +53,7 @@ function parseFrom(value: unknown): MessagesFrom {
   if (kind === 'time' && isCount(at, 0)) {
     return { kind, at, until: isCount(until, 0) ? until : null };
   }
-  return kind === 'earliest' || kind === 'latest' ? { kind } : { kind: 'tail' };
+  return kind === 'earliest' || kind === 'latest' || kind === 'latestPerKey' ? { kind } : { kind: 'tail' };
 }
 
 function parseFilter(value: unknown): MessageFilter {
@@ -69,7 +69,7 @@ function isFormat(value: unknown): value is ValueFormat {
   return value === 'raw' || value === 'pretty' || value === 'hex';
 }
 
-const columns: readonly string[] = ['time', 'partition', 'offset', 'key', 'size'] satisfies ColumnName[];
+const columns: readonly string[] = ['time', 'topic', 'partition', 'offset', 'key', 'size'] satisfies ColumnName[];
 
 function isColumn(name: string): boolean {
   return columns.includes(name) || name.startsWith('=');

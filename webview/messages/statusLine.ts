@@ -4,6 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
+import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   DashboardStrings,
   MessagesActionResult,
@@ -35,7 +36,7 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
     startInputError === null
       ? describeFilterError(records, strings)
       : describeStartInputError(startInputError, strings);
-  return html`${renderCounts(input, records)}
+  return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
     ${error === undefined ? html`${renderPartitionProblem(records, strings)}${renderUnevaluated(records, strings, input.numbers)}${renderLimit(input, records)}` : nothing}
     ${renderPaused(input, records)}
@@ -57,9 +58,24 @@ function renderCounts(
       <span>${icon('loading')}${renderWithBoldValues(strings.searchingLate, numberFormatter.count(unsearched))}
       <button type="button" class="mini" @click=${cancelReading}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
-  return html`<span>${renderWithBoldValues(strings.shownOfRead, numberFormatter.count(shown), numberFormatter.count(read))}</span>
+  const counts = records.query.from.kind === 'latestPerKey' ? strings.keysShown : strings.shownOfRead;
+  return html`<span>${renderWithBoldValues(counts, numberFormatter.count(shown), numberFormatter.count(read))}</span>
     ${filtering ? html`<span>${icon('loading')}${strings.filteringNow}</span>` : nothing}
     ${phase === 'cancelled' ? html`<span>${strings.cancelled}</span>` : nothing}`;
+}
+
+/** Renders the number of topics that a list or a pattern selects, and warns about those that are not read. */
+function renderTopics({ strings, numbers }: StatusInput, { query, topics }: MessagesState): TemplateResult | typeof nothing {
+  const { names, missing, omitted } = topics;
+  if (!isTopicList(query.topic) || names.length === 0) return nothing;
+  const count = numbers.count(names.length);
+  if (omitted > 0) return renderWarning(fillPlaceholders(strings.topicsOmitted, count, numbers.count(names.length + omitted)));
+  return html`<span title=${names.join('\n')}>${renderWithBoldValues(strings.topicsRead, count)}</span>
+    ${missing.length === 0 ? nothing : renderWarning(fillPlaceholders(strings.topicAwaited, missing.join(', ')))}`;
+}
+
+function renderWarning(text: string, tooltip = text): TemplateResult {
+  return html`<span class="unjudged warn" title=${tooltip}>${icon('warning')}<span class="cut">${text}</span></span>`;
 }
 
 /** Renders the retention limit when it is relevant. */
@@ -69,12 +85,16 @@ function renderLimit(
 ): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
   const formattedLimit = numberFormatter.count(limit);
+  if (query.from.kind === 'latestPerKey') {
+    const isIncomplete = phase === 'full' || records.hasEvicted;
+    return isIncomplete ? renderWarning(strings.keysIncomplete) : nothing;
+  }
   if (phase === 'full') {
     return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numberFormatter.count(read))}</span>`;
   }
   if (unsearched > 0 && phase !== 'searching') {
     const text = fillPlaceholders(strings.unsearched, numberFormatter.count(unsearched));
-    return html`<span class="warn" title=${strings.unsearchedWhy}>${icon('warning')}<span class="cut">${text}</span></span>`;
+    return renderWarning(text, strings.unsearchedWhy);
   }
   if (phase === 'ended') {
     return html`<span class="spare">${strings.readAll}</span>`;
@@ -136,7 +156,7 @@ function describeStartInputError(error: 'offset' | 'time', strings: DashboardStr
   return error === 'offset' ? strings.badOffset : strings.badTime;
 }
 
-function renderResult({ result, strings, numbers: numberFormatter }: StatusInput): TemplateResult {
+export function renderResult({ result, strings, numbers: numberFormatter }: StatusInput): TemplateResult {
   return result === null
     ? html`<span class="spare">${strings.noGroupJoined}</span>`
     : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, strings, numberFormatter)}</span>`;
@@ -152,6 +172,8 @@ export function describeActionResult(
       return { key: strings.copiedKey, value: strings.copiedValue, kafka: strings.copiedKafka }[result.part];
     case 'gone':
       return strings.recordEvicted;
+    case 'untraceable':
+      return strings.untraceable;
     case 'exporting':
       return fillPlaceholders(
         strings.exporting,
@@ -166,7 +188,7 @@ export function describeActionResult(
 }
 
 /** Fills in a template's placeholders, and renders the inserted values in bold. */
-function renderWithBoldValues(template: string, ...values: readonly string[]): TemplateResult {
+export function renderWithBoldValues(template: string, ...values: readonly string[]): TemplateResult {
   const pieces = template.split(/(\{\d+\})/);
   return html`<span>${pieces.map((piece) => {
     const index = /^\{(\d+)\}$/.exec(piece)?.[1];

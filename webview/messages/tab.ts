@@ -1,4 +1,5 @@
 /** The Messages tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
+import { html } from 'lit-html';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import {
@@ -12,7 +13,9 @@ import {
 import * as state from './messagesState.ts';
 import { renderMessagesView } from './messagesView.ts';
 import { onListKey } from './recordTable.ts';
-import { renderStatusLine } from './statusLine.ts';
+import { renderResult, renderStatusLine } from './statusLine.ts';
+import { cancelTrace, closeTrace, onTraceKey, startTrace } from './traceActions.ts';
+import { renderTraceStatus } from './traceView.ts';
 
 export const messagesTab: View = {
   ...messagesModel,
@@ -27,22 +30,26 @@ export const messagesTab: View = {
       startInputError: state.startInputError.value,
       isEditingTime: state.isEditingTime.value,
       records: state.records.value,
+      trace: state.trace.value,
       total: state.total.value,
       detail: state.detail.value,
       histogram: state.histogram.value,
       histogramError: state.histogramError.value,
       pendingRange: state.pendingRange.value,
-      format: state.formats.value[state.query.value.topic],
+      format: state.formats.value[state.detail.value?.topic ?? ''],
     }),
-  status: (strings) =>
-    renderStatusLine({
+  status: (strings) => {
+    const input = {
       strings,
       numbers: frame.numbers.value,
       records: state.records.value,
       result: state.result.value,
       reason: state.pauseReason.value,
       startInputError: state.startInputError.value,
-    }),
+    };
+    const trace = state.trace.value;
+    return trace === null ? renderStatusLine(input) : html`${renderTraceStatus(trace, input)}<span class="grow"></span>${renderResult(input)}`;
+  },
   onKey,
 };
 
@@ -53,13 +60,14 @@ function onKey(event: KeyboardEvent): boolean {
     return true;
   }
   const inCode = event.target instanceof Element && event.target.closest('.code') !== null;
-  if (!inCode && onListKey(event)) {
+  const trace = state.trace.value;
+  if (!inCode && (trace === null ? onListKey(event) : onTraceKey(event))) {
     return true;
   }
   const hasSelection = state.records.value?.selected != null;
   switch (isPlain ? event.key.toLowerCase() : '') {
     case ' ':
-      togglePause();
+      if (trace === null) togglePause();
       return true;
     case 'enter':
       document
@@ -72,8 +80,14 @@ function onKey(event: KeyboardEvent): boolean {
     case 'c':
       copySelected('kafka');
       return hasSelection;
+    case 't':
+      startTrace(null);
+      return hasSelection;
     case 'escape':
-      return handleEscape(hasSelection);
+      if (trace === null) return handleEscape(hasSelection);
+      if (trace.isRunning) cancelTrace();
+      else closeTrace();
+      return true;
     default:
       return false;
   }

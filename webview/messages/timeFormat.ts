@@ -1,6 +1,6 @@
 /** Parses and formats times for the Messages view. */
 import { parseTimeAgo } from '../../src/base/duration.ts';
-import { formatClock } from '../format.ts';
+import { formatClock, type NumberFormatter } from '../format.ts';
 import { fromTimeParts, toTimeParts } from '../timeZone.ts';
 
 /**
@@ -84,6 +84,13 @@ export function formatRangeLength(milliseconds: number): string {
   const minutes = Math.floor((seconds % 3_600) / 60);
   const rest = padTwoDigits(seconds % 60);
   return hours === 0 ? `${minutes}:${rest}` : `${hours}:${padTwoDigits(minutes)}:${rest}`;
+}
+
+/** Formats a delay as `40 ms`, `1.7 s`, `2 min 5 s`, `3.5 h` or `4.0 d`. */
+export function formatDelay(milliseconds: number, numbers: NumberFormatter): string {
+  const hours = milliseconds / 3_600_000;
+  if (hours < 1) return numbers.elapsed(milliseconds);
+  return hours < 48 ? `${numbers.rate(hours)} h` : `${numbers.rate(hours / 24)} d`;
 }
 
 function toDayKey(at: number): string {

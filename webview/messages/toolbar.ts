@@ -5,6 +5,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
+import { isTopicList, splitTopicList } from '../../src/base/topicList.ts';
 import type {
   ClusterSummary,
   DashboardStrings,
@@ -59,12 +60,13 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
       noMatch: strings.noMatch,
       more: (count) => fillPlaceholders(strings.moreOptions, count),
       selectsFirstMatch: true,
-      onChoose: (topic) => changeQuery({ topic }),
+      listHint: strings.topicListHint,
+      onChoose: (text) => changeQuery({ topic: splitTopicList(text).join(', ') }),
     })}</span>
     <span class="from">${dropdown({
       label: strings.startPosition,
       value: query.from.kind,
-      options: startOptions(strings),
+      options: startOptions(strings).filter(({ value }) => value !== 'offset' || !isTopicList(query.topic)),
       onChoose: (kind) => {
         startFrom(kind as MessagesFrom['kind']);
         focusStartField();
@@ -80,11 +82,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
           })
         : nothing
     }
-    <span class="uncommitted" title=${strings.uncommittedTip}>${checkbox({
-      label: strings.uncommittedToo,
-      checked: query.uncommitted,
-      onChange: (uncommitted) => changeQuery({ uncommitted }),
-    })}</span>
+    ${query.from.kind === 'latestPerKey' ? nothing : renderUncommittedOption(input)}
     <span class="last">${renderFilterField(input)}<span class="acts">${iconButton({
       icon: isPaused ? 'play' : 'debug-pause',
       label: isPaused ? strings.followRecords : strings.pauseRecords,
@@ -104,6 +102,14 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
   </div>`;
 }
 
+function renderUncommittedOption({ strings, query }: ToolbarInput): TemplateResult {
+  return html`<span class="uncommitted" title=${strings.uncommittedTip}>${checkbox({
+    label: strings.uncommittedToo,
+    checked: query.uncommitted,
+    onChange: (uncommitted) => changeQuery({ uncommitted }),
+  })}</span>`;
+}
+
 function startOptions(
   strings: DashboardStrings,
 ): readonly { readonly value: MessagesFrom['kind']; readonly label: string }[] {
@@ -113,6 +119,7 @@ function startOptions(
     { value: 'latest', label: strings.fromLatest },
     { value: 'offset', label: strings.fromOffset },
     { value: 'time', label: strings.fromTime },
+    { value: 'latestPerKey', label: strings.fromLatestPerKey },
   ];
 }
 

@@ -14,6 +14,7 @@ import type {
 import type { NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
+import { renderDecodeAs } from './schemaLine.ts';
 
 export function renderUnevaluated(
   { unevaluated, filterWarnings }: MessagesState,
@@ -21,10 +22,11 @@ export function renderUnevaluated(
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   const warnings = describeWarnings(filterWarnings, strings);
+  const [binarySide] = filterWarnings.flatMap((warning) => (warning.kind === 'binary' && warning.side) || []);
   const renderedWarnings =
     warnings === ''
       ? nothing
-      : html`<span class="unjudged warn" role="status">${icon('warning')}<span class="cut" title=${warnings}>${warnings}</span></span>`;
+      : html`<span class="unjudged warn" role="status">${icon('warning')}<span class="cut" title=${warnings}>${warnings}</span>${binarySide === undefined ? nothing : renderDecodeAs(binarySide, strings)}</span>`;
   if (unevaluated === null) {
     return renderedWarnings;
   }

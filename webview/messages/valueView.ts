@@ -1,5 +1,5 @@
 /** Renders a value as raw text, pretty-printed JSON, or hex. */
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DashboardStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
@@ -7,6 +7,7 @@ import { findFieldPath } from './findFieldPath.ts';
 import { countHexLines, formatHexLine } from './hexLines.ts';
 import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
+import { renderTraceButton } from './traceButton.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 
 const codeView = new CodeView();
@@ -102,8 +103,16 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
 
 function renderLine(line: ValueLine | undefined, text: string, strings: DashboardStrings): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
-    (token) => renderToken(token, text, strings),
+    (token, index) => html`${renderToken(token, text, strings)}${renderFieldTrace(line.tokens, index, text, strings)}`,
   )}</span></div>`;
+}
+
+/** Renders the trace button if the token is the value of a field. The tokens before it are `"name"` and `:`. */
+function renderFieldTrace(tokens: readonly Token[], index: number, text: string, strings: DashboardStrings): TemplateResult | typeof nothing {
+  const { kind, text: name, at } = tokens[index - 2] ?? {};
+  const valueKind = tokens[index]?.kind;
+  if (kind !== 'key' || name === undefined || at === undefined || (valueKind !== 'string' && valueKind !== 'number')) return nothing;
+  return renderTraceButton(name, () => ['value', ...findFieldPath(text, at)], strings);
 }
 
 /**

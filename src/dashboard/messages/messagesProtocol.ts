@@ -244,6 +244,7 @@ export interface Histogram {
 export type MessagesActionResult =
   | { readonly kind: 'copied'; readonly part: RecordPart }
   | { readonly kind: 'gone' }
+  | { readonly kind: 'untraceable' }
   | { readonly kind: 'exporting'; readonly done: number; readonly total: number }
   | { readonly kind: 'exported'; readonly count: number; readonly file: string }
   | { readonly kind: 'exportFailed'; readonly message: string };

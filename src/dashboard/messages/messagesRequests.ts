@@ -107,5 +107,8 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('openSchema', { side }),
   // Loads the schemas again.
   request('decodeAgain', {}),
+  // Traces a field of a record through all topics. If `names` is null, prompts for the field.
+  request('startTrace', { position, names: z.nullable(fieldNames) }),
+  request(['restartTrace', 'cancelTrace', 'closeTrace'], {}),
   columnsRequest,
 ]);

@@ -1,54 +1,44 @@
 /**
- * The host side of the Messages view. Holds the records, the filter and the selection, and posts the visible
- * rows to the webview. It reads from the topic only while the view is active.
+ * The host side of the Messages view. Holds the filter, the selection and the trace, and posts the visible
+ * rows to the webview. It reads from the topics only while the view is active.
  */
 import type { Disposable } from '../../base/disposable.ts';
+import { isTopicList } from '../../base/topicList.ts';
+import type { RecordField } from '../../client/schemas/topicChoices.ts';
+import { isReadableText } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { byOffset, byTime, type RecordBounds, type RecordOrder } from '../../messages/recordList.ts';
+import { byOffset, byTime, isSameRecord, type RecordOrder } from '../../messages/recordList.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
+import { MessageTrace, type TraceDependencies } from '../trace/messageTrace.ts';
+import type { TraceField } from '../trace/traceFields.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
 import { HistogramUpdater } from './histogramUpdater.ts';
-import { type InspectedSides, MessagesDecoder, type TopicSchemas } from './messagesDecoder.ts';
+import { type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesState } from './messagesProtocol.ts';
-import { MessagesReader } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
-import { summarizeMessages } from './messagesSummary.ts';
-import { getQueriedPartitions, getTopicIdentity } from './queriedTopic.ts';
+import { MessagesSource } from './messagesSource.ts';
+import { hasWholeTopic, summarizeMessages } from './messagesSummary.ts';
 import { RecordActions, type RecordActionsDependencies } from './recordActions.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
-import { RecordStore } from './recordStore.ts';
+import { RecordStore, type StoreBounds } from './recordStore.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
 
 export interface MessagesDependencies
   extends RecordActionsDependencies,
     ColumnsDependencies,
-    DeadLetterDependencies {
+    DeadLetterDependencies,
+    TraceDependencies {
   readonly shown: DashboardViewState;
-  readonly topicSchemas: TopicSchemas;
 }
 
-const megabyte = 1024 * 1024;
-/**
- * The retention limits of the list. A live tail, which follows the end of the topic, keeps only the newest
- * records. A query with a start position has higher limits.
- */
-const tailLimits = { records: 5_000, bytes: 64 * megabyte };
-const rangeLimits = { records: 100_000, bytes: 192 * megabyte };
 /** The minimum interval between updates that the user did not trigger. */
 const postIntervalMs = 100;
 
 const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, offset: byOffset };
-
-const noQuery: MessagesQuery = {
-  topic: '',
-  from: { kind: 'tail' },
-  partitions: null,
-  uncommitted: false,
-};
 
 export class MessagesSession implements ViewSession {
   readonly #frame: DashboardFrame;
@@ -58,26 +48,19 @@ export class MessagesSession implements ViewSession {
   readonly #actions: RecordActions;
   readonly #deadLetters: DeadLetters;
   readonly #histogram: HistogramUpdater;
-  #query = noQuery;
-  #store: RecordStore;
-  /** The previous records, which stay visible until the new query has read something. */
-  #previousStore: RecordStore | undefined;
-  #reader: MessagesReader | undefined;
-  /** Identifies the topic that is being read, by its ID and partition count. */
-  #topicIdentity = '';
-  /** True while the view is waiting for the topic to be created. */
-  #isTopicMissing = false;
+  readonly #source: MessagesSource;
+  readonly #trace: MessageTrace;
   #order: MessagesOrder = 'time';
   readonly #filter = new ActiveFilter();
   readonly #columns: RecordColumns;
+  /** A record of the trace while one is open, and otherwise a record of the list. */
   #selected: StoredRecord | undefined;
+  /** The record of the list from which the trace started. It is selected again when the trace closes. */
+  #selectedBeforeTrace: StoredRecord | undefined;
   #window = { first: 0, count: 0 };
   /** True if a visible row is marked as new. The rows must be posted again when the mark expires. */
   #hasNewRows = false;
-  #isActive = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Serializes the starting and interrupting of the reader. */
-  #queue: Promise<void> = Promise.resolve();
 
   constructor(frame: DashboardFrame, dependencies: MessagesDependencies) {
     this.#frame = frame;
@@ -88,7 +71,13 @@ export class MessagesSession implements ViewSession {
     this.#deadLetters = new DeadLetters(frame, dependencies);
     this.#histogram = new HistogramUpdater(frame);
     this.#columns = new RecordColumns(dependencies);
-    this.#store = this.#createStore(tailLimits);
+    this.#trace = new MessageTrace(frame, dependencies);
+    this.#source = new MessagesSource({
+      frame,
+      decoder: this.#decoder,
+      createStore: (bounds) => this.#createStore(bounds),
+      onChange: () => this.#schedulePost(),
+    });
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -97,66 +86,52 @@ export class MessagesSession implements ViewSession {
   }
 
   setActiveView(view: DashboardViewId | null): void {
-    const isActive = view === 'messages';
-    if (isActive === this.#isActive) {
-      return;
-    }
-    this.#isActive = isActive;
-    const reader = this.#reader;
-    if (reader === undefined || reader.isActive) {
-      this.#enqueue(async () => {
-        if (this.#isActive) {
-          await (this.#reader === undefined ? this.#startReader() : this.#reader.run());
-        } else {
-          await this.#reader?.interrupt();
-        }
-      });
-    }
+    this.#source.setActive(view === 'messages');
   }
 
   sendInitialState(): void {
     this.#postAll();
     this.#postDetail(false);
+    this.#trace.post();
     this.#histogram.resend();
   }
 
   async reconnect(): Promise<void> {
-    this.#topicIdentity = '';
-    await this.#enqueue(() => this.#stopReader());
+    if (this.#trace.isOpen) this.#closeTrace();
+    await this.#source.stop();
     this.#histogram.reset();
   }
 
-  /** Restarts reading if the topic was created, was recreated, or has new partitions. */
   onMetadataUpdate(): void {
-    if (this.#isActive && this.#getTopicIdentity() !== this.#topicIdentity) {
-      this.#histogram.reset();
-      this.#restart();
-    }
+    if (!this.#source.followMetadata()) return;
+    this.#histogram.reset();
+    if (!this.#trace.isOpen) this.#clearSelection();
   }
 
   async poll(): Promise<void> {
-    if (this.#isActive && this.#query.uncommitted) {
+    const { isActive, query, topics, reader, visibleStore } = this.#source;
+    if (isActive && query.uncommitted) {
       this.#postAll(); // Post even if no record arrived, because the status of a transaction can change without a new record.
     } else if (this.#hasNewRows) {
       this.#postRows();
     }
-    if (this.#isActive && this.#topicIdentity !== '') {
-      const { list, read } = this.#visibleStore;
+    if (isActive && topics.names.length > 0 && !isTopicList(query.topic)) {
       this.#histogram.refreshIfDue(
         {
-          topic: this.#query.topic,
-          partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
-          live: this.#query.from.kind !== 'time' || this.#query.from.until === null,
+          topic: query.topic,
+          partitions: topics.partitions.map(({ partition }) => partition),
+          live: query.from.kind !== 'time' || query.from.until === null,
         },
-        { records: list.all, count: this.#reader?.phase === 'live' ? read : undefined },
+        { records: visibleStore.list.all, count: reader?.phase === 'live' ? visibleStore.read : undefined },
       );
     }
   }
 
   async close(): Promise<void> {
     this.#saveSubscription.dispose();
+    this.#trace.cancel();
+    await this.#source.stop();
     clearTimeout(this.#timer);
-    await this.#enqueue(() => this.#stopReader());
   }
 
   async #handle(request: MessagesRequest): Promise<void> {
@@ -181,9 +156,7 @@ export class MessagesSession implements ViewSession {
       case 'selectRecord':
         return this.#select(request.position, request.all);
       case 'cancelRecords':
-        return this.#enqueue(async () => {
-          await this.#reader?.cancel();
-        });
+        return await this.#source.cancel();
       case 'recordsRange':
         this.#histogram.range = request.range;
         return this.poll();
@@ -192,16 +165,23 @@ export class MessagesSession implements ViewSession {
       case 'resendRecord':
         return this.#actions.resend(this.#find(request.position));
       case 'exportRecords':
-        return await this.#actions.export(this.#query.topic, this.#visibleStore.list, this.#selected);
+        return await this.#export();
       case 'sendBack':
-        await this.#deadLetters.sendBack(request.position, this.#visibleStore.list, this.#buildState());
-        return this.#postRows();
+        return await this.#sendBack(request.position);
       case 'decodeAs':
-        return (await this.#decoder.choose(this.#selected, request.side)) ? this.#decodeAgain() : undefined;
+        return await this.#decodeAs(request.side);
       case 'decodeAgain':
         return await this.#decodeAgain();
       case 'openSchema':
         return await this.#decoder.open(this.#selected, request.side);
+      case 'startTrace':
+        return await this.#startTrace(request.position, request.names);
+      case 'restartTrace':
+        return await this.#trace.restart();
+      case 'cancelTrace':
+        return this.#trace.cancel();
+      case 'closeTrace':
+        return this.#closeTrace();
       case 'addColumn':
       case 'chooseColumn':
       case 'removeColumn':
@@ -211,91 +191,69 @@ export class MessagesSession implements ViewSession {
   }
 
   #read(query: MessagesQuery): void {
-    const isSame = JSON.stringify(query) === JSON.stringify(this.#query);
-    if (isSame && this.#reader?.isActive) {
-      return;
-    }
-    if (query.topic !== this.#query.topic) {
-      this.#isTopicMissing = false;
+    const { query: previous, reader } = this.#source;
+    if (JSON.stringify(query) === JSON.stringify(previous) && reader?.isActive) return;
+    if (query.topic !== previous.topic) {
       this.#histogram.reset();
       this.#frame.clearActionError();
     }
-    this.#query = query;
     this.#columns.topic = query.topic;
-    this.#restart();
+    this.#trace.close();
+    this.#clearSelection();
+    this.#source.read(query);
   }
 
-  /** Runs the query again from its start position. */
-  #restart(): void {
-    this.#topicIdentity = this.#getTopicIdentity();
-    this.#selected = undefined;
-    this.#postDetail(false);
-    this.#enqueue(async () => {
-      const visibleStore = this.#visibleStore;
-      await this.#stopReader();
-      const isSameTopic = visibleStore.list.all[0]?.topic === this.#query.topic;
-      this.#store = this.#createStore(tailLimits);
-      this.#previousStore = isSameTopic ? visibleStore : undefined;
-      await this.#startReader();
-    });
-  }
-
-  async #startReader(): Promise<void> {
-    const { connection, cluster } = this.#frame;
-    const { topic, from } = this.#query;
-    this.#topicIdentity = this.#getTopicIdentity();
-    const hasWaited = this.#isTopicMissing;
-    this.#isTopicMissing = false;
-    if (connection === undefined || cluster === undefined || topic === '' || !this.#isActive) {
-      return this.#schedulePost();
-    }
-    if (this.#topicIdentity === '') {
-      this.#previousStore = undefined;
-      this.#isTopicMissing = true;
-      return this.#schedulePost();
-    }
-    const { service } = connection;
-    this.#store = this.#createStore(
-      from.kind === 'tail' || from.kind === 'latest' ? tailLimits : rangeLimits,
-    );
-    const reader = new MessagesReader({
-      service,
-      // If the view was waiting for the topic to be created, all of its records are new. Use `tail`, because
-      // `latest` would skip the records that were already written.
-      query: hasWaited && from.kind === 'latest' ? { ...this.#query, from: { kind: 'tail' } } : this.#query,
-      partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
-      store: this.#store,
-      onChange: () => this.#schedulePost(),
-    });
-    this.#reader = reader;
-    this.#schedulePost();
-    await this.#decoder.start(topic);
-    await reader.run();
-  }
-
-  #createStore(bounds: RecordBounds): RecordStore {
+  #createStore(bounds: StoreBounds): RecordStore {
     const decode = (records: readonly StoredRecord[]) => this.#decoder.decode(records);
     return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now(), decode);
   }
 
-  async #stopReader(): Promise<void> {
-    const reader = this.#reader;
-    this.#reader = undefined;
-    this.#decoder.stop();
-    await reader?.interrupt();
-    this.#schedulePost();
+  async #startTrace(position: RecordPosition, names: TraceField['names'] | null): Promise<void> {
+    const record = this.#find(position);
+    if (record === undefined) return this.#actions.reportEvicted();
+    const field = await this.#trace.chooseField(record, await this.#decoder.inspect(record), names);
+    if (field === undefined) return;
+    if (!this.#trace.isOpen) this.#selectedBeforeTrace = record;
+    await this.#trace.start(field, record.topic);
   }
 
-  /** Returns an empty string while the topic is unknown. */
-  #getTopicIdentity(): string {
-    return getTopicIdentity(this.#frame.cluster, this.#query);
+  #closeTrace(): void {
+    this.#trace.close();
+    const position = this.#selectedBeforeTrace;
+    this.#selectedBeforeTrace = undefined;
+    this.#select(position ?? null, false);
+  }
+
+  async #export(): Promise<void> {
+    const { query, visibleStore } = this.#source;
+    if (!this.#trace.isOpen) return await this.#actions.export(query.topic, visibleStore.list, this.#selected);
+    const { records } = this.#trace;
+    const topics = [...new Set(records.map(({ topic }) => topic))].join(', ');
+    await this.#actions.export(topics, { all: records, shown: records }, this.#selected);
+  }
+
+  /** @param position The record to send back, or null for all records that are shown. */
+  async #sendBack(position: RecordPosition | null): Promise<void> {
+    const record = position && this.#find(position);
+    if (record === undefined) return this.#actions.reportEvicted();
+    if (record !== null) await this.#deadLetters.sendBack([record], false);
+    else await this.#deadLetters.sendBack(this.#visibleStore.list.shown, !hasWholeTopic(this.#buildState()));
+    this.#postRows();
+  }
+
+  async #decodeAs(field: RecordField): Promise<void> {
+    const isBinary = (record: StoredRecord): boolean => {
+      if (field !== 'key' && field !== 'value') return false;
+      return record[field] !== null && record.decoded?.[field]?.json === undefined && !isReadableText(record[field]);
+    };
+    const record = this.#selected ?? this.#visibleStore.list.all.findLast(isBinary);
+    if (await this.#decoder.choose(record, field)) await this.#decodeAgain();
   }
 
   /** Reloads the schemas and decodes all records again. Keeps the list and the selection. */
   async #decodeAgain(): Promise<void> {
-    await this.#enqueue(() => this.#decoder.start(this.#query.topic));
-    await this.#store.decodeAgain();
-    this.#selected &&= this.#find(this.#selected);
+    await Promise.all([this.#source.decodeAgain(), this.#trace.restart()]);
+    this.#selected &&= this.#find(this.#selected, false);
     this.#postDetail(false);
     await this.#refilter();
   }
@@ -312,11 +270,10 @@ export class MessagesSession implements ViewSession {
 
   #setPaused(isPaused: boolean): void {
     if (isPaused) {
-      this.#store.pause();
+      this.#source.store.pause();
     } else {
-      this.#selected = undefined;
-      this.#store.resume();
-      this.#postDetail(false);
+      this.#source.store.resume();
+      this.#clearSelection();
     }
     this.#postAll();
   }
@@ -324,27 +281,30 @@ export class MessagesSession implements ViewSession {
   #select(position: RecordPosition | null, all: boolean): void {
     this.#selected = position === null ? undefined : this.#find(position);
     if (this.#selected !== undefined) {
-      this.#store.pause();
+      this.#source.store.pause();
     }
     this.#postDetail(all);
     this.#postAll();
   }
 
-  #find({ partition, offset }: RecordPosition): StoredRecord | undefined {
-    return this.#visibleStore.list.find(partition, offset);
+  #clearSelection(): void {
+    this.#selected = undefined;
+    this.#postDetail(false);
   }
 
-  /** The store whose records the view shows. */
+  /** While a trace is open, the selected record may be in neither the trace nor the list. */
+  #find(position: RecordPosition, includesSelected = this.#trace.isOpen): StoredRecord | undefined {
+    const isMatch = (record: StoredRecord): boolean => isSameRecord(record, position);
+    const selected = includesSelected && this.#selected ? [this.#selected] : [];
+    return [...this.#trace.records, ...selected].find(isMatch) ?? this.#visibleStore.list.find(position);
+  }
+
   get #visibleStore(): RecordStore {
-    return this.#previousStore ?? this.#store;
+    return this.#source.visibleStore;
   }
 
   /** Schedules an update of the webview. */
   #schedulePost(): void {
-    const reader = this.#reader;
-    if (this.#store.read > 0 || (reader !== undefined && reader.phase !== 'loading')) {
-      this.#previousStore = undefined;
-    }
     this.#timer ??= setTimeout(() => this.#postAll(), postIntervalMs);
   }
 
@@ -358,7 +318,7 @@ export class MessagesSession implements ViewSession {
   #postRows(): void {
     const { list } = this.#visibleStore;
     const { first, count } = this.#window;
-    const isSent = this.#deadLetters.createSentCheck(this.#query.topic);
+    const isSent = this.#deadLetters.createSentCheck();
     const items = list
       .rows(first, count)
       .map((record) =>
@@ -380,19 +340,11 @@ export class MessagesSession implements ViewSession {
 
   #buildState(): MessagesState {
     return summarizeMessages({
-      query: this.#query,
-      reader: this.#reader,
-      isTopicMissing: this.#isTopicMissing,
-      store: this.#visibleStore,
+      source: this.#source,
       selected: this.#selected,
       filter: this.#filter,
       columns: this.#columns.paths,
       schemaProblem: this.#decoder.problem,
     });
-  }
-
-  #enqueue(work: () => Promise<void>): Promise<void> {
-    this.#queue = this.#queue.then(work, work);
-    return this.#queue;
   }
 }

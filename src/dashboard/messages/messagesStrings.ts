@@ -1,8 +1,9 @@
 /** The localized strings of the Messages view. */
 import type { Localizer } from '../../base/localizer.ts';
+import { traceStrings } from '../trace/traceStrings.ts';
 
 export function messagesStrings(l10n: Localizer) {
-  return { ...toolbar(l10n), ...table(l10n), ...detail(l10n), ...states(l10n) };
+  return { ...toolbar(l10n), ...table(l10n), ...detail(l10n), ...states(l10n), ...topics(l10n), ...traceStrings(l10n) };
 }
 
 function toolbar(l10n: Localizer) {
@@ -12,6 +13,7 @@ function toolbar(l10n: Localizer) {
     fromTail: l10n.t('Live tail'),
     fromEarliest: l10n.t('From earliest'),
     fromLatest: l10n.t('From latest'),
+    fromLatestPerKey: l10n.t('Latest per key'),
     fromOffset: l10n.t('From offset…'),
     fromTime: l10n.t('From time…'),
     offsetField: l10n.t('Start offset'),
@@ -57,6 +59,19 @@ function toolbar(l10n: Localizer) {
     zoomIn: l10n.t('Zoom in to the selected time range'),
     zoomOut: l10n.t('Zoom out to all messages'),
     noHistogram: l10n.t('Cannot show the histogram: {0}'),
+  };
+}
+
+function topics(l10n: Localizer) {
+  return {
+    topicListHint: l10n.t('For several topics, enter a list or a pattern: orders, *-events'),
+    topicsRead: l10n.t('topics: {0}'),
+    topicsOmitted: l10n.t('Only {0} of {1} matching topics are read. Enter a narrower pattern.'),
+    topicListAwaited: l10n.t('Waiting for a topic that matches {0}'),
+    keysShown: l10n.t('keys: {0}, messages read: {1}'),
+    keysIncomplete: l10n.t('Limit reached. Some keys can be missing or have newer values.'),
+    noKeys: l10n.t('No key has a value.'),
+    noKeysWhy: l10n.t('The messages have no key, or tombstones have deleted all keys.'),
   };
 }
 
@@ -163,9 +178,7 @@ function states(l10n: Localizer) {
     unevaluated: l10n.t('{0} could not be evaluated: {1}'),
     missingField: l10n.t('No message that was read has {0}.'),
     misspeltField: l10n.t('No message that was read has {0}. Did you mean {1}?'),
-    filterOnBinary: l10n.t(
-      'Cannot filter by {0} because it is binary data. Clear the filter, select a message, and select Decode as….',
-    ),
+    filterOnBinary: l10n.t('Cannot filter by {0} because it is binary data.'),
     showUnevaluated: l10n.t('Show them'),
     showMatching: l10n.t('Back to the filter'),
     partIsNull: l10n.t('{0} is null'),

@@ -1,6 +1,6 @@
 /** Looks up the topics of a query in the cluster metadata. */
 import { isTopicList, splitTopicList } from '../../base/topicList.ts';
-import { matchesPattern } from '../../base/wildcard.ts';
+import { isPattern, matchesPattern } from '../../base/wildcard.ts';
 import type { ClusterInfo, TopicInfo, TopicPartition } from '../../client/model.ts';
 import { visibleTopics } from '../clusterSummary.ts';
 import type { TopicMatches } from './messagesProtocol.ts';
@@ -18,8 +18,8 @@ export interface QueriedTopics extends TopicMatches {
 /** A pattern does not match internal topics. Named topics have priority if there are too many. */
 export function findQueriedTopics(cluster: ClusterInfo | undefined, query: MessagesQuery): QueriedTopics {
   const entries = splitTopicList(query.topic);
-  const names = entries.filter((entry) => !entry.includes('*'));
-  const patterns = entries.filter((entry) => entry.includes('*'));
+  const names = entries.filter((entry) => !isPattern(entry));
+  const patterns = entries.filter(isPattern);
   const named = cluster?.topics.filter(({ name }) => names.includes(name)) ?? [];
   const isMatch = ({ name }: TopicInfo): boolean => patterns.some((pattern) => matchesPattern(pattern, name));
   const matched = cluster === undefined || patterns.length === 0 ? [] : visibleTopics(cluster).filter(isMatch);

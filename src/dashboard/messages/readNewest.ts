@@ -7,11 +7,11 @@ import {
   type RecordStamp,
   TailReadPlanner,
 } from '../../client/consume/tailReadPlanner.ts';
+import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { toPartitionKey } from './partitionBounds.ts';
 import type { ReadPosition } from './readPositions.ts';
 import {
-  type BoundedRange,
   type ReadStepResult,
   type RecordsHandler,
   type RunReadStep,

@@ -1,11 +1,10 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
+import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { toPartitionKey } from './partitionBounds.ts';
 import type { ReadPosition } from './readPositions.ts';
-
-export type BoundedRange = ReadRange & { readonly until: number };
 
 /** Ranges that are read together with the same isolation level. */
 export interface ReadStep {

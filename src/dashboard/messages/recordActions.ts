@@ -35,7 +35,7 @@ export class RecordActions {
 
   async copy(record: StoredRecord | undefined, part: RecordPart): Promise<void> {
     if (record === undefined) {
-      return this.#report({ kind: 'gone' });
+      return this.reportEvicted();
     }
     await this.#deps.copyText(formatForClipboard(record, part, await this.#decoder.inspect(record)));
     this.#report({ kind: 'copied', part });
@@ -43,7 +43,7 @@ export class RecordActions {
 
   async resend(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) {
-      this.#report({ kind: 'gone' });
+      this.reportEvicted();
     } else {
       const text = toEditableText(record, await this.#decoder.inspect(record));
       this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
@@ -56,6 +56,10 @@ export class RecordActions {
       (choice) => this.#deps.chooseExport(choice),
       (result) => this.#report(result),
     );
+  }
+
+  reportEvicted(): void {
+    this.#report({ kind: 'gone' });
   }
 
   #report(result: MessagesActionResult): void {

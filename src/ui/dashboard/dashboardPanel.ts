@@ -38,6 +38,7 @@ import { pickFilter } from './pickFilter.ts';
 import { pickSchema } from './pickSchema.ts';
 import { sendBackDialogs } from './sendBackDialog.ts';
 import { topicSchemas } from './topicSchemas.ts';
+import { traceDialogs } from './traceDialogs.ts';
 
 export interface DashboardDependencies {
   readonly live: LiveCluster;
@@ -268,6 +269,7 @@ function createSession(
     workspaceState,
     pickFilter,
     pickColumn,
+    traceDialogs,
     topicSchemas: createTopicSchemas(),
     copyText: async (text) => await vscode.env.clipboard.writeText(text),
     refreshExplorer: dependencies.onClusterChanged,

@@ -27,7 +27,7 @@ async function read(
   const reader = new MessagesReader({
     service,
     query: { topic, from, partitions: null, uncommitted: false },
-    partitions: Array.from({ length: partitions }, (_, partition) => partition),
+    partitions: Array.from({ length: partitions }, (_, partition) => ({ topic, partition })),
     store,
     onChange: () => undefined,
   });

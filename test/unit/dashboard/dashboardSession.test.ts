@@ -17,7 +17,7 @@ import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { strings } from '../webview/fixtures/sampleData.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { noSchemas } from './messages/noSchemas.ts';
-import { noDialogs } from './messages/recordFixtures.ts';
+import { noDialogs, traceDialogs } from './messages/recordFixtures.ts';
 import { formSchemas } from './publish/formSchemas.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -156,7 +156,8 @@ describe('DashboardSession', () => {
       sendBackDialogs: noDialogs,
       workspaceState: { get: () => undefined, update: async () => undefined },
       pickFilter: async () => undefined,
-      pickColumn: async () => undefined,
+      traceDialogs,
+pickColumn: async () => undefined,
       copyText: async () => undefined,
       refreshExplorer: () => undefined,
       now: () => clock,

@@ -73,7 +73,7 @@ class FakeReading implements Reading {
   readonly #cluster: FakeCluster;
   readonly #options: ReadOptions;
   readonly #handlers: ReadHandlers;
-  readonly #nextOffsets: Map<number, number>;
+  readonly #nextOffsets: Map<string, number>;
   #open = true;
   #deliveryQueue: Promise<void> = Promise.resolve();
   #finish: () => void = () => undefined;
@@ -84,7 +84,7 @@ class FakeReading implements Reading {
     this.#options = options;
     this.ranges = ranges;
     this.#handlers = handlers;
-    this.#nextOffsets = new Map(ranges.map(({ partition, offset }) => [partition, offset]));
+    this.#nextOffsets = new Map(ranges.map(({ topic, partition, offset }) => [`${topic}/${partition}`, offset]));
     this.done = new Promise((resolve) => {
       this.#finish = () => {
         onClosed();
@@ -96,7 +96,7 @@ class FakeReading implements Reading {
   deliver(): Promise<void> {
     this.#deliveryQueue = this.#deliveryQueue.then(async () => {
       const records = this.#cluster.stored.filter((record) => this.#shouldDeliver(record));
-      for (const { partition, offset } of records) this.#nextOffsets.set(partition, offset + 1);
+      for (const { topic, partition, offset } of records) this.#nextOffsets.set(`${topic}/${partition}`, offset + 1);
       const { batchSize } = this.#cluster;
       for (let at = 0; this.#open && at < records.length; at += batchSize) {
         await this.#handlers.onRecords(records.slice(at, at + batchSize));
@@ -131,7 +131,7 @@ class FakeReading implements Reading {
       if (isAborted || offset >= this.#cluster.stableEnd(partition)) return false;
     }
     const range = this.ranges.find((target) => target.topic === topic && target.partition === partition);
-    const next = this.#nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY;
+    const next = this.#nextOffsets.get(`${topic}/${partition}`) ?? Number.POSITIVE_INFINITY;
     return range !== undefined && offset >= next && offset < (range.until ?? Number.POSITIVE_INFINITY);
   }
 }

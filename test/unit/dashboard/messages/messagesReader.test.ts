@@ -33,7 +33,7 @@ describe('MessagesReader', () => {
     reader = new MessagesReader({
       service: cluster.connection.service,
       query: { topic: 'orders', from, partitions: null, uncommitted: false },
-      partitions: Array.from({ length: partitions }, (_, partition) => partition),
+      partitions: Array.from({ length: partitions }, (_, partition) => ({ topic: 'orders', partition })),
       store,
       onChange: () => undefined,
     });

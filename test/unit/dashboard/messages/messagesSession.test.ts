@@ -17,9 +17,9 @@ import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
-import { noDialogs, record } from './recordFixtures.ts';
+import { noDialogs, record, traceDialogs } from './recordFixtures.ts';
 
-const position = (offset: number, partition = 0) => ({ partition, offset });
+const position = (offset: number, partition = 0) => ({ topic: 'orders', partition, offset });
 
 describe('MessagesSession', () => {
   const clock = useFakeClock();
@@ -73,7 +73,9 @@ describe('MessagesSession', () => {
         get: (key) => stored.get(key),
         update: async (key, value) => void stored.set(key, value),
       },
-      pickColumn: async (paths) => {
+      traceDialogs,
+embedded: () => undefined,
+pickColumn: async (paths) => {
         fields = paths;
         return 'offset + 1';
       },

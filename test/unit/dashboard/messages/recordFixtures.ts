@@ -1,6 +1,7 @@
 /** Record fixtures for the tests of the Messages view. */
 
 import type { SendBackDialogs } from '../../../../src/dashboard/messages/sendBack.ts';
+import type { TraceDialogs } from '../../../../src/dashboard/trace/messageTrace.ts';
 import type { StoredRecord, Transaction } from '../../../../src/messages/message.ts';
 
 /** Dialog stubs that never allow sending messages back. */
@@ -10,6 +11,12 @@ export const noDialogs: SendBackDialogs = {
   confirmSendBack: async () => undefined,
   withProgress: (_count, work) => work(AbortSignal.abort(), () => undefined),
   showResults: () => undefined,
+};
+
+/** Stubs that select the last field, and describe each gap by its reason and topic. */
+export const traceDialogs: TraceDialogs = {
+  pickField: async (fields) => fields.at(-1),
+  describeGaps: (gaps) => gaps.map(({ reason, topic }) => `${reason} ${topic}`),
 };
 
 interface RecordOptions {

@@ -15,7 +15,7 @@ import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
-import { record } from './recordFixtures.ts';
+import { record, traceDialogs } from './recordFixtures.ts';
 
 const topic = 'orders.DLT';
 const deadLetterFrom = (original: string) => ({
@@ -85,7 +85,9 @@ describe('sending dead letters back', () => {
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
         workspaceState: { get: () => undefined, update: async () => undefined },
-        pickColumn: async () => undefined,
+        traceDialogs,
+embedded: () => undefined,
+pickColumn: async () => undefined,
       },
     );
     await cluster.add([

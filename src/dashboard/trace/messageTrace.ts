@@ -1,0 +1,163 @@
+/** Runs the trace of the Messages view, and posts its progress and its steps to the webview. */
+import { errorMessage } from '../../base/errors.ts';
+import { type TraceGap, type TraceProgress, traceValue } from '../../client/trace/traceValue.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import type { InspectedSides, TopicSchemas } from '../messages/messagesDecoder.ts';
+import { toRecordRow } from '../messages/recordViews.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import { timeSteps } from './timeSteps.ts';
+import { listTraceFields, type TraceField } from './traceFields.ts';
+import type { StepTiming, TraceState } from './traceProtocol.ts';
+
+export interface TraceDialogs {
+  /** Returns undefined if the user cancels. */
+  pickField(fields: readonly TraceField[]): Promise<TraceField | undefined>;
+  describeGaps(gaps: readonly TraceGap[]): readonly string[];
+}
+
+export interface TraceDependencies {
+  readonly topicSchemas: TopicSchemas;
+  readonly traceDialogs: TraceDialogs;
+  /** Returns undefined unless the embedded cluster is selected. */
+  embedded(): Pick<EmbeddedClusterControl, 'findPublishers'> | undefined;
+}
+
+interface TraceRun {
+  readonly field: TraceField;
+  /** The topic of the message in which the field was selected. */
+  readonly originTopic: string;
+  readonly controller: AbortController;
+  isRunning: boolean;
+  progress: TraceProgress;
+  gaps: readonly TraceGap[];
+  publishers: readonly (string | undefined)[];
+  error: string | null;
+}
+
+const maxOfferedFields = 500;
+
+export class MessageTrace {
+  readonly #frame: DashboardFrame;
+  readonly #deps: TraceDependencies;
+  #run: TraceRun | undefined;
+
+  constructor(frame: DashboardFrame, dependencies: TraceDependencies) {
+    this.#frame = frame;
+    this.#deps = dependencies;
+  }
+
+  get isOpen(): boolean {
+    return this.#run !== undefined;
+  }
+
+  /** The messages that were found so far, in time order. */
+  get records(): readonly StoredRecord[] {
+    return this.#run?.progress.steps.map(({ record }) => record) ?? [];
+  }
+
+  /**
+   * Returns the field at a path, or prompts for one if `names` is null. Returns undefined if the user cancels
+   * or there is nothing to trace. The latter is reported to the user.
+   */
+  async chooseField(
+    record: StoredRecord,
+    inspected: InspectedSides,
+    names: TraceField['names'] | null,
+  ): Promise<TraceField | undefined> {
+    const offered: TraceField[] = [];
+    for (const field of listTraceFields(record, inspected)) {
+      if (names === null && offered.push(field) === maxOfferedFields) break;
+      if (names?.length === field.names.length && names.every((name, index) => name === field.names[index])) return field;
+    }
+    if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered);
+    this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });
+    return undefined;
+  }
+
+  /** Replaces the current trace, and resolves when the search has ended. A failure is shown in the trace. */
+  async start(field: TraceField, originTopic: string): Promise<void> {
+    this.cancel();
+    const run: TraceRun = {
+      field,
+      originTopic,
+      controller: new AbortController(),
+      isRunning: true,
+      progress: { scanned: 0, total: 0, steps: [] },
+      gaps: [],
+      publishers: [],
+      error: null,
+    };
+    this.#run = run;
+    this.post();
+    try {
+      await this.#search(run);
+    } catch (error) {
+      run.error = errorMessage(error);
+    }
+    run.isRunning = false;
+    if (run === this.#run) this.post();
+  }
+
+  async restart(): Promise<void> {
+    if (this.#run !== undefined) await this.start(this.#run.field, this.#run.originTopic);
+  }
+
+  /** Stops the search. The steps that were found remain. */
+  cancel(): void {
+    this.#run?.controller.abort();
+  }
+
+  close(): void {
+    if (this.#run === undefined) return;
+    this.cancel();
+    this.#run = undefined;
+    this.post();
+  }
+
+  post(): void {
+    this.#frame.post({ type: 'trace', trace: this.#run === undefined ? null : this.#toState(this.#run) });
+  }
+
+  async #search(run: TraceRun): Promise<void> {
+    const service = this.#frame.connection?.service;
+    if (service === undefined) return this.close();
+    const { field, originTopic, controller } = run;
+    const result = await traceValue(
+      service,
+      { value: field.value, origin: field.origin, originTopic },
+      {
+        createDecoder: async (topic) => (await this.#deps.topicSchemas.createDecoder(topic)).decoder,
+        signal: controller.signal,
+        onProgress: (progress) => {
+          run.progress = progress;
+          if (run === this.#run) this.post();
+        },
+      },
+    );
+    run.progress = result;
+    run.gaps = result.gaps;
+    run.publishers = (await this.#deps.embedded()?.findPublishers(result.steps.map(({ record }) => record))) ?? [];
+  }
+
+  #toState({ field, isRunning, progress, gaps, publishers, error }: TraceRun): TraceState {
+    const { scanned, total, steps } = progress;
+    const timings = timeSteps(steps.map(({ record }) => record));
+    return {
+      field: field.label,
+      value: field.value,
+      isRunning,
+      scanned,
+      total,
+      steps: steps.map(({ record, matchedIn }, index) => ({
+        ...(timings[index] as StepTiming),
+        record: toRecordRow(record),
+        matchedIn,
+        publisher: publishers[index] ?? null,
+      })),
+      gaps: this.#deps.traceDialogs.describeGaps(gaps),
+      isIncomplete: gaps.some(({ reason }) => reason !== 'internal'),
+      error,
+    };
+  }
+}

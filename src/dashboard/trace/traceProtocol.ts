@@ -1,0 +1,41 @@
+/** The state of a trace, which the Messages view shows in place of its list. */
+import type { RecordRow } from '../messages/messagesProtocol.ts';
+
+export interface TraceUpdate {
+  readonly type: 'trace';
+  /** null while the list is shown. */
+  readonly trace: TraceState | null;
+}
+
+export interface TraceState {
+  /** The path of the traced field, such as `key` or `value.id`. */
+  readonly field: string;
+  readonly value: string;
+  readonly isRunning: boolean;
+  /** The number of offsets that were searched, out of `total`. */
+  readonly scanned: number;
+  readonly total: number;
+  /** In time order. */
+  readonly steps: readonly TraceStepRow[];
+  /** Localized descriptions of what was not searched. */
+  readonly gaps: readonly string[];
+  /** True if more than the internal topics was not searched. */
+  readonly isIncomplete: boolean;
+  /** The reason why the trace failed. */
+  readonly error: string | null;
+}
+
+export interface TraceStepRow extends StepTiming {
+  readonly record: RecordRow;
+  /** For example `key`, `header traceparent` or `value.id`. */
+  readonly matchedIn: string;
+  /** The client ID of the producer. Only the embedded cluster records it. */
+  readonly publisher: string | null;
+}
+
+export interface StepTiming {
+  /** True if the step happened at about the same time as the one before it, in another topic. */
+  readonly isParallel: boolean;
+  /** The last step before this one that is not parallel to it. null for the first, or without timestamps. */
+  readonly after: { readonly topic: string; readonly elapsedMs: number } | null;
+}

@@ -1,0 +1,117 @@
+/** Renders a trace: its toolbar, its timeline and its status line. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { ref } from 'lit-html/directives/ref.js';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
+import type { DashboardStrings, TraceState, TraceStepRow } from '../../src/dashboard/dashboardProtocol.ts';
+import { button, iconButton } from '../controls.ts';
+import { renderEmptyState } from '../emptyState.ts';
+import type { NumberFormatter } from '../format.ts';
+import { icon } from '../icons.ts';
+import { inlineStyle } from '../inlineStyle.ts';
+import { exportRecords } from './messagesActions.ts';
+import { selectedStep } from './messagesState.ts';
+import { renderRowTime, renderRowValue } from './recordTable.ts';
+import { renderWithBoldValues } from './statusLine.ts';
+import { formatDelay, isSameDay } from './timeFormat.ts';
+import { cancelTrace, closeTrace, restartTrace, selectStep } from './traceActions.ts';
+
+interface TraceInput {
+  readonly strings: DashboardStrings;
+  readonly numbers: NumberFormatter;
+}
+
+/** The optional parts of the timeline. */
+interface TraceColumns {
+  readonly showsDate: boolean;
+  readonly showsPublisher: boolean;
+}
+
+export function renderTraceToolbar(trace: TraceState, { strings }: TraceInput): TemplateResult {
+  return html`<div class="bar trace-bar" role="toolbar" aria-label=${strings.traceTitle} data-region>
+    ${button({ label: strings.closeTrace, icon: 'arrow-left', onPress: closeTrace })}
+    <h2 class="grow cut" title=${trace.value}>${strings.traceTitle} <span class="mono muted">${trace.field} =</span> <span class="mono">${trace.value}</span></h2>
+    ${iconButton({ icon: 'sync', label: strings.traceAgain, onPress: restartTrace, disabled: trace.isRunning })}
+    ${iconButton({ icon: 'export', label: strings.exportRecords, onPress: exportRecords, disabled: trace.steps.length === 0 })}
+  </div>`;
+}
+
+export function renderTrace(trace: TraceState, input: TraceInput): TemplateResult {
+  const { strings } = input;
+  const { steps, gaps, isRunning, isIncomplete, error } = trace;
+  const message = error === null ? strings.noTraceSteps : fillPlaceholders(strings.traceFailed, error);
+  const action = { label: strings.traceAgain, icon: 'sync' as const, onPress: restartTrace };
+  const notes = error !== null && steps.length > 0 ? [message, ...gaps] : gaps;
+  return html`<div class="trace">
+    ${steps.length > 0 || isRunning ? renderTimeline(steps, input) : renderEmptyState({ message, action })}
+    <div class="gaps muted" role="status">${isIncomplete ? icon('warning', 'warn') : nothing}<div>${notes.map((note) => html`<p>${note}</p>`)}</div></div>
+  </div>`;
+}
+
+export function renderTraceStatus(trace: TraceState, { strings, numbers }: TraceInput): TemplateResult {
+  const { steps, scanned, total, isRunning } = trace;
+  const times = steps.map(({ record }) => record.timestamp).filter((time) => time >= 0);
+  const duration = formatDelay((times.at(-1) ?? 0) - (times[0] ?? 0), numbers);
+  return html`${renderWithBoldValues(strings.traceSteps, numbers.count(steps.length))}
+    ${times.length > 1 ? renderWithBoldValues(strings.traceDuration, duration) : nothing}
+    ${
+      isRunning
+        ? html`<span>${icon('loading')}${renderWithBoldValues(strings.traceProgress, numbers.count(scanned), numbers.count(total))}
+          <button type="button" class="mini" @click=${cancelTrace}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`
+        : renderWithBoldValues(strings.traceSearched, numbers.count(scanned))
+    }`;
+}
+
+function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): TemplateResult {
+  const { strings } = input;
+  const selected = selectedStep.value;
+  const columns = {
+    showsDate: steps.some(({ record }) => record.timestamp >= 0 && !isSameDay(record.timestamp, Date.now())),
+    showsPublisher: steps.some(({ publisher }) => publisher !== null),
+  };
+  const header = (name: string, classes = ''): TemplateResult => html`<span role="columnheader" class=${classes}>${name}</span>`;
+  return html`<div
+    class="grid records timeline"
+    id="trace-steps"
+    role="grid"
+    aria-label=${strings.traceTitle}
+    aria-readonly="true"
+    aria-activedescendant=${selected < 0 ? nothing : `step-${selected}`}
+    tabindex="0"
+    data-region
+    ${ref(focusOnOpen)}
+    ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(18%)' : '' })}
+  >
+    <div class="tr head" role="row">
+      ${header(strings.columnTime, 'time')}${header(strings.columnDelay, 'num')}${header(strings.topic, 'step')}${columns.showsPublisher ? header(strings.columnPublisher) : nothing}${header(strings.columnMatch)}${header(strings.columnValue)}
+    </div>
+    ${steps.map((step, index) => renderStep(step, index, steps[index + 1], columns, input))}
+  </div>`;
+}
+
+function renderStep(
+  step: TraceStepRow,
+  index: number,
+  next: TraceStepRow | undefined,
+  { showsDate, showsPublisher }: TraceColumns,
+  { strings, numbers }: TraceInput,
+): TemplateResult {
+  const { record, after, isParallel, matchedIn, publisher } = step;
+  const isSelected = index === selectedStep.value;
+  const delay = after && formatDelay(after.elapsedMs, numbers);
+  const isBranch = isParallel || next?.isParallel === true;
+  return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)}>
+    <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate, strings)}</span>
+    <span role="gridcell" class="num" title=${after && delay ? fillPlaceholders(strings.stepDelay, delay, after.topic) : nothing}>${delay && `+${delay}`}</span>
+    <span role="gridcell" class="mono step ${isBranch ? 'branch' : ''}" title=${isParallel ? `${record.topic}\n${strings.parallelStep}` : record.topic}>${record.topic}</span>
+    ${showsPublisher ? html`<span role="gridcell" class="mono" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
+    <span role="gridcell" class="mono muted" title=${matchedIn}>${matchedIn}</span>
+    <span role="gridcell" class="cut">${renderRowValue(record, strings)}</span>
+  </div>`;
+}
+
+/** Moves the focus to the timeline when it replaces the list, so that the arrow keys select its steps. */
+function focusOnOpen(element: Element | undefined): void {
+  requestAnimationFrame(() => {
+    if (document.activeElement?.getAttribute('role') !== 'tab') (element as HTMLElement | undefined)?.focus();
+  });
+}
