@@ -149,7 +149,8 @@ export class Combobox {
   #onInput(text: string, options: ComboboxOptions): void {
     const { shown } = findMatches(options, text);
     const entry = options.listHint === undefined ? text : splitLastEntry(text).entry;
-    const highlightsMatch = options.selectsFirstMatch === true && entry !== '' && !isPattern(entry) && shown.length > 0;
+    const highlightsMatch =
+      options.selectsFirstMatch === true && entry !== '' && !isPattern(entry) && shown.length > 0;
     this.#openState.value = {
       initialValue: this.#openState.value?.initialValue ?? options.value,
       typedText: text,
@@ -201,7 +202,10 @@ export class Combobox {
         if (open === undefined || event.ctrlKey || event.metaKey) {
           return; // Ignore the key here, because Ctrl+Enter is the shortcut for Publish.
         }
-        this.#choose(active === undefined ? open.typedText || open.initialValue : this.#complete(active, options), options);
+        this.#choose(
+          active === undefined ? open.typedText || open.initialValue : this.#complete(active, options),
+          options,
+        );
         break;
       case 'Escape':
         if (open === undefined) {

@@ -29,7 +29,9 @@ export function filterListOptions(options: readonly string[], text: string): Fil
   const { prefix, entry } = splitLastEntry(text);
   const earlier = splitTopicList(prefix);
   const remaining = options.filter((option) => !earlier.includes(option));
-  return isPattern(entry) ? limitOptions(remaining.filter((option) => matchesPattern(entry, option))) : filterOptions(remaining, entry);
+  return isPattern(entry)
+    ? limitOptions(remaining.filter((option) => matchesPattern(entry, option)))
+    : filterOptions(remaining, entry);
 }
 
 /** Splits a comma-separated list into the entry that is being typed and the text before it. */

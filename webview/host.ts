@@ -66,6 +66,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   records: ['records', 'object'],
   recordRows: ['rows', 'object'],
   recordDetail: ['detail', 'object'],
+  trace: ['trace', 'object'],
   recordsResult: ['result', 'object'],
   filterChosen: ['filter', 'object'],
   histogram: ['histogram', 'object'],

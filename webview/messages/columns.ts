@@ -5,7 +5,15 @@ import type { DashboardStrings, MessagesOrder } from '../../src/dashboard/dashbo
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
-import { type ColumnName, detail, type FixedColumn, hasTopicList, longestCells, records, widths } from './messagesState.ts';
+import {
+  type ColumnName,
+  detail,
+  type FixedColumn,
+  hasTopicList,
+  longestCells,
+  records,
+  widths,
+} from './messagesState.ts';
 
 const maxColumnWidthPx = 800;
 /** The editor's default font size. */
@@ -29,7 +37,14 @@ const maxShortValueCharacters = 12;
  * date.
  */
 function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, number>> {
-  return { time: showsDate ? 11.4 : 7.7, topic: getTopicSize(), partition: 2, offset: 5, key: getKeySize(), size: 5 };
+  return {
+    time: showsDate ? 11.4 : 7.7,
+    topic: getTopicSize(),
+    partition: 2,
+    offset: 5,
+    key: getKeySize(),
+    size: 5,
+  };
 }
 
 function getTopicSize(): number {
@@ -58,9 +73,9 @@ export function buildColumnStyles(
       ? `calc(${size} * var(--vscode-editor-font-size, 12px))`
       : `${userWidth}px`;
   };
-  const fixedWidths = Object.entries(getDefaultSizes(showsDate)).filter(([name]) => name !== 'topic' || hasTopicList.value).map(
-    ([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const,
-  );
+  const fixedWidths = Object.entries(getDefaultSizes(showsDate))
+    .filter(([name]) => name !== 'topic' || hasTopicList.value)
+    .map(([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const);
   const customWidths = customColumns.map((path) => width(`=${path}`, customColumnSize));
   const sum = [...fixedWidths.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
   return {
@@ -126,7 +141,9 @@ export function renderTableHeader(
     title=${strings.addColumn}
     @click=${chooseColumn}
   >${icon('add')}</button>`;
-  const offsetCell = hasTopicList.value ? cell(strings.columnOffset, 'num position', 'offset') : sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset);
+  const offsetCell = hasTopicList.value
+    ? cell(strings.columnOffset, 'num position', 'offset')
+    : sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset);
   const time = isUtc.value ? `${strings.columnTime} UTC` : strings.columnTime;
   return html`<div class="tr head" role="row" aria-rowindex="1">
     ${sortableCell('time', time, '', strings.sortByTime)}${hasTopicList.value ? cell(strings.topic, '', 'topic') : nothing}${cell(strings.columnPartition, 'num position', 'partition', strings.partition)}${offsetCell}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${addButton}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}

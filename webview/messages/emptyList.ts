@@ -48,7 +48,10 @@ function explainFilter(
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */
-function explainQuery({ query, read }: MessagesState, strings: DashboardStrings): EmptyStateOptions | undefined {
+function explainQuery(
+  { query, read }: MessagesState,
+  strings: DashboardStrings,
+): EmptyStateOptions | undefined {
   const { from, partitions } = query;
   const resetAction = (label: string, onPress: () => void): Required<EmptyStateOptions>['action'] => ({
     label,
@@ -71,7 +74,10 @@ function explainQuery({ query, read }: MessagesState, strings: DashboardStrings)
     : undefined;
 }
 
-function explainEmptyTopic({ phase, query, topics }: MessagesState, strings: DashboardStrings): EmptyStateOptions {
+function explainEmptyTopic(
+  { phase, query, topics }: MessagesState,
+  strings: DashboardStrings,
+): EmptyStateOptions {
   const publish = (): void => {
     changeDraft({ topic: topics.names[0] ?? query.topic });
     openView('publish');

@@ -84,7 +84,10 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   }
   if (records?.phase === 'waiting') {
     return renderEmptyState({
-      message: fillPlaceholders(isTopicList(query.topic) ? strings.topicListAwaited : strings.topicAwaited, query.topic),
+      message: fillPlaceholders(
+        isTopicList(query.topic) ? strings.topicListAwaited : strings.topicAwaited,
+        query.topic,
+      ),
       detail: strings.topicAwaitedWhy,
     });
   }

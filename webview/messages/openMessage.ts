@@ -29,7 +29,12 @@ export function openMessage(topic: string, { partition, offset }: Omit<RecordPos
     } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
       hasRequestedSelection = true;
       post({ type: 'selectRecord', position, all: false });
-    } else if (isSameQuery && hasRequestedSelection && current.selected && isSamePosition(current.selected, position)) {
+    } else if (
+      isSameQuery &&
+      hasRequestedSelection &&
+      current.selected &&
+      isSamePosition(current.selected, position)
+    ) {
       scrollToCentre(current.selected.index);
       stopWaiting();
     }

@@ -69,7 +69,14 @@ function isFormat(value: unknown): value is ValueFormat {
   return value === 'raw' || value === 'pretty' || value === 'hex';
 }
 
-const columns: readonly string[] = ['time', 'topic', 'partition', 'offset', 'key', 'size'] satisfies ColumnName[];
+const columns: readonly string[] = [
+  'time',
+  'topic',
+  'partition',
+  'offset',
+  'key',
+  'size',
+] satisfies ColumnName[];
 
 function isColumn(name: string): boolean {
   return columns.includes(name) || name.startsWith('=');

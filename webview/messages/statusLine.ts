@@ -65,11 +65,17 @@ function renderCounts(
 }
 
 /** Renders the number of topics that a list or a pattern selects, and warns about those that are not read. */
-function renderTopics({ strings, numbers }: StatusInput, { query, topics }: MessagesState): TemplateResult | typeof nothing {
+function renderTopics(
+  { strings, numbers }: StatusInput,
+  { query, topics }: MessagesState,
+): TemplateResult | typeof nothing {
   const { names, missing, omitted } = topics;
   if (!isTopicList(query.topic) || names.length === 0) return nothing;
   const count = numbers.count(names.length);
-  if (omitted > 0) return renderWarning(fillPlaceholders(strings.topicsOmitted, count, numbers.count(names.length + omitted)));
+  if (omitted > 0)
+    return renderWarning(
+      fillPlaceholders(strings.topicsOmitted, count, numbers.count(names.length + omitted)),
+    );
   return html`<span title=${names.join('\n')}>${renderWithBoldValues(strings.topicsRead, count)}</span>
     ${missing.length === 0 ? nothing : renderWarning(fillPlaceholders(strings.topicAwaited, missing.join(', ')))}`;
 }

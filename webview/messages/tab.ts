@@ -48,7 +48,9 @@ export const messagesTab: View = {
       startInputError: state.startInputError.value,
     };
     const trace = state.trace.value;
-    return trace === null ? renderStatusLine(input) : html`${renderTraceStatus(trace, input)}<span class="grow"></span>${renderResult(input)}`;
+    return trace === null
+      ? renderStatusLine(input)
+      : html`${renderTraceStatus(trace, input)}<span class="grow"></span>${renderResult(input)}`;
   },
   onKey,
 };

@@ -68,7 +68,8 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     showsDate: steps.some(({ record }) => record.timestamp >= 0 && !isSameDay(record.timestamp, Date.now())),
     showsPublisher: steps.some(({ publisher }) => publisher !== null),
   };
-  const header = (name: string, classes = ''): TemplateResult => html`<span role="columnheader" class=${classes}>${name}</span>`;
+  const header = (name: string, classes = ''): TemplateResult =>
+    html`<span role="columnheader" class=${classes}>${name}</span>`;
   return html`<div
     class="grid records timeline"
     id="trace-steps"

@@ -103,15 +103,29 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
 
 function renderLine(line: ValueLine | undefined, text: string, strings: DashboardStrings): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
-    (token, index) => html`${renderToken(token, text, strings)}${renderFieldTrace(line.tokens, index, text, strings)}`,
+    (token, index) =>
+      html`${renderToken(token, text, strings)}${renderFieldTrace(line.tokens, index, text, strings)}`,
   )}</span></div>`;
 }
 
-/** Renders the trace button if the token is the value of a field. The tokens before it are `"name"` and `:`. */
-function renderFieldTrace(tokens: readonly Token[], index: number, text: string, strings: DashboardStrings): TemplateResult | typeof nothing {
+/**
+ * Renders the trace button if the token is the value of a field. The tokens before it are `"name"` and `:`.
+ */
+function renderFieldTrace(
+  tokens: readonly Token[],
+  index: number,
+  text: string,
+  strings: DashboardStrings,
+): TemplateResult | typeof nothing {
   const { kind, text: name, at } = tokens[index - 2] ?? {};
   const valueKind = tokens[index]?.kind;
-  if (kind !== 'key' || name === undefined || at === undefined || (valueKind !== 'string' && valueKind !== 'number')) return nothing;
+  if (
+    kind !== 'key' ||
+    name === undefined ||
+    at === undefined ||
+    (valueKind !== 'string' && valueKind !== 'number')
+  )
+    return nothing;
   return renderTraceButton(name, () => ['value', ...findFieldPath(text, at)], strings);
 }
 

@@ -50,6 +50,7 @@ export class DeadLetters {
   #createKeyFunction(): (position: RecordPosition) => string {
     const { cluster } = this.#frame;
     const topicIds = new Map(cluster?.topics.map(({ name, id }) => [name, id]));
-    return ({ topic, partition, offset }) => `${cluster?.clusterId} ${topicIds.get(topic)} ${topic} ${partition} ${offset}`;
+    return ({ topic, partition, offset }) =>
+      `${cluster?.clusterId} ${topicIds.get(topic)} ${topic} ${partition} ${offset}`;
   }
 }

@@ -89,7 +89,10 @@ function withTopic(layout: Layout, format: ExportFormat): Layout {
         head: head.replace(byteOrderMark, `${byteOrderMark}topic,`),
         formatRecord: (record) => `${toCsvCell(record.topic)},${formatRecord(record)}`,
       }
-    : { ...layout, formatRecord: (record) => `{"topic":${toJsonString(record.topic)},${formatRecord(record).slice(1)}` };
+    : {
+        ...layout,
+        formatRecord: (record) => `{"topic":${toJsonString(record.topic)},${formatRecord(record).slice(1)}`,
+      };
 }
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */

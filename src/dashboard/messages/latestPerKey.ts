@@ -1,6 +1,6 @@
 /**
- * Applies log compaction to the records that are read. As in Kafka, a record replaces the earlier records with
- * the same key in its partition, and a tombstone only removes them.
+ * Applies log compaction to the records that are read. As in Kafka, a record replaces the earlier records
+ * with the same key in its partition, and a tombstone only removes them.
  */
 import { asBuffer } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';

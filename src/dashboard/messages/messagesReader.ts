@@ -1,6 +1,6 @@
 /**
- * Reads topics from the requested start to their current end, then follows new records unless the query has an
- * end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
+ * Reads topics from the requested start to their current end, then follows new records unless the query has
+ * an end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
  *
  * Existing records are read with read_committed up to the last stable offset, because Kafka reports aborted
  * transactions only at that isolation level. A partition normally ends at that offset. If the query includes
@@ -15,7 +15,6 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
 import {
-  fetchOffsetsForTime,
   fetchPartitionBounds,
   type MessageReadClient,
   type PartitionBounds,
@@ -23,12 +22,7 @@ import {
 } from './partitionBounds.ts';
 import { readNewest } from './readNewest.ts';
 import { ReadPositions, resolveStartOffset } from './readPositions.ts';
-import {
-  type ReadStep,
-  type ReadStepResult,
-  type RecordsHandler,
-  splitByIsolation,
-} from './readSteps.ts';
+import { type ReadStep, type ReadStepResult, type RecordsHandler, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
 
 export interface MessagesReaderOptions {
@@ -116,7 +110,9 @@ export class MessagesReader {
       await this.#addPositions(allBounds);
       if (runId !== this.#runId) return;
       const { remainingOffsets } = this.#positions;
-      this.#total ??= this.#isTail ? Math.min(remainingOffsets, this.#options.store.bounds.records) : remainingOffsets;
+      this.#total ??= this.#isTail
+        ? Math.min(remainingOffsets, this.#options.store.bounds.records)
+        : remainingOffsets;
       this.#problems.delete(null); // Clear the error that affects all partitions. If it persists, it is reported again.
       if (this.#isTail) for (const bounds of allBounds) this.#positions.extendToEnd(bounds);
       this.#options.onChange();
@@ -151,8 +147,11 @@ export class MessagesReader {
     const { service, query, partitions: initialPartitions } = this.#options;
     const { from } = query;
     const added = allBounds.filter((bounds) => !this.#positions.has(bounds));
-    const fetchOffsets = async (time: number | null) =>
-      time === null || added.length === 0 ? undefined : await fetchOffsetsForTime(service, added, time);
+    const fetchOffsets = async (time: number | null) => {
+      if (time === null || added.length === 0) return undefined;
+      const { items } = await service.admin.offsetsForTimes(added, time);
+      return new Map(items.map((item) => [toPartitionKey(item), item.offset]));
+    };
     const starts = from.kind === 'time' ? await fetchOffsets(from.at) : undefined;
     const ends = from.kind === 'time' ? await fetchOffsets(from.until) : undefined;
     const initialTopics = new Set(initialPartitions.map(({ topic }) => topic));
@@ -163,9 +162,11 @@ export class MessagesReader {
       const next = isNewTopic ? bounds.low : resolveStartOffset(from, bounds, starts?.get(key));
       this.#positions.add(bounds, next, ends?.get(key));
       this.#problems.delete(key);
-      if (from.kind === 'offset' && next !== from.offset) this.#setPartitionProblem(bounds, 'OFFSET_OUT_OF_RANGE', next);
+      if (from.kind === 'offset' && next !== from.offset)
+        this.#setPartitionProblem(bounds, 'OFFSET_OUT_OF_RANGE', next);
     }
-    for (const partition of this.#leaderless) this.#setPartitionProblem(partition, 'LEADER_NOT_AVAILABLE', null);
+    for (const partition of this.#leaderless)
+      this.#setPartitionProblem(partition, 'LEADER_NOT_AVAILABLE', null);
   }
 
   async #continueReading(runId: number): Promise<void> {
@@ -179,7 +180,11 @@ export class MessagesReader {
     this.#setPhase('live');
     void this.#awaitLeaders(runId);
     const isolation = query.uncommitted ? 'read_uncommitted' : 'read_committed';
-    const ranges = this.#positions.all.map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
+    const ranges = this.#positions.all.map(({ topic, partition, next }) => ({
+      topic,
+      partition,
+      offset: next,
+    }));
     if (ranges.length === 0) return;
     const result = await this.#read({ isolation, ranges }, runId, async (records) => {
       await store.add(records);
@@ -224,7 +229,8 @@ export class MessagesReader {
     const { store, query } = this.#options;
     const inRange = records.filter((record) => !isOutsideTimeRange(record, query));
     // At the limit, keep the earliest records. A record that replaces another one needs no capacity.
-    const accepted = this.#isTail || store.bounds.latestPerKey ? inRange : inRange.slice(0, store.remainingCapacity);
+    const accepted =
+      this.#isTail || store.bounds.latestPerKey ? inRange : inRange.slice(0, store.remainingCapacity);
     await store.add(accepted, false);
     this.#positions.advance(accepted.length < inRange.length ? accepted : records);
     if (this.#phase === 'searching') {
@@ -337,7 +343,13 @@ export class MessagesReader {
   }
 
   #setPartitionProblem({ topic, partition }: TopicPartition, name: string, offset: number | null): void {
-    const problem = { partition, name, message: '', offset, ...(isTopicList(this.#options.query.topic) && { topic }) };
+    const problem = {
+      partition,
+      name,
+      message: '',
+      offset,
+      ...(isTopicList(this.#options.query.topic) && { topic }),
+    };
     this.#problems.set(toPartitionKey({ topic, partition }), problem);
   }
 }

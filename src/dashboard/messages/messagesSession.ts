@@ -226,7 +226,8 @@ export class MessagesSession implements ViewSession {
 
   async #export(): Promise<void> {
     const { query, visibleStore } = this.#source;
-    if (!this.#trace.isOpen) return await this.#actions.export(query.topic, visibleStore.list, this.#selected);
+    if (!this.#trace.isOpen)
+      return await this.#actions.export(query.topic, visibleStore.list, this.#selected);
     const { records } = this.#trace;
     const topics = [...new Set(records.map(({ topic }) => topic))].join(', ');
     await this.#actions.export(topics, { all: records, shown: records }, this.#selected);
@@ -244,7 +245,11 @@ export class MessagesSession implements ViewSession {
   async #decodeAs(field: RecordField): Promise<void> {
     const isBinary = (record: StoredRecord): boolean => {
       if (field !== 'key' && field !== 'value') return false;
-      return record[field] !== null && record.decoded?.[field]?.json === undefined && !isReadableText(record[field]);
+      return (
+        record[field] !== null &&
+        record.decoded?.[field]?.json === undefined &&
+        !isReadableText(record[field])
+      );
     };
     const record = this.#selected ?? this.#visibleStore.list.all.findLast(isBinary);
     if (await this.#decoder.choose(record, field)) await this.#decodeAgain();

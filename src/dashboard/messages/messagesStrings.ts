@@ -3,7 +3,14 @@ import type { Localizer } from '../../base/localizer.ts';
 import { traceStrings } from '../trace/traceStrings.ts';
 
 export function messagesStrings(l10n: Localizer) {
-  return { ...toolbar(l10n), ...table(l10n), ...detail(l10n), ...states(l10n), ...topics(l10n), ...traceStrings(l10n) };
+  return {
+    ...toolbar(l10n),
+    ...table(l10n),
+    ...detail(l10n),
+    ...states(l10n),
+    ...topics(l10n),
+    ...traceStrings(l10n),
+  };
 }
 
 function toolbar(l10n: Localizer) {

@@ -13,9 +13,6 @@ export interface PartitionBounds extends PartitionOffsets {
   readonly end: number;
 }
 
-/** Offsets by `toPartitionKey`. */
-export type OffsetsByPartition = ReadonlyMap<string, number>;
-
 export function toPartitionKey({ topic, partition }: TopicPartition): string {
   return partitionKey(topic, partition);
 }
@@ -32,7 +29,9 @@ export async function fetchPartitionBounds(
     service.offsets(topics, { isolation: 'read_committed' }),
   ]);
   const requested = new Set(partitions.map(toPartitionKey));
-  const lastStableOffsets = new Map(committedOffsets.map((offsets) => [toPartitionKey(offsets), offsets.high]));
+  const lastStableOffsets = new Map(
+    committedOffsets.map((offsets) => [toPartitionKey(offsets), offsets.high]),
+  );
   return uncommittedOffsets.flatMap((offsets) => {
     const key = toPartitionKey(offsets);
     const lastStableOffset = lastStableOffsets.get(key);
@@ -41,12 +40,16 @@ export async function fetchPartitionBounds(
   });
 }
 
-/** Returns the first offset at or after a time, for each partition that has one. */
+/** Returns the first offset at or after a time, for each partition of the topic that has one. */
 export async function fetchOffsetsForTime(
   service: MessageReadClient,
-  partitions: readonly TopicPartition[],
+  topic: string,
+  partitions: readonly number[],
   time: number,
-): Promise<OffsetsByPartition> {
-  const { items } = await service.admin.offsetsForTimes(partitions, time);
-  return new Map(items.flatMap((item) => (item.offset === undefined ? [] : [[toPartitionKey(item), item.offset]])));
+): Promise<ReadonlyMap<number, number>> {
+  const topicPartitions = partitions.map((partition) => ({ topic, partition }));
+  const { items } = await service.admin.offsetsForTimes(topicPartitions, time);
+  return new Map(
+    items.flatMap(({ partition, offset }) => (offset === undefined ? [] : [[partition, offset]])),
+  );
 }

@@ -22,7 +22,8 @@ export function findQueriedTopics(cluster: ClusterInfo | undefined, query: Messa
   const patterns = entries.filter(isPattern);
   const named = cluster?.topics.filter(({ name }) => names.includes(name)) ?? [];
   const isMatch = ({ name }: TopicInfo): boolean => patterns.some((pattern) => matchesPattern(pattern, name));
-  const matched = cluster === undefined || patterns.length === 0 ? [] : visibleTopics(cluster).filter(isMatch);
+  const matched =
+    cluster === undefined || patterns.length === 0 ? [] : visibleTopics(cluster).filter(isMatch);
   const all = [...new Set([...named, ...matched])];
   const topics = all.slice(0, maxTopics);
   const selected = isTopicList(query.topic) ? null : query.partitions;

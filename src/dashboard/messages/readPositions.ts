@@ -49,8 +49,8 @@ export class ReadPositions {
   }
 
   /**
-   * Extends a position to the partition's current end, so that a live tail also reads the records that arrived
-   * during an interruption.
+   * Extends a position to the partition's current end, so that a live tail also reads the records that
+   * arrived during an interruption.
    */
   extendToEnd(bounds: PartitionBounds): void {
     const position = this.#positions.get(toPartitionKey(bounds));

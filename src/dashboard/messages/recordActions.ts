@@ -50,7 +50,11 @@ export class RecordActions {
     }
   }
 
-  async export(topic: string, { all, shown }: Pick<RecordList, 'all' | 'shown'>, selected: StoredRecord | undefined): Promise<void> {
+  async export(
+    topic: string,
+    { all, shown }: Pick<RecordList, 'all' | 'shown'>,
+    selected: StoredRecord | undefined,
+  ): Promise<void> {
     await runExport(
       { topic, all, shown, selected },
       (choice) => this.#deps.chooseExport(choice),

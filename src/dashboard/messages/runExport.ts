@@ -51,7 +51,8 @@ export async function runExport(
     const scopes = { all, shown, selected: selected === undefined ? [] : [selected] };
     const recordsToExport = scopes[target.scope];
     try {
-      const onProgress = (done: number): void => report({ kind: 'exporting', done, total: recordsToExport.length });
+      const onProgress = (done: number): void =>
+        report({ kind: 'exporting', done, total: recordsToExport.length });
       await writeRecords(recordsToExport, target.format, target, onProgress, isTopicList(topic));
     } finally {
       await target.close();

@@ -20,7 +20,7 @@ export interface TraceDependencies {
   readonly topicSchemas: TopicSchemas;
   readonly traceDialogs: TraceDialogs;
   /** Returns undefined unless the embedded cluster is selected. */
-  embedded(): Pick<EmbeddedClusterControl, 'findPublishers'> | undefined;
+  embedded(): EmbeddedClusterControl | undefined;
 }
 
 interface TraceRun {
@@ -68,7 +68,8 @@ export class MessageTrace {
     const offered: TraceField[] = [];
     for (const field of listTraceFields(record, inspected)) {
       if (names === null && offered.push(field) === maxOfferedFields) break;
-      if (names?.length === field.names.length && names.every((name, index) => name === field.names[index])) return field;
+      if (names?.length === field.names.length && names.every((name, index) => name === field.names[index]))
+        return field;
     }
     if (offered.length > 0) return await this.#deps.traceDialogs.pickField(offered);
     this.#frame.post({ type: 'recordsResult', result: { kind: 'untraceable' } });
@@ -137,7 +138,8 @@ export class MessageTrace {
     );
     run.progress = result;
     run.gaps = result.gaps;
-    run.publishers = (await this.#deps.embedded()?.findPublishers(result.steps.map(({ record }) => record))) ?? [];
+    run.publishers =
+      (await this.#deps.embedded()?.findPublishers(result.steps.map(({ record }) => record))) ?? [];
   }
 
   #toState({ field, isRunning, progress, gaps, publishers, error }: TraceRun): TraceState {

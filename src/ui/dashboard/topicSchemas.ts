@@ -78,7 +78,8 @@ export function topicSchemas(
     open: openSchema,
     onDidSave: (listener) =>
       vscode.workspace.onDidSaveTextDocument(({ uri: { path } }) => {
-        if (path.endsWith(choicesPath) || (topicsWithFiles.size > 0 && /\.(?:avsc|proto|json)$/i.test(path))) listener();
+        if (path.endsWith(choicesPath) || (topicsWithFiles.size > 0 && /\.(?:avsc|proto|json)$/i.test(path)))
+          listener();
       }),
   };
 }

@@ -40,7 +40,7 @@ describe('a topic with transactions', function () {
       const reader = new MessagesReader({
         service,
         query,
-        partitions: [0],
+        partitions: [{ topic, partition: 0 }],
         store,
         onChange: () => undefined,
       });

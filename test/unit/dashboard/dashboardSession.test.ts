@@ -157,7 +157,7 @@ describe('DashboardSession', () => {
       workspaceState: { get: () => undefined, update: async () => undefined },
       pickFilter: async () => undefined,
       traceDialogs,
-pickColumn: async () => undefined,
+      pickColumn: async () => undefined,
       copyText: async () => undefined,
       refreshExplorer: () => undefined,
       now: () => clock,

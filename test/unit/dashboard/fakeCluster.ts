@@ -84,7 +84,9 @@ class FakeReading implements Reading {
     this.#options = options;
     this.ranges = ranges;
     this.#handlers = handlers;
-    this.#nextOffsets = new Map(ranges.map(({ topic, partition, offset }) => [`${topic}/${partition}`, offset]));
+    this.#nextOffsets = new Map(
+      ranges.map(({ topic, partition, offset }) => [`${topic}/${partition}`, offset]),
+    );
     this.done = new Promise((resolve) => {
       this.#finish = () => {
         onClosed();
@@ -96,7 +98,8 @@ class FakeReading implements Reading {
   deliver(): Promise<void> {
     this.#deliveryQueue = this.#deliveryQueue.then(async () => {
       const records = this.#cluster.stored.filter((record) => this.#shouldDeliver(record));
-      for (const { topic, partition, offset } of records) this.#nextOffsets.set(`${topic}/${partition}`, offset + 1);
+      for (const { topic, partition, offset } of records)
+        this.#nextOffsets.set(`${topic}/${partition}`, offset + 1);
       const { batchSize } = this.#cluster;
       for (let at = 0; this.#open && at < records.length; at += batchSize) {
         await this.#handlers.onRecords(records.slice(at, at + batchSize));

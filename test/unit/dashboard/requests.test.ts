@@ -14,7 +14,7 @@ import { draft } from '../webview/fixtures/sampleData.ts';
 const watch = { group: 'billing', topic: 'a.b' };
 const from = { kind: 'offset', offset: 7 } as const;
 const query = { topic: 'a.b', from, partitions: null, uncommitted: false } as const;
-const position = { partition: 1, offset: 20_149 };
+const position = { topic: 'orders', partition: 1, offset: 20_149 };
 
 const validRequests: readonly DashboardRequest[] = [
   { type: 'ready', view: 'messages' },
@@ -60,6 +60,9 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'recordsRange', range: { from: 1, until: 2 } },
   { type: 'copyRecord', position, part: 'kafka' },
   { type: 'resendRecord', position },
+  { type: 'startTrace', position, names: ['value', 'items', 0, 'sku'] },
+  { type: 'startTrace', position, names: null },
+  { type: 'closeTrace' },
   { type: 'exportRecords' },
   { type: 'addColumn', names: ['value', 'items', 0] },
   { type: 'savePageState', page: { view: 'groups', nested: { rows: [1] } } },

@@ -424,6 +424,7 @@ describe('dashboard actions', () => {
       partition: 0,
       offset,
       isNew: false,
+      topic: topicName,
       timestamp: 1,
       key: null,
       binaryKey: false,
@@ -465,7 +466,7 @@ describe('dashboard actions', () => {
       records.selectRow(1);
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
-        position: { partition: 0, offset: 6 },
+        position: { topic: topicName, partition: 0, offset: 6 },
         all: false,
       });
       page.posted = [];
@@ -474,7 +475,7 @@ describe('dashboard actions', () => {
       page.receive({ type: 'recordRows', rows: { first: 500, total: 900, items: [row(3)] } });
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
-        position: { partition: 0, offset: 3 },
+        position: { topic: topicName, partition: 0, offset: 3 },
         all: false,
       });
     });
@@ -519,7 +520,7 @@ describe('dashboard actions', () => {
 
     it('opens a message once its partition is loaded, unless the query has changed since', () => {
       const selections = () => page.posted.filter(({ type }) => type === 'selectRecord').length;
-      const position = { partition: 1, offset: 40 };
+      const position = { topic: topicName, partition: 1, offset: 40 };
       const receiveRecords = () =>
         page.receive({ type: 'records', records: { ...messagesState(), query: list.query.value } });
       openMessage(topicName, position);
@@ -558,6 +559,8 @@ function messagesState(): MessagesState {
     limit: 5_000,
     limitBytes: 1_000_000,
     isLimitedByBytes: false,
+    hasEvicted: false,
+    topics: { names: [topicName], missing: [], omitted: 0 },
     isPaused: false,
     newer: 0,
     selected: null,

@@ -74,8 +74,8 @@ describe('MessagesSession', () => {
         update: async (key, value) => void stored.set(key, value),
       },
       traceDialogs,
-embedded: () => undefined,
-pickColumn: async (paths) => {
+      embedded: () => undefined,
+      pickColumn: async (paths) => {
         fields = paths;
         return 'offset + 1';
       },

@@ -86,8 +86,8 @@ describe('sending dead letters back', () => {
         sendBackDialogs: dialogs,
         workspaceState: { get: () => undefined, update: async () => undefined },
         traceDialogs,
-embedded: () => undefined,
-pickColumn: async () => undefined,
+        embedded: () => undefined,
+        pickColumn: async () => undefined,
       },
     );
     await cluster.add([
@@ -107,7 +107,7 @@ pickColumn: async () => undefined,
   afterEach(() => session.close());
 
   const sendBack = (offset?: number) =>
-    session.receive({ type: 'sendBack', position: offset === undefined ? null : { partition: 0, offset } });
+    session.receive({ type: 'sendBack', position: offset === undefined ? null : { topic: 'orders.DLT', partition: 0, offset } });
 
   /** Returns the offsets of the rows that are marked as sent back. */
   function markedOffsets(): readonly number[] {
