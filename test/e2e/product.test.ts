@@ -132,6 +132,14 @@ describe('packaged extension', function () {
     await dashboard.getByText('12 of 12 messages shown').waitFor();
     await page.screenshot({ path: join(screenshotDir, 'messages.png') });
     await assertAccessible(dashboard, 'Messages');
+    // The newest message is the copy that was resent, so its key occurs at least twice.
+    await rows.first().click();
+    await dashboard.getByRole('button', { name: 'Trace key in all topics' }).click();
+    await dashboard.getByText('messages searched: 12').waitFor();
+    await dashboard.locator('#step-1', { hasText: topic }).waitFor();
+    await assertAccessible(dashboard, 'Trace');
+    await dashboard.getByRole('button', { name: 'Back to messages' }).click();
+    await goToLatest.click();
     assert.equal(await page.getByRole('treeitem', { name: /^group / }).count(), 0);
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
   });

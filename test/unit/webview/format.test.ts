@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { filterOptions, maxShownOptions } from '../../../webview/filterOptions.ts';
+import { filterListOptions, filterOptions, maxShownOptions } from '../../../webview/filterOptions.ts';
 import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/format.ts';
 
 describe('formatting', () => {
@@ -63,6 +63,12 @@ describe('filterOptions', () => {
     assert.deepEqual(filterOptions(options, 'SHIP').shown, ['Shipping']);
     assert.deepEqual(filterOptions(options, ' ').shown, options);
     assert.deepEqual(filterOptions(options, 'x').shown, []);
+  });
+
+  it('filters a list by its last entry or pattern, and omits the earlier entries', () => {
+    const topics = ['orders', 'orders-dlq', 'stock-orders'];
+    assert.deepEqual(filterListOptions(topics, 'orders, ord').shown, ['orders-dlq', 'stock-orders']);
+    assert.deepEqual(filterListOptions(topics, '*-orders').shown, ['stock-orders']);
   });
 
   it('shows at most 100 options and counts the rest', () => {

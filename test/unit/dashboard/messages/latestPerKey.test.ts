@@ -23,7 +23,9 @@ describe('Messages with the latest value per key', () => {
   /** Publishes `key=value`, a tombstone for `key`, or a message without a key for `=value`. */
   async function publish(...messages: readonly string[]): Promise<void> {
     const pairs = messages.map((message) => message.split('='));
-    await page.cluster.add(pairs.map(([key, value = null]) => record(nextOffset++, { key: key || null, value })));
+    await page.cluster.add(
+      pairs.map(([key, value = null]) => record(nextOffset++, { key: key || null, value })),
+    );
     await page.settle();
   }
 

@@ -1,7 +1,12 @@
 /** A Messages session on a fake cluster, with the updates that it has posted to its webview. */
 import assert from 'node:assert/strict';
 import type { EmbeddedClusterControl } from '../../../../src/clusters/embedded/embeddedClusterControl.ts';
-import type { DashboardRequest, DashboardUpdate, MessagesFrom, RecordRow } from '../../../../src/dashboard/dashboardProtocol.ts';
+import type {
+  DashboardRequest,
+  DashboardUpdate,
+  MessagesFrom,
+  RecordRow,
+} from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDecoder.ts';
 import { MessagesSession } from '../../../../src/dashboard/messages/messagesSession.ts';

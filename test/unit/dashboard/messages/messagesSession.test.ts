@@ -357,7 +357,7 @@ describe('MessagesSession', () => {
     await settle();
     assert.deepEqual(rows(), [1, 0]);
     assert.deepEqual([state().isPaused, state().newer, state().read], [true, 2, 4]);
-    assert.deepEqual(state().selected, { partition: 0, offset: 0, index: 1, uncommitted: null });
+    assert.deepEqual(state().selected, { ...position(0), index: 1, uncommitted: null });
     await send({ type: 'filterRecords', filter: { text: 'order-0', mode: 'text', matchCase: false } });
     assert.deepEqual([state().selected?.index, state().newer], [0, 0]);
     await send({ type: 'pauseRecords', isPaused: false });

@@ -107,7 +107,10 @@ describe('sending dead letters back', () => {
   afterEach(() => session.close());
 
   const sendBack = (offset?: number) =>
-    session.receive({ type: 'sendBack', position: offset === undefined ? null : { topic: 'orders.DLT', partition: 0, offset } });
+    session.receive({
+      type: 'sendBack',
+      position: offset === undefined ? null : { topic, partition: 0, offset },
+    });
 
   /** Returns the offsets of the rows that are marked as sent back. */
   function markedOffsets(): readonly number[] {

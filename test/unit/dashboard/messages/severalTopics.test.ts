@@ -16,7 +16,10 @@ describe('Messages with several topics', () => {
     page = new MessagesPage(clock, {
       createDecoder: async (topic) => {
         const choices = topic === 'stock-orders' ? ({ key: { format: 'long' } } as const) : {};
-        return { decoder: new RecordDecoder({ registry: undefined, choices, l10n: englishLocalizer }), problems: [] };
+        return {
+          decoder: new RecordDecoder({ registry: undefined, choices, l10n: englishLocalizer }),
+          problems: [],
+        };
       },
       choose: async (topic) => decodeAsTopics.push(topic) < 0,
     });
@@ -45,7 +48,10 @@ describe('Messages with several topics', () => {
 
   it('decodes each topic with its own formats', async () => {
     await page.read('*-orders');
-    assert.deepEqual(page.rows.map(({ key }) => key), ['00 01', '13']);
+    assert.deepEqual(
+      page.rows.map(({ key }) => key),
+      ['00 01', '13'],
+    );
   });
 
   it('distinguishes messages that have the same partition and offset', async () => {
@@ -64,7 +70,10 @@ describe('Messages with several topics', () => {
       await page.read(topics);
       await page.send({ type: 'exportRecords' });
     }
-    const topics = page.exported.trim().split('\n').map((line) => JSON.parse(line).topic);
+    const topics = page.exported
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line).topic);
     assert.deepEqual(topics, ['stock-orders', 'payment-orders', undefined]);
   });
 
@@ -101,7 +110,9 @@ describe('Messages with several topics', () => {
 
   it('finds the newest messages across the topics', async () => {
     const create = (topic: string, firstTimestamp: number) =>
-      Array.from({ length: 4_000 }, (_, index) => record(2 + index, { topic, timestamp: firstTimestamp + index }));
+      Array.from({ length: 4_000 }, (_, index) =>
+        record(2 + index, { topic, timestamp: firstTimestamp + index }),
+      );
     await page.cluster.add([...create('orders', 20_000), ...create('payment-orders', 10_000)]);
     await page.read('orders, payment-orders');
     await clock.advanceUntil(() => state().phase === 'live');

@@ -102,7 +102,10 @@ describe('timeSteps', () => {
   });
 
   it('has no delay after a step without a timestamp', () => {
-    const [, second] = timeSteps([{ topic: 'a', timestamp: -1 }, { topic: 'b', timestamp: 5 }]);
+    const [, second] = timeSteps([
+      { topic: 'a', timestamp: -1 },
+      { topic: 'b', timestamp: 5 },
+    ]);
     assert.equal(second?.after, null);
   });
 });
