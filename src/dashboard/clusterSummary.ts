@@ -52,7 +52,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
 }
 
 /** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */
-export function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
+function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
   return cluster.topics
     .filter((topic) => !topic.internal && !topic.name.startsWith('__'))
     .sort((a, b) => (a.name < b.name ? -1 : 1));

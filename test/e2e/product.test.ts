@@ -9,6 +9,7 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { type CodeServer, findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
+import { publishOrderFlow } from './publishOrderFlow.ts';
 import {
   captureTestEnd,
   createTopic,
@@ -132,14 +133,6 @@ describe('packaged extension', function () {
     await dashboard.getByText('12 of 12 messages shown').waitFor();
     await page.screenshot({ path: join(screenshotDir, 'messages.png') });
     await assertAccessible(dashboard, 'Messages');
-    // The newest message is the copy that was resent, so its key occurs at least twice.
-    await rows.first().click();
-    await dashboard.getByRole('button', { name: 'Trace key in all topics' }).click();
-    await dashboard.getByText('messages searched: 12').waitFor();
-    await dashboard.locator('#step-1', { hasText: topic }).waitFor();
-    await assertAccessible(dashboard, 'Trace');
-    await dashboard.getByRole('button', { name: 'Back to messages' }).click();
-    await goToLatest.click();
     assert.equal(await page.getByRole('treeitem', { name: /^group / }).count(), 0);
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
   });
@@ -405,6 +398,53 @@ describe('packaged extension', function () {
     await page.getByRole('treeitem', { name: 'Broker 2' }).waitFor({ timeout: 60_000 });
     assert.equal(await page.getByRole('treeitem', { name: 'Broker 3' }).count(), 0);
     assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
+  });
+
+  it('reads several topics and the latest value per key, and traces an order', async () => {
+    await publishOrderFlow(`127.0.0.1:${port}`);
+    await runCommand(page, 'Eddy: Open Dashboard');
+    const dashboard = dashboardFrame(page);
+    const rows = dashboard.locator('.records .rows .tr');
+    const capture = (name: string) => page.screenshot({ path: join(screenshotDir, `${name}.png`) });
+    const topicBox = dashboard.locator('#records-topic');
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
+    await topicBox.fill('audit');
+    await topicBox.press('Enter');
+    await rows.first().click();
+    await dashboard.locator('.detail .code').waitFor();
+    await capture('wide-keys');
+    await topicBox.fill('orders, *-orders');
+    await dashboard.getByRole('option', { name: 'stock-orders' }).waitFor();
+    await capture('topic-pattern');
+    await topicBox.press('Enter');
+    await dashboard.getByText('96 of 96 messages shown').waitFor();
+    await capture('topics');
+    await dashboard.getByRole('combobox', { name: 'Start position' }).click();
+    await dashboard.getByRole('option', { name: 'Latest per key' }).click();
+    await dashboard.getByText('keys: 72, messages read: 96').waitFor();
+    await rows.filter({ hasText: '"id":23,' }).first().click();
+    await dashboard.locator('.ln-row', { hasText: '"id"' }).hover();
+    await capture('latest-per-key');
+
+    await page.keyboard.press('t');
+    await page.locator('.quick-input-list').getByText('headers.traceparent').click();
+    await dashboard.getByText('messages searched: 120').waitFor();
+    await dashboard.getByRole('button', { name: 'Trace key in all topics' }).click();
+    await dashboard.locator('#step-2', { hasText: /\+38 ms\s*stock-orders\s*stock-service\s*key/ }).waitFor();
+    assert.equal(await dashboard.locator('.timeline .step.branch').count(), 2);
+    await dashboard.locator('#step-0').click();
+    await page.keyboard.press('ArrowDown');
+    await dashboard.getByRole('heading', { name: /^payment-orders/ }).waitFor();
+    await capture('trace-light');
+    await assertAccessible(dashboard, 'Trace');
+    await toggleTheme(page, 'vs-dark');
+    await capture('trace');
+    await page.setViewportSize({ width: 760, height: 800 });
+    await dashboard.locator('.detail dl').waitFor({ state: 'hidden' });
+    await capture('trace-narrow');
+    await dashboard.getByRole('button', { name: 'Back to messages' }).click();
+    await dashboard.locator('.records .rows .tr.sel', { hasText: '"id":23,' }).waitFor();
+    await capture('topics-narrow');
   });
 
   async function reloadAndStart(): Promise<void> {

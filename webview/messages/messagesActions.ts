@@ -27,7 +27,8 @@ export const messagesModel: ViewModel = {
   start,
   topic: {
     get: () => state.query.value.topic,
-    open: (selected) => selected !== undefined && showTopic(selected, undefined),
+    open: (selected) =>
+      selected !== undefined && !state.showsTopic(selected) && showTopic(selected, undefined),
   },
   saved: computed(() => ({
     query: state.query.value,

@@ -96,6 +96,13 @@ export const selectedStep = computed(() => {
   return (selected && trace.value?.steps.findIndex(({ record }) => isSamePosition(record, selected))) ?? -1;
 });
 
+/** Returns true if the topic is the query, matches its list or pattern, or has a step in the trace. */
+export function showsTopic(topic: string): boolean {
+  const isInList = hasTopicList.value && records.value?.topics.names.includes(topic) === true;
+  const isInTrace = trace.value?.steps.some(({ record }) => record.topic === topic) === true;
+  return topic === query.value.topic || isInList || isInTrace;
+}
+
 export function toPosition({ topic, partition, offset }: RecordPosition): RecordPosition {
   return { topic, partition, offset };
 }

@@ -83,7 +83,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(18%)' : '' })}
   >
     <div class="tr head" role="row">
-      ${header(strings.columnTime, 'time')}${header(strings.columnDelay, 'num')}${header(strings.topic, 'step')}${columns.showsPublisher ? header(strings.columnPublisher) : nothing}${header(strings.columnMatch)}${header(strings.columnValue)}
+      ${header(strings.columnTime, 'time')}${header(strings.columnDelay, 'num')}${header(strings.topic, 'step')}${columns.showsPublisher ? header(strings.columnPublisher, 'source') : nothing}${header(strings.columnMatch, 'source')}${header(strings.columnValue)}
     </div>
     ${steps.map((step, index) => renderStep(step, index, steps[index + 1], columns, input))}
   </div>`;
@@ -104,8 +104,8 @@ function renderStep(
     <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate, strings)}</span>
     <span role="gridcell" class="num" title=${after && delay ? fillPlaceholders(strings.stepDelay, delay, after.topic) : nothing}>${delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step ${isBranch ? 'branch' : ''}" title=${isParallel ? `${record.topic}\n${strings.parallelStep}` : record.topic}>${record.topic}</span>
-    ${showsPublisher ? html`<span role="gridcell" class="mono" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
-    <span role="gridcell" class="mono muted" title=${matchedIn}>${matchedIn}</span>
+    ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${publisher}</span>` : nothing}
+    <span role="gridcell" class="mono muted source" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell" class="cut">${renderRowValue(record, strings)}</span>
   </div>`;
 }

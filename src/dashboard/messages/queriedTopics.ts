@@ -1,8 +1,8 @@
 /** Looks up the topics of a query in the cluster metadata. */
 import { isTopicList, splitTopicList } from '../../base/topicList.ts';
-import { isPattern, matchesPattern } from '../../base/wildcard.ts';
+import { isPattern } from '../../base/wildcard.ts';
+import { selectTopics } from '../../client/consume/selectTopics.ts';
 import type { ClusterInfo, TopicInfo, TopicPartition } from '../../client/model.ts';
-import { visibleTopics } from '../clusterSummary.ts';
 import type { TopicMatches } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
 
@@ -15,21 +15,17 @@ export interface QueriedTopics extends TopicMatches {
   readonly identities: readonly string[];
 }
 
-/** A pattern does not match internal topics. Named topics have priority if there are too many. */
+/** If too many topics match, those that the query names have priority. */
 export function findQueriedTopics(cluster: ClusterInfo | undefined, query: MessagesQuery): QueriedTopics {
   const entries = splitTopicList(query.topic);
-  const names = entries.filter((entry) => !isPattern(entry));
-  const patterns = entries.filter(isPattern);
-  const named = cluster?.topics.filter(({ name }) => names.includes(name)) ?? [];
-  const isMatch = ({ name }: TopicInfo): boolean => patterns.some((pattern) => matchesPattern(pattern, name));
-  const matched =
-    cluster === undefined || patterns.length === 0 ? [] : visibleTopics(cluster).filter(isMatch);
-  const all = [...new Set([...named, ...matched])];
+  const { selected: matched, unmatched } = selectTopics(cluster?.topics ?? [], entries);
+  const rank = ({ name }: TopicInfo): number => (entries.includes(name) ? 0 : 1);
+  const all = matched.toSorted((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   const topics = all.slice(0, maxTopics);
   const selected = isTopicList(query.topic) ? null : query.partitions;
   return {
     names: topics.map(({ name }) => name),
-    missing: names.filter((name) => !named.some((topic) => topic.name === name)),
+    missing: unmatched.filter((entry) => !isPattern(entry)),
     omitted: all.length - topics.length,
     partitions: topics.flatMap(({ name, partitions }) =>
       partitions

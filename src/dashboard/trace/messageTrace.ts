@@ -6,7 +6,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { InspectedSides, TopicSchemas } from '../messages/messagesDecoder.ts';
 import { toRecordRow } from '../messages/recordViews.ts';
 import type { DashboardFrame } from '../viewSession.ts';
-import { orderReplies, timeSteps } from './timeSteps.ts';
+import { timeSteps } from './timeSteps.ts';
 import { listTraceFields, type TraceField } from './traceFields.ts';
 import type { StepTiming, TraceState } from './traceProtocol.ts';
 
@@ -131,15 +131,15 @@ export class MessageTrace {
         createDecoder: async (topic) => (await this.#deps.topicSchemas.createDecoder(topic)).decoder,
         signal: controller.signal,
         onProgress: (progress) => {
-          run.progress = { ...progress, steps: orderReplies(progress.steps) };
+          run.progress = progress;
           if (run === this.#run) this.post();
         },
       },
     );
-    run.progress = { ...result, steps: orderReplies(result.steps) };
+    run.progress = result;
     run.gaps = result.gaps;
     run.publishers =
-      (await this.#deps.embedded()?.findPublishers(run.progress.steps.map(({ record }) => record))) ?? [];
+      (await this.#deps.embedded()?.findPublishers(result.steps.map(({ record }) => record))) ?? [];
   }
 
   #toState({ field, isRunning, progress, gaps, publishers, error }: TraceRun): TraceState {

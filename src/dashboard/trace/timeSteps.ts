@@ -3,23 +3,10 @@
  * message caused another, so this uses only times and topics. Steps in different topics are parallel if they
  * are closer to each other than to the step before them.
  */
-import type { TraceStep } from '../../client/trace/traceValue.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { StepTiming } from './traceProtocol.ts';
 
 type Step = Pick<StoredRecord, 'topic' | 'timestamp'>;
-
-/**
- * Among steps with the same timestamp, puts a return to an earlier topic last. Kafka Streams copies the
- * input's timestamp to its output, so a reply often has the same timestamp as its cause.
- * @param steps In time order.
- */
-export function orderReplies(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const firstTimestamps = new Map(steps.toReversed().map(({ record }) => [record.topic, record.timestamp]));
-  const rank = ({ record }: TraceStep): number =>
-    firstTimestamps.get(record.topic) === record.timestamp ? 0 : 1;
-  return steps.toSorted((a, b) => a.record.timestamp - b.record.timestamp || rank(a) - rank(b));
-}
 
 /** @param steps In time order. */
 export function timeSteps(steps: readonly Step[]): readonly StepTiming[] {
