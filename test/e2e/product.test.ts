@@ -435,13 +435,13 @@ describe('packaged extension', function () {
     await dashboard.locator('#step-0').click();
     await page.keyboard.press('ArrowDown');
     await dashboard.getByRole('heading', { name: /^payment-orders/ }).waitFor();
-    await capture('trace-light');
-    await assertAccessible(dashboard, 'Trace');
-    await toggleTheme(page, 'vs-dark');
     await capture('trace');
+    await toggleTheme(page, (await page.locator('.monaco-workbench.vs').count()) > 0 ? 'vs-dark' : 'vs');
+    await capture('trace-other-theme');
     await page.setViewportSize({ width: 760, height: 800 });
     await dashboard.locator('.detail dl').waitFor({ state: 'hidden' });
     await capture('trace-narrow');
+    await assertAccessible(dashboard, 'Trace');
     await dashboard.getByRole('button', { name: 'Back to messages' }).click();
     await dashboard.locator('.records .rows .tr.sel', { hasText: '"id":23,' }).waitFor();
     await capture('topics-narrow');
