@@ -429,13 +429,15 @@ describe('packaged extension', function () {
     await page.keyboard.press('t');
     await page.locator('.quick-input-list').getByText('headers.traceparent').click();
     await dashboard.getByText('messages searched: 120').waitFor();
+    await dashboard.locator('#step-0').click();
     await dashboard.getByRole('button', { name: 'Trace key in all topics' }).click();
     await dashboard.locator('#step-2', { hasText: /\+38 ms\s*stock-orders\s*stock-service\s*key/ }).waitFor();
     assert.equal(await dashboard.locator('.timeline .step.branch').count(), 2);
+    await capture('trace');
     await dashboard.locator('#step-0').click();
     await page.keyboard.press('ArrowDown');
     await dashboard.getByRole('heading', { name: /^payment-orders/ }).waitFor();
-    await capture('trace');
+    await capture('trace-step');
     await toggleTheme(page, (await page.locator('.monaco-workbench.vs').count()) > 0 ? 'vs-dark' : 'vs');
     await capture('trace-other-theme');
     await page.setViewportSize({ width: 760, height: 800 });

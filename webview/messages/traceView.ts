@@ -80,7 +80,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     tabindex="0"
     data-region
     ${ref(focusOnOpen)}
-    ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(18%)' : '' })}
+    ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(24%)' : '' })}
   >
     <div class="tr head" role="row">
       ${header(strings.columnTime, 'time')}${header(strings.columnDelay, 'num')}${header(strings.topic, 'step')}${columns.showsPublisher ? header(strings.columnPublisher, 'source') : nothing}${header(strings.columnMatch, 'source')}${header(strings.columnValue)}

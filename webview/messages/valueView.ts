@@ -108,17 +108,17 @@ function renderLine(line: ValueLine | undefined, text: string, strings: Dashboar
   )}</span></div>`;
 }
 
-/**
- * Renders the trace button if the token is the value of a field. The tokens before it are `"name"` and `:`.
- */
+/** Renders the trace button if the token ends a field such as `"id": 13,`. The comma is optional. */
 function renderFieldTrace(
   tokens: readonly Token[],
   index: number,
   text: string,
   strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
-  const { kind, text: name, at } = tokens[index - 2] ?? {};
-  const valueKind = tokens[index]?.kind;
+  if (tokens[index + 1]?.text.startsWith(',')) return nothing;
+  const valueIndex = tokens[index]?.text.startsWith(',') ? index - 1 : index;
+  const { kind, text: name, at } = tokens[valueIndex - 2] ?? {};
+  const valueKind = tokens[valueIndex]?.kind;
   if (
     kind !== 'key' ||
     name === undefined ||

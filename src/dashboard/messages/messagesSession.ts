@@ -177,6 +177,7 @@ export class MessagesSession implements ViewSession {
       case 'startTrace':
         return await this.#startTrace(request.position, request.names);
       case 'restartTrace':
+        this.#select(null, false);
         return await this.#trace.restart();
       case 'cancelTrace':
         return this.#trace.cancel();
@@ -214,6 +215,7 @@ export class MessagesSession implements ViewSession {
     const field = await this.#trace.chooseField(record, await this.#decoder.inspect(record), names);
     if (field === undefined) return;
     if (!this.#trace.isOpen) this.#selectedBeforeTrace = record;
+    this.#select(null, false); // The timeline needs the width of the details.
     await this.#trace.start(field, record.topic);
   }
 
@@ -258,7 +260,7 @@ export class MessagesSession implements ViewSession {
   /** Reloads the schemas and decodes all records again. Keeps the list and the selection. */
   async #decodeAgain(): Promise<void> {
     await Promise.all([this.#source.decodeAgain(), this.#trace.restart()]);
-    this.#selected &&= this.#find(this.#selected, false);
+    this.#selected &&= this.#find(this.#selected);
     this.#postDetail(false);
     await this.#refilter();
   }
@@ -297,11 +299,9 @@ export class MessagesSession implements ViewSession {
     this.#postDetail(false);
   }
 
-  /** While a trace is open, the selected record may be in neither the trace nor the list. */
-  #find(position: RecordPosition, includesSelected = this.#trace.isOpen): StoredRecord | undefined {
-    const isMatch = (record: StoredRecord): boolean => isSameRecord(record, position);
-    const selected = includesSelected && this.#selected ? [this.#selected] : [];
-    return [...this.#trace.records, ...selected].find(isMatch) ?? this.#visibleStore.list.find(position);
+  #find(position: RecordPosition): StoredRecord | undefined {
+    const step = this.#trace.records.find((record) => isSameRecord(record, position));
+    return step ?? this.#visibleStore.list.find(position);
   }
 
   get #visibleStore(): RecordStore {
