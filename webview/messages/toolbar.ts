@@ -66,7 +66,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
     <span class="from">${dropdown({
       label: strings.startPosition,
       value: query.from.kind,
-      options: startOptions(strings).filter(({ value }) => value !== 'offset' || !isTopicList(query.topic)),
+      options: startOptions(strings, isTopicList(query.topic)),
       onChoose: (kind) => {
         startFrom(kind as MessagesFrom['kind']);
         focusStartField();
@@ -112,12 +112,13 @@ function renderUncommittedOption({ strings, query }: ToolbarInput): TemplateResu
 
 function startOptions(
   strings: DashboardStrings,
-): readonly { readonly value: MessagesFrom['kind']; readonly label: string }[] {
+  hasTopicList: boolean,
+): readonly { readonly value: MessagesFrom['kind']; readonly label: string; readonly disabled?: boolean }[] {
   return [
     { value: 'tail', label: strings.fromTail },
     { value: 'earliest', label: strings.fromEarliest },
     { value: 'latest', label: strings.fromLatest },
-    { value: 'offset', label: strings.fromOffset },
+    { value: 'offset', label: strings.fromOffset, disabled: hasTopicList },
     { value: 'time', label: strings.fromTime },
     { value: 'latestPerKey', label: strings.fromLatestPerKey },
   ];
