@@ -438,8 +438,6 @@ describe('packaged extension', function () {
     await page.keyboard.press('ArrowDown');
     await dashboard.getByRole('heading', { name: /^payment-orders/ }).waitFor();
     await capture('trace-step');
-    await toggleTheme(page, (await page.locator('.monaco-workbench.vs').count()) > 0 ? 'vs-dark' : 'vs');
-    await capture('trace-other-theme');
     await page.setViewportSize({ width: 760, height: 800 });
     await dashboard.locator('.detail dl').waitFor({ state: 'hidden' });
     await capture('trace-narrow');

@@ -76,7 +76,7 @@ function renderTopics(
     return renderWarning(
       fillPlaceholders(strings.topicsOmitted, count, numbers.count(names.length + omitted)),
     );
-  return html`<span title=${names.join('\n')}>${renderWithBoldValues(strings.topicsRead, count)}</span>
+  return html`<span class="spare" title=${names.join('\n')}>${renderWithBoldValues(strings.topicsRead, count)}</span>
     ${missing.length === 0 ? nothing : renderWarning(fillPlaceholders(strings.topicAwaited, missing.join(', ')))}`;
 }
 
