@@ -13,11 +13,11 @@ import type { GroupsRequest } from './groups/groupsRequests.ts';
 import type { FiltersRequest, FiltersUpdate } from './messages/filtersProtocol.ts';
 import type { MessagesUpdate } from './messages/messagesProtocol.ts';
 import type { MessagesRequest } from './messages/messagesRequests.ts';
+import type { TraceUpdate } from './messages/trace/traceProtocol.ts';
 import type { ProgressRequest, ProgressUpdate } from './progress/progressProtocol.ts';
 import type { PublishUpdate } from './publish/publishProtocol.ts';
 import type { PublishRequest } from './publish/publishRequests.ts';
 import type { DashboardStrings } from './strings.ts';
-import type { TraceUpdate } from './trace/traceProtocol.ts';
 
 export type * from './cluster/clusterProtocol.ts';
 export type * from './cluster/clusterRequests.ts';
@@ -29,11 +29,11 @@ export type * from './groups/groupsRequests.ts';
 export type * from './messages/filtersProtocol.ts';
 export type * from './messages/messagesProtocol.ts';
 export type * from './messages/messagesRequests.ts';
+export type * from './messages/trace/traceProtocol.ts';
 export type * from './progress/progressProtocol.ts';
 export type * from './publish/publishProtocol.ts';
 export type * from './publish/publishRequests.ts';
 export type { DashboardStrings } from './strings.ts';
-export type * from './trace/traceProtocol.ts';
 
 /** A request from the webview to the host. The host validates every field. */
 export type DashboardRequest =

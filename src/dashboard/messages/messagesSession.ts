@@ -10,8 +10,6 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, isSameRecord, type RecordOrder } from '../../messages/recordList.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
-import { MessageTrace, type TraceDependencies } from '../trace/messageTrace.ts';
-import type { TraceField } from '../trace/traceFields.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
@@ -26,6 +24,8 @@ import { RecordActions, type RecordActionsDependencies } from './recordActions.t
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore, type StoreBounds } from './recordStore.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
+import { MessageTrace, type TraceDependencies } from './trace/messageTrace.ts';
+import type { TraceField } from './trace/traceFields.ts';
 
 export interface MessagesDependencies
   extends RecordActionsDependencies,

@@ -1,6 +1,6 @@
 /** The localized strings of the Messages view. */
 import type { Localizer } from '../../base/localizer.ts';
-import { traceStrings } from '../trace/traceStrings.ts';
+import { traceStrings } from './trace/traceStrings.ts';
 
 export function messagesStrings(l10n: Localizer) {
   return {

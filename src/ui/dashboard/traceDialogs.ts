@@ -1,7 +1,7 @@
 /** The parts of a trace in the Messages view that need VS Code. */
 import * as vscode from 'vscode';
 import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
-import type { TraceDialogs } from '../../dashboard/trace/messageTrace.ts';
+import type { TraceDialogs } from '../../dashboard/messages/trace/messageTrace.ts';
 
 export const traceDialogs: TraceDialogs = {
   async pickField(fields) {

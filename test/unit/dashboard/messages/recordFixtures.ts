@@ -1,7 +1,7 @@
 /** Record fixtures for the tests of the Messages view. */
 
 import type { SendBackDialogs } from '../../../../src/dashboard/messages/sendBack.ts';
-import type { TraceDialogs } from '../../../../src/dashboard/trace/messageTrace.ts';
+import type { TraceDialogs } from '../../../../src/dashboard/messages/trace/messageTrace.ts';
 import type { StoredRecord, Transaction } from '../../../../src/messages/message.ts';
 
 /** Dialog stubs that never allow sending messages back. */

@@ -1,5 +1,5 @@
 /** The state of a trace, which the Messages view shows in place of its list. */
-import type { RecordRow } from '../messages/messagesProtocol.ts';
+import type { RecordRow } from '../messagesProtocol.ts';
 
 export interface TraceUpdate {
   readonly type: 'trace';

@@ -1,10 +1,10 @@
 /** Tests the trace of the Messages view. */
 import assert from 'node:assert/strict';
-import { timeSteps } from '../../../../src/dashboard/trace/timeSteps.ts';
-import { listTraceFields } from '../../../../src/dashboard/trace/traceFields.ts';
+import { timeSteps } from '../../../../src/dashboard/messages/trace/timeSteps.ts';
+import { listTraceFields } from '../../../../src/dashboard/messages/trace/traceFields.ts';
 import { useFakeClock } from '../../fakeClock.ts';
-import { MessagesPage } from '../messages/messagesPage.ts';
-import { record } from '../messages/recordFixtures.ts';
+import { MessagesPage } from './messagesPage.ts';
+import { record } from './recordFixtures.ts';
 
 describe('MessageTrace', () => {
   const clock = useFakeClock();

@@ -1,11 +1,11 @@
 /** Runs the trace of the Messages view, and posts its progress and its steps to the webview. */
-import { errorMessage } from '../../base/errors.ts';
-import { type TraceGap, type TraceProgress, traceValue } from '../../client/trace/traceValue.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import type { InspectedSides, TopicSchemas } from '../messages/messagesDecoder.ts';
-import { toRecordRow } from '../messages/recordViews.ts';
-import type { DashboardFrame } from '../viewSession.ts';
+import { errorMessage } from '../../../base/errors.ts';
+import { type TraceGap, type TraceProgress, traceValue } from '../../../client/trace/traceValue.ts';
+import type { EmbeddedClusterControl } from '../../../clusters/embedded/embeddedClusterControl.ts';
+import type { StoredRecord } from '../../../messages/message.ts';
+import type { DashboardFrame } from '../../viewSession.ts';
+import type { InspectedSides, TopicSchemas } from '../messagesDecoder.ts';
+import { toRecordRow } from '../recordViews.ts';
 import { timeSteps } from './timeSteps.ts';
 import { listTraceFields, type TraceField } from './traceFields.ts';
 import type { StepTiming, TraceState } from './traceProtocol.ts';

@@ -1,11 +1,11 @@
 /** Lists the values of a message that can be traced: its key, its headers and its JSON fields. */
-import { maxTraceValueLength, type TraceOrigin } from '../../client/trace/traceValue.ts';
-import { asBuffer, decodeUtf8, isReadableText } from '../../messages/bytes.ts';
-import { type DecodedPayload, decodedText } from '../../messages/decoded.ts';
-import { formatFieldPath } from '../../messages/fieldPath.ts';
-import type { StoredRecord } from '../../messages/message.ts';
-import { type JsonNode, parseJson } from '../../schema/exactJson.ts';
-import type { InspectedSides } from '../messages/messagesDecoder.ts';
+import { maxTraceValueLength, type TraceOrigin } from '../../../client/trace/traceValue.ts';
+import { asBuffer, decodeUtf8, isReadableText } from '../../../messages/bytes.ts';
+import { type DecodedPayload, decodedText } from '../../../messages/decoded.ts';
+import { formatFieldPath } from '../../../messages/fieldPath.ts';
+import type { StoredRecord } from '../../../messages/message.ts';
+import { type JsonNode, parseJson } from '../../../schema/exactJson.ts';
+import type { InspectedSides } from '../messagesDecoder.ts';
 
 type FieldNames = readonly (string | number)[];
 

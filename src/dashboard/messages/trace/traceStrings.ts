@@ -1,5 +1,5 @@
 /** The localized strings of the trace in the Messages view. */
-import type { Localizer } from '../../base/localizer.ts';
+import type { Localizer } from '../../../base/localizer.ts';
 
 export function traceStrings(l10n: Localizer) {
   return {

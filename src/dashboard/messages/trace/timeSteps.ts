@@ -3,7 +3,7 @@
  * message caused another, so this uses only times and topics. Steps in different topics are parallel if they
  * are closer to each other than to the step before them.
  */
-import type { StoredRecord } from '../../messages/message.ts';
+import type { StoredRecord } from '../../../messages/message.ts';
 import type { StepTiming } from './traceProtocol.ts';
 
 type Step = Pick<StoredRecord, 'topic' | 'timestamp'>;
