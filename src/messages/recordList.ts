@@ -84,10 +84,14 @@ export class RecordList {
 
   /** Removes all records that fail the test. */
   retain(test: (record: StoredRecord) => boolean): void {
-    this.#liveCount = this.#evictionQueue.slice(0, this.#liveCount).filter(test).length;
-    this.#evictionQueue = this.#evictionQueue.filter(test);
-    this.#filter(test);
-    this.#bytes = this.all.reduce((sum, record) => sum + memoryCost(record), 0);
+    const liveCount = this.#liveCount;
+    this.#evictionQueue = this.#evictionQueue.filter((record, index) => {
+      if (test(record)) return true;
+      this.#bytes -= memoryCost(record);
+      if (index < liveCount) this.#liveCount--;
+      return false;
+    });
+    if (this.#evictionQueue.length < this.all.length) this.#filter(test);
   }
 
   /** Replaces records with others that have the same topic, partition and offset. */

@@ -63,7 +63,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
       ${detail.originalTopic === null ? nothing : button({ label: strings.sendBack, icon: 'reply', onPress: sendBack, tooltip: fillPlaceholders(strings.sendBackTo, detail.originalTopic) })}
       ${button({ label: strings.chooseTrace, icon: 'git-merge', onPress: () => startTrace(null), tooltip: strings.chooseTraceTip })}
       ${button({ label: strings.copyKafka, icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
-      ${button({ label: strings.exportRecords, icon: 'export', onPress: exportRecords })}
+      ${iconButton({ label: strings.exportRecords, icon: 'export', onPress: exportRecords })}
     </div>
     ${renderMetadata(input)}${renderKey(input)}${renderHeaders(input)}${renderValue(input)}
   </aside>`;

@@ -4,10 +4,10 @@ import type { DashboardUpdate, ProgressUpdate } from '../../src/dashboard/dashbo
 
 export const progress = signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 
-/** Returns the groups that are stuck on one of the send's messages. */
-export function listStuckGroups(sendId: string): readonly string[] {
+/** Returns the groups that are stuck on the send's messages, or that have committed them. */
+export function listGroups(sendId: string, wanted: 'stuck' | 'committed'): readonly string[] {
   const groups = progress.value.sends.find(({ id }) => id === sendId)?.groups ?? [];
-  return groups.filter(({ state }) => state === 'stuck').map(({ groupId }) => groupId);
+  return groups.filter(({ state }) => state === wanted).map(({ groupId }) => groupId);
 }
 
 export function receive(message: DashboardUpdate): void {

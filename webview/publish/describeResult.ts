@@ -4,7 +4,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { DashboardStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import type { IconName } from '../icons.ts';
-import { listStuckGroups } from '../progress/progressState.ts';
+import { listGroups } from '../progress/progressState.ts';
 
 /**
  * Returns the colour and icon. A send with retries, warnings or a stuck group is a warning, and an acks=0
@@ -15,7 +15,7 @@ export function getResultStyle(result: PublishResult): {
   readonly iconName: IconName;
 } {
   if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  if (result.retries.count > 0 || result.warnings !== undefined || listStuckGroups(result.id).length > 0)
+  if (result.retries.count > 0 || result.warnings !== undefined || listGroups(result.id, 'stuck').length > 0)
     return { className: 'warn', iconName: 'warning' };
   return result.acks === '0'
     ? { className: 'muted', iconName: 'send' }
@@ -40,10 +40,15 @@ export function describePublishResult(
   }
   if (result.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
   // In a narrow window, the history is below the visible area.
-  const stuckGroups = listStuckGroups(result.id);
+  const stuckGroups = listGroups(result.id, 'stuck');
   if (stuckGroups.length > 0) return fillPlaceholders(strings.progressStuckResult, stuckGroups.join(', '));
-  const line = describeSuccess(result, sent, strings, numbers);
-  return result.retries.count === 0 ? line : `${line}, ${describeRetries(result, strings, numbers)}`;
+  const success = describeSuccess(result, sent, strings, numbers);
+  const line =
+    result.retries.count === 0 ? success : `${success}, ${describeRetries(result, strings, numbers)}`;
+  const committed = listGroups(result.id, 'committed');
+  return committed.length === 0
+    ? line
+    : fillPlaceholders(strings.progressCommittedResult, line, committed.join(', '));
 }
 
 /**
@@ -87,8 +92,7 @@ export function describeHistoryDetail(
     const message = describeClientError(result.error, strings) ?? result.error.message;
     return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
   }
-  if (result.retries.count > 0 || result.warnings !== undefined)
-    return describeRetries(result, strings, numbers);
+  if (result.retries.count > 0) return describeRetries(result, strings, numbers);
   return result.partitions.length > 1 && result.acks !== '0'
     ? formatOffsetRanges(result).join(', ')
     : result.topic;

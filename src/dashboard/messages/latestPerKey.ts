@@ -4,13 +4,22 @@
  */
 import { asBuffer } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { RecordList } from '../../messages/recordList.ts';
 
 export class LatestPerKey {
-  /** Cached because every batch is compared with the whole list. */
-  readonly #keyIds = new WeakMap<StoredRecord, string>();
-  /** The keys that were replaced or deleted while the list was paused, and that are still in it. */
-  readonly #outdatedKeyIds = new Set<string>();
+  readonly #maxKeys: number;
+  /** The offset of each key's latest value, from the least recently updated key. */
+  readonly #offsets = new Map<string, number>();
+  /** The offsets of replaced records that may still be in a list, by topic and partition. */
+  readonly #outdated = new Map<string, Set<number>[]>();
+
+  /** @param maxKeys the number of keys to remember. It must exceed the number of records in the lists. */
+  constructor(maxKeys: number) {
+    this.#maxKeys = maxKeys;
+  }
+
+  get hasOutdated(): boolean {
+    return this.#outdated.size > 0;
+  }
 
   /**
    * Returns the last record of each key, including tombstones. Records without a key are dropped.
@@ -18,40 +27,42 @@ export class LatestPerKey {
    */
   compact(records: readonly StoredRecord[]): readonly StoredRecord[] {
     const keyed = records.filter(({ key }) => key !== null);
-    return [...new Map(keyed.map((record) => [this.#getKeyId(record), record])).values()];
+    return [...new Map(keyed.map((record) => [toKeyId(record), record])).values()];
   }
 
-  /** Marks the records of the list that the newer records replace or delete. */
-  markOutdated(list: RecordList, newer: readonly StoredRecord[]): void {
-    const newerKeyIds = new Set(newer.map((record) => this.#getKeyId(record)));
-    for (const record of list.all) {
-      const keyId = this.#getKeyId(record);
-      if (newerKeyIds.has(keyId)) this.#outdatedKeyIds.add(keyId);
+  /** Marks the earlier records with these keys as outdated. */
+  update(records: readonly StoredRecord[]): void {
+    for (const record of records) {
+      const keyId = toKeyId(record);
+      const previous = this.#offsets.get(keyId);
+      if (previous !== undefined) this.#markOutdated(record, previous);
+      this.#offsets.delete(keyId);
+      if (record.value !== null) this.#offsets.set(keyId, record.offset);
+    }
+    for (const keyId of this.#offsets.keys()) {
+      if (this.#offsets.size <= this.#maxKeys) break;
+      this.#offsets.delete(keyId);
     }
   }
 
-  /** Removes the records that `markOutdated` has marked. */
-  removeMarked(list: RecordList): void {
-    this.#remove(list, this.#outdatedKeyIds);
-    this.#outdatedKeyIds.clear();
+  /** It runs for the whole list after every batch, so it does not look at the key. */
+  readonly isCurrent = ({ topic, partition, offset }: StoredRecord): boolean =>
+    this.#outdated.get(topic)?.[partition]?.has(offset) !== true;
+
+  /** Forgets the outdated records, except those that are still listed. */
+  clearOutdated(listed: readonly StoredRecord[]): void {
+    const remaining = listed.filter((record) => !this.isCurrent(record));
+    this.#outdated.clear();
+    for (const record of remaining) this.#markOutdated(record, record.offset);
   }
 
-  /** Removes the records of the list that the newer records replace or delete. */
-  removeOutdated(list: RecordList, newer: readonly StoredRecord[]): void {
-    this.#remove(list, new Set(newer.map((record) => this.#getKeyId(record))));
+  #markOutdated({ topic, partition }: StoredRecord, offset: number): void {
+    const partitions = this.#outdated.get(topic) ?? [];
+    partitions[partition] = (partitions[partition] ?? new Set()).add(offset);
+    this.#outdated.set(topic, partitions);
   }
+}
 
-  #remove(list: RecordList, keyIds: ReadonlySet<string>): void {
-    const outdated = new Set(list.all.filter((record) => keyIds.has(this.#getKeyId(record))));
-    if (outdated.size > 0) list.retain((record) => !outdated.has(record));
-  }
-
-  #getKeyId(record: StoredRecord): string {
-    let keyId = this.#keyIds.get(record);
-    if (keyId === undefined) {
-      keyId = `${record.topic} ${record.partition} ${record.key && asBuffer(record.key).toString('latin1')}`;
-      this.#keyIds.set(record, keyId);
-    }
-    return keyId;
-  }
+function toKeyId({ topic, partition, key }: StoredRecord): string {
+  return `${topic} ${partition} ${key && asBuffer(key).toString('latin1')}`;
 }

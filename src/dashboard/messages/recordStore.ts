@@ -51,7 +51,7 @@ export class RecordStore {
     this.#test = test;
     this.#now = now;
     this.#decode = decode;
-    this.#latestPerKey = bounds.latestPerKey ? new LatestPerKey() : undefined;
+    this.#latestPerKey = bounds.latestPerKey ? new LatestPerKey(3 * bounds.records) : undefined;
   }
 
   /** The total number of records added, including evicted and replaced ones. */
@@ -111,7 +111,7 @@ export class RecordStore {
     this.#isPaused = false;
     this.#bufferedMatchCount = 0;
     this.#markNew(this.#buffered.all);
-    this.#latestPerKey?.removeMarked(this.list);
+    this.#removeOutdated();
     this.list.append(this.#buffered);
     this.list.evict(this.bounds);
     this.#buffered = new RecordList();
@@ -173,12 +173,20 @@ export class RecordStore {
     const records = this.#latestPerKey ? received.filter(({ value }) => value !== null) : received;
     const shown = await this.#applyFilter(records, this.#test, this.#filterVersion);
     const list = this.#isPaused ? this.#buffered : this.list;
-    if (this.#isPaused) this.#latestPerKey?.markOutdated(this.list, received);
-    this.#latestPerKey?.removeOutdated(list, received);
+    this.#latestPerKey?.update(received);
+    this.#removeOutdated();
     if (isLive && !this.#isPaused) this.#markNew(records);
     list.add(records, shown, isLive);
     list.evict(this.bounds);
     this.#bufferedMatchCount += this.#isPaused ? shown.length : 0;
+  }
+
+  /** A paused list keeps its outdated records until it resumes. */
+  #removeOutdated(): void {
+    const latest = this.#latestPerKey;
+    if (!latest?.hasOutdated) return;
+    (this.#isPaused ? this.#buffered : this.list).retain(latest.isCurrent);
+    latest.clearOutdated(this.#isPaused ? this.list.all : []);
   }
 
   #markNew(records: readonly StoredRecord[]): void {

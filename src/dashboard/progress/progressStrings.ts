@@ -19,6 +19,7 @@ export function progressStrings(l10n: Localizer) {
     progressStuck: l10n.t('It may be stuck at offset {0} of partition {1}. Check its log.'),
     progressStuckEarlier: l10n.t('It may be stuck on an earlier message, at offset {0} of partition {1}.'),
     progressStuckResult: l10n.t('Published, but {0} may be stuck. See the publish history.'),
+    progressCommittedResult: l10n.t('{0}. Committed by {1}'),
     progressSkipped: l10n.t('skipped it'),
     progressNoGroups: l10n.t('No consumer group reads this topic.'),
     progressMoreGroups: l10n.t('Groups not shown: {0}'),
