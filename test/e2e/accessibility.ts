@@ -19,8 +19,10 @@ export async function assertAccessible(webview: FrameLocator, name: string): Pro
   const { violations } = await frame.evaluate(() =>
     (globalThis as unknown as { readonly axe: { run(): Promise<AxeResults> } }).axe.run(),
   );
+  // A view is dimmed on purpose while the cluster does not respond, which can begin during the check.
+  const isDimmed = (await frame.locator('.old > .groups, .old > .cluster-view').count()) > 0;
   const problems = violations
-    .filter(({ impact }) => reportedImpacts.has(impact))
+    .filter(({ id, impact }) => reportedImpacts.has(impact) && !(isDimmed && id === 'color-contrast'))
     .map((violation) => ({
       ...violation,
       nodes: violation.nodes.filter((node) => !isIntentional(violation.id, node.html)),

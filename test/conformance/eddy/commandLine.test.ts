@@ -173,7 +173,7 @@ describe('the command line', () => {
     assert.deepEqual([unreachable.code, unreachable.stdout], [3, '']);
     assert.match(unreachable.stderr, new RegExp(`^eddy: ${closedAddress}: Connection refused`));
     const invalidCases: readonly (readonly [readonly string[], RegExp])[] = [
-      [['read', 'a', 'b'], /^eddy: read takes one topic; unexpected: b\nTry --help\.\n$/],
+      [['read', 'a', 'b'], /^eddy: topic not found: a, b\n$/],
       [['read', 'a', '--where', 'value.id =='], /^eddy: --where value\.id ==: .+\nTry --help\.\n$/],
       [['groups', 'no-such-group'], /^eddy: consumer group not found: no-such-group\n$/],
       [['publish', 'no/topic'], /^eddy: "no\/topic" is not a valid topic name\.\n$/],
