@@ -27,11 +27,12 @@ const allowedImports: Readonly<Record<string, string>> = {
   client: 'protocol compression messages kafkaFile schema',
   connection: 'client',
   run: 'connection client messages kafkaFile schema',
+  project: 'run connection client naming kafkaFile schema',
   clusters: 'connection client host naming',
   sidebar: 'commands clusters connection client naming schema',
   dashboard: 'clusters run client messages kafkaFile schema',
   learn: 'commands dashboard clusters client messages',
-  cli: 'server lint run connection client naming messages kafkaFile schema',
+  cli: 'project server lint run connection client naming messages kafkaFile schema',
   ui: 'commands learn dashboard sidebar clusters run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
 };
@@ -56,9 +57,17 @@ const uiLayers = [
 
 /** Files whose types, but not values, may be imported from the given folders. */
 const typeBridges: Readonly<Record<string, readonly string[]>> = {
-  'src/server/control.ts': ['host', 'package', 'run', 'clusters', 'sidebar', 'dashboard', 'learn', 'ui'].map(
-    (folder) => `src/${folder}`,
-  ),
+  'src/server/control.ts': [
+    'host',
+    'package',
+    'project',
+    'run',
+    'clusters',
+    'sidebar',
+    'dashboard',
+    'learn',
+    'ui',
+  ].map((folder) => `src/${folder}`),
   'src/lint/control.ts': ['src/host', 'src/ui'],
   'src/dashboard/dashboardProtocol.ts': ['webview'],
   'src/learn/learnProtocol.ts': ['webview/learn'],

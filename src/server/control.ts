@@ -103,6 +103,8 @@ export interface ServerOptions {
   readonly memoryFile?: string;
   /** The naming policy for new topics. If omitted, any valid Kafka name is allowed. */
   readonly naming?: NamingPolicy;
+  /** Kafka's broker configs. They override the options above. */
+  readonly configs?: Readonly<Record<string, string>>;
   /** The topics to create at startup. */
   readonly topics: readonly InitialTopic[];
 }
