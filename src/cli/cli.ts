@@ -19,7 +19,9 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
 async function main(args: readonly string[]): Promise<void> {
   const [command, ...rest] = args;
   const isHelp = command === 'help';
-  if (isHelp || args.some((argument) => argument === '--help' || argument === '-h')) {
+  // The arguments after `--` are not options of Eddy.
+  const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  if (isHelp || ownArgs.some((argument) => argument === '--help' || argument === '-h')) {
     exitOnBrokenPipe();
     process.stdout.write(helpText(isHelp ? rest[0] : command));
     return;

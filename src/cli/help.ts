@@ -1,16 +1,7 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 import { findSimilarName } from '../kafkaFile/typos.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
-
-interface CommandHelp {
-  readonly summary: string;
-  readonly usage: string;
-  readonly text: string;
-  readonly examples: readonly string[];
-}
-
-const connectionOptions = `  --bootstrap-servers LIST  brokers to connect to, as host:port,host:port; default: 127.0.0.1:9092
-  --config FILE             client.properties of a Java client, with the brokers, TLS settings and login`;
+import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
 
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
@@ -21,6 +12,7 @@ protobuf or json-schema.`;
 const exitCodes =
   'Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed.';
 
+/** A new command has its help in a file of `help/`, and one line here. */
 const commands: Readonly<Record<string, CommandHelp>> = {
   broker: {
     summary: 'start a Kafka cluster on 127.0.0.1',
@@ -256,7 +248,7 @@ export function suggestCommand(input: string): string | undefined {
 }
 
 function overview(): string {
-  const rows = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(9)} ${summary}\n`);
+  const rows = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(10)} ${summary}\n`);
   return `Usage: eddy COMMAND [options]
 
 Commands:

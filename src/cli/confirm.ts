@@ -1,0 +1,32 @@
+/** Confirmation of a change, after the command has printed its preview. */
+import { createInterface } from 'node:readline';
+import { UsageError } from '../server/usageError.ts';
+
+export interface PromptStreams {
+  readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
+  readonly output: NodeJS.WritableStream & { readonly isTTY?: boolean };
+}
+
+/**
+ * Returns true if `--yes` was given or the user agrees. Otherwise it reports that nothing was changed, and
+ * the command should exit with code 1. The prompt uses standard error, so results can still be piped.
+ * @param question a complete question, such as "Delete the topic orders?"
+ * @throws {UsageError} if there is neither `--yes` nor a terminal
+ */
+export async function confirm(
+  question: string,
+  hasYesOption: boolean | undefined,
+  { input, output }: PromptStreams = { input: process.stdin, output: process.stderr },
+): Promise<boolean> {
+  if (hasYesOption) return true;
+  if (!input.isTTY || !output.isTTY)
+    throw new UsageError('nothing was changed, because there is no terminal to confirm on. Add --yes');
+  output.write(`${question} [y/N] `);
+  // The terminal edits the line itself, so Ctrl+C still ends the process.
+  const lines = createInterface({ input, terminal: false });
+  const { value: reply = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  const isConfirmed = /^y(es)?$/i.test(reply.trim());
+  if (!isConfirmed) output.write('Nothing was changed.\n');
+  return isConfirmed;
+}

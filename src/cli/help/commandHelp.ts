@@ -1,0 +1,18 @@
+/** The structure of a command's help, and the lines that several commands share. */
+
+export interface CommandHelp {
+  /** The line in the list of commands. It has at most 67 characters. */
+  readonly summary: string;
+  /** The arguments after the name of the command. */
+  readonly usage: string;
+  /** The description and the options. Each option starts a line, after two spaces. */
+  readonly text: string;
+  /** The arguments of each example, without the name of the command. */
+  readonly examples: readonly string[];
+}
+
+export const connectionOptions = `  --bootstrap-servers LIST  brokers to connect to, as host:port,host:port; default: 127.0.0.1:9092
+  --config FILE             client.properties of a Java client, with the brokers, TLS settings and login`;
+
+export const yesOption =
+  '  --yes                     do not prompt for confirmation; required without a terminal';
