@@ -74,6 +74,26 @@ export interface ListenerSecurity {
   readonly authorizer?: AuthorizerSettings;
 }
 
+/** The address of a broker or the registry for containers, and where a forwarder connects to reach it. */
+export interface ContainerPort {
+  /** The host name and port that containers connect to. */
+  readonly host: string;
+  readonly port: number;
+  /** 0 selects a free port. */
+  readonly loopbackPort: number;
+  /** The name of the Unix socket in `socketDirectory`. */
+  readonly socketName: string;
+}
+
+/** The second listener, which advertises the addresses that containers use. */
+export interface ContainerListenerOptions {
+  /** One entry per broker, in order of node ID. */
+  readonly brokers: readonly ContainerPort[];
+  readonly schemaRegistry?: ContainerPort | undefined;
+  /** Created if needed, and restricted to the user. If omitted, no Unix socket is opened. Linux only. */
+  readonly socketDirectory?: string | undefined;
+}
+
 /** The options for starting a cluster. */
 export interface ServerOptions {
   /** One port per broker, in order of node ID, starting at 1. 0 selects a free port. */
@@ -94,6 +114,8 @@ export interface ServerOptions {
   readonly security?: ListenerSecurity;
   /** The host name in Kafka's advertised.listeners. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;
+  /** If omitted, there is no listener for containers. */
+  readonly containers?: ContainerListenerOptions | undefined;
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /**
