@@ -1,0 +1,210 @@
+/**
+ * Parses and validates the text of `.eddy/cluster.json`, without reading any file.
+ * `media/cluster.schema.json` defines the same rules for the editor.
+ */
+import { LineIndex } from '../base/lineIndex.ts';
+import { toEnglish } from '../naming/sentence.ts';
+import { validateTopicName } from '../naming/validity.ts';
+import { getMember, type JsonNode, type JsonString, parseJsonWithComments } from '../schema/exactJson.ts';
+import type { ClusterFile } from './clusterFile.ts';
+import {
+  boolean,
+  expected,
+  integer,
+  type JsonProblem,
+  type JsonRule,
+  listOf,
+  mapOf,
+  objectOf,
+  oneOf,
+  problemAt,
+  string,
+} from './jsonRules.ts';
+
+export interface ClusterFileProblem extends JsonProblem {
+  /** Starts at 1. */
+  readonly line: number;
+}
+
+export interface ParsedClusterFile {
+  /** Undefined if there are problems. */
+  readonly content: ClusterFile | undefined;
+  readonly problems: readonly ClusterFileProblem[];
+  /** The paths of the schema files and seed files, with their positions. Empty if there are problems. */
+  readonly paths: readonly JsonString[];
+}
+
+const maxBrokers = 9;
+const maxPartitions = 10_000;
+const compatibilityLevels = [
+  'NONE',
+  ...['BACKWARD', 'FORWARD', 'FULL'].flatMap((level) => [level, `${level}_TRANSITIVE`]),
+];
+const aclOperations = [
+  'All',
+  'Read',
+  'Write',
+  'Create',
+  'Delete',
+  'Alter',
+  'Describe',
+  'ClusterAction',
+  'DescribeConfigs',
+  'AlterConfigs',
+  'IdempotentWrite',
+  'TwoPhaseCommit',
+];
+const aclResourceKeys = ['topic', 'group', 'transactionalId', 'cluster'];
+
+const port = integer(1, 65_535);
+const host = string('a host name such as "kafka"', /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/);
+const userName = string('a user name in quotes');
+const resourceName = string('a name such as "orders", or a prefix such as "orders.*"', /^(?:[^*]+\*?|\*)$/);
+
+const configValue: JsonRule = (node, name) =>
+  node.type === 'string' || node.type === 'number' || node.type === 'boolean'
+    ? []
+    : expected(node, name, 'a string, a number or a boolean. Write a list as one string with commas');
+
+const path: JsonRule = (node, name) => {
+  if (node.type !== 'string' || node.value === '') return expected(node, name, 'a path in quotes');
+  return /^[/\\]|^[A-Za-z]:|\\/.test(node.value)
+    ? expected(node, name, 'relative to the folder that contains .eddy, with forward slashes')
+    : [];
+};
+
+const schemaPaths: JsonRule = (node, name) =>
+  (node.type === 'array' ? listOf(path, '["v1.avsc", "v2.avsc"]', 1) : path)(node, name);
+
+const topicName: JsonRule<JsonString> = (key) => {
+  const error = validateTopicName(key.value);
+  return error === undefined ? [] : problemAt(key, toEnglish(error.reason));
+};
+
+const topic = objectOf(
+  {
+    partitions: integer(1, maxPartitions),
+    replicationFactor: integer(1, maxBrokers),
+    configs: mapOf(configValue, '{ "cleanup.policy": "compact" }'),
+  },
+  '{ "partitions": 3 }',
+);
+
+const registrySettings = objectOf(
+  { port, compatibility: oneOf(compatibilityLevels) },
+  '{ "port": 8081 }, or true or false',
+);
+
+const aclKeys = objectOf(
+  {
+    user: userName,
+    operations: listOf(oneOf(aclOperations), '["Read", "Write"]', 1),
+    topic: resourceName,
+    group: resourceName,
+    transactionalId: resourceName,
+    cluster: (node, name) => (node.type === 'boolean' && node.value ? [] : expected(node, name, 'true')),
+    deny: boolean,
+  },
+  '{ "user": "alice", "operations": ["Read"], "topic": "orders" }',
+  ['user', 'operations'],
+);
+
+const acl: JsonRule = (node, name) => {
+  const problems = aclKeys(node, name);
+  const count = aclResourceKeys.filter((key) => getMember(node, key) !== undefined).length;
+  if (problems.length > 0 || count === 1) return problems;
+  return problemAt(
+    node,
+    count === 0
+      ? `"${name}" has no resource. Add one of: ${aclResourceKeys.join(', ')}.`
+      : `"${name}" has several resources. Write one ACL for each resource.`,
+  );
+};
+
+const containers = objectOf(
+  {
+    host,
+    port,
+    schemaRegistry: objectOf({ host, port }, '{ "host": "schema-registry", "port": 8081 }', ['host', 'port']),
+  },
+  '{ "host": "kafka", "port": 29092 }',
+  ['host', 'port'],
+);
+
+const clusterFile = objectOf(
+  {
+    $schema: string('a URL in quotes'),
+    brokers: integer(1, maxBrokers),
+    port,
+    configs: mapOf(configValue, '{ "num.partitions": 1 }'),
+    topics: mapOf(topic, '{ "orders": { "partitions": 3 } }', topicName),
+    schemaRegistry: (node, name) => (node.type === 'boolean' ? [] : registrySettings(node, name)),
+    schemas: mapOf(schemaPaths, '{ "orders-value": "schemas/order.avsc" }'),
+    seed: listOf(path, '["kafka/seed.kafka"]'),
+    users: mapOf(string('a password in quotes'), '{ "alice": "alice-secret" }'),
+    acls: listOf(acl, '[{ "user": "alice", "operations": ["Read"], "topic": "orders" }]'),
+    superUsers: listOf(userName, '["admin"]'),
+    containers,
+  },
+  '{ "topics": { "orders": {} } }',
+);
+
+export function parseClusterFile(text: string): ParsedClusterFile {
+  const reject = (problems: readonly JsonProblem[]): ParsedClusterFile => ({
+    content: undefined,
+    problems: addLines(text, problems),
+    paths: [],
+  });
+  const { node, problem } = parseJsonWithComments(text.trim() === '' ? '{}' : text);
+  if (problem !== undefined) return reject(problemAt(problem, problem.message));
+  const problems = clusterFile(node, '');
+  if (problems.length > 0) return reject(problems);
+  const conflicts = findConflicts(node);
+  if (conflicts.length > 0) return reject(conflicts);
+  const { $schema: _, ...content } = toValue(node) as ClusterFile & { readonly $schema?: string };
+  return {
+    content,
+    problems: [],
+    paths: ['schemas', 'seed'].flatMap((key) => listStrings(getMember(node, key))),
+  };
+}
+
+export function addLines(text: string, problems: readonly JsonProblem[]): readonly ClusterFileProblem[] {
+  const lines = new LineIndex(text);
+  return problems.map((problem) => ({ ...problem, line: lines.lineAt(problem.start) + 1 }));
+}
+
+/** Finds valid values that contradict each other. */
+function findConflicts(file: JsonNode): readonly JsonProblem[] {
+  const [brokers, registry] = [getMember(file, 'brokers'), getMember(file, 'schemaRegistry')];
+  const problems = listChildren(getMember(file, 'topics')).flatMap((topicNode) => {
+    const factor = getMember(topicNode, 'replicationFactor');
+    return factor?.type === 'number' && brokers?.type === 'number' && factor.value > brokers.value
+      ? problemAt(
+          factor,
+          `The replication factor is ${factor.value}, but "brokers" is ${brokers.value}. Lower it, or add brokers.`,
+        )
+      : [];
+  });
+  if (registry?.type === 'boolean' && !registry.value && listChildren(getMember(file, 'schemas')).length > 0)
+    problems.push(...problemAt(registry, '"schemas" needs the registry. Remove "schemaRegistry": false.'));
+  return problems;
+}
+
+function listChildren(node: JsonNode | undefined): readonly JsonNode[] {
+  if (node?.type === 'object') return node.members.map(({ value }) => value);
+  return node?.type === 'array' ? node.items : [];
+}
+
+function listStrings(node: JsonNode | undefined): readonly JsonString[] {
+  return node?.type === 'string' ? [node] : listChildren(node).flatMap(listStrings);
+}
+
+/** An integer beyond 2^53, such as Kafka's `Long.MAX_VALUE`, becomes a string so that it keeps its digits. */
+function toValue(node: JsonNode): unknown {
+  if (node.type === 'object')
+    return Object.fromEntries(node.members.map(({ name, value }) => [name.value, toValue(value)]));
+  if (node.type === 'array') return node.items.map(toValue);
+  if (node.type === 'null') return null;
+  return typeof node.value === 'bigint' ? String(node.value) : node.value;
+}
