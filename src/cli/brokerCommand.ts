@@ -4,72 +4,56 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { errorMessage, errorStack } from '../base/errors.ts';
 import { defaultConvention } from '../naming/convention.ts';
-import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from '../server/control.ts';
+import type { ExplicitOptions } from '../project/mergeServerOptions.ts';
+import type { FlushPolicy, StorageLoss } from '../server/control.ts';
 import { runControlCommand } from '../server/controlCommands.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
-import { startCluster } from '../server/startCluster.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
-import type { InitialSchema } from './initialSchemas.ts';
+import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import {
-  maxPort,
   parseIntegerOption,
-  parsePorts,
+  parsePort,
   parseSchema,
-  parseTopic,
-  prepareRegistry,
+  parseStartArguments,
+  type StartArguments,
+  sharedStartOptions,
 } from './startArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
 const minMemoryMebibytes = 16;
 const maxMemoryMebibytes = 1_048_576;
 
-interface BrokerArguments {
-  readonly ports: readonly number[];
-  readonly schemaRegistryPort: number | undefined;
-  readonly schemas: readonly InitialSchema[];
-  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
-  readonly memoryLimitMebibytes: number;
-  readonly storage: StorageOptions | undefined;
-  readonly security: ListenerSecurity | undefined;
-  readonly advertisedHost: string | undefined;
-  readonly enforceNaming: boolean;
-  readonly stopsWithInput: boolean;
-}
-
 /** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
-  const { storage, security, advertisedHost, enforceNaming, stopsWithInput, schemas, ...parsed } =
-    parseBrokerArguments(args);
-  const options = {
-    ...parsed,
-    ...(storage === undefined ? {} : { storage }),
-    ...(security === undefined ? {} : { security }),
-    ...(advertisedHost === undefined ? {} : { advertisedHost }),
-    autoCreateTopics: true,
-    defaultPartitions: 3,
-    defaultReplicationFactor: 3,
-  };
+  const values = parseOptions(args);
+  const explicit = parseExplicitOptions(values);
+  const schemas = (values.schema ?? []).map(parseSchema);
+  const file = await selectClusterFile(values);
+  const options = mergeArguments(file, explicit);
+  if (options.schemaRegistryPort === undefined && schemas.length > 0)
+    throw new UsageError('--schema requires --schema-registry');
   let hasStrayDirectories = false;
   const log = (message: string, loss?: StorageLoss): void => {
     process.stderr.write(`eddy: ${message}\n`);
     hasStrayDirectories ||= loss === 'movedAside';
   };
   const namingGuard = new NamingGuard(log);
-  if (enforceNaming) namingGuard.enforce({ convention: defaultConvention });
-  const server = await startCluster(options, {
-    createTopicPolicy: (name) => namingGuard.validate(name),
-    onFailure: (error) => {
-      process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
-      process.exit(1);
+  if (values['enforce-naming']) namingGuard.enforce({ convention: defaultConvention });
+  const { server, bootstrapServers, registryUrl } = await launchCluster(
+    { file, options, schemas },
+    {
+      createTopicPolicy: (name) => namingGuard.validate(name),
+      onFailure: (error) => {
+        process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
+        process.exit(1);
+      },
+      log,
+      memoryChanged: () => {},
     },
-    log,
-    memoryChanged: () => {},
-  });
-  const registryUrl = await prepareRegistry(server, schemas);
-  const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
-  process.stdout.write(`ready ${addresses.join(',')}\n`);
+  );
+  process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   if (hasStrayDirectories)
     log('to restore the directories that were moved aside, start once with --restore-strays');
@@ -85,7 +69,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   process.once('SIGINT', stop);
   process.once('SIGTERM', stop);
   const lines = createInterface({ input: process.stdin });
-  if (stopsWithInput) lines.once('close', stop);
+  if (values['stop-with-stdin']) lines.once('close', stop);
   lines.on('line', (line) => {
     if (line.trim() === 'quit') {
       stop();
@@ -104,48 +88,34 @@ function formatFailure(error: unknown): string | undefined {
   return errorStack(error);
 }
 
-function parseBrokerArguments(args: readonly string[]): BrokerArguments {
-  const values = parseOptions(args);
-  const { port, brokers, topic, 'memory-limit': memoryLimit, 'data-dir': directory, flush } = values;
+function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
+  const { 'memory-limit': memoryLimit, 'data-dir': directory, flush, advertise } = values;
   const restoresStrays = values['restore-strays'];
   for (const [option, isGiven] of [
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
   ])
     if (isGiven === true && directory === undefined) throw new UsageError(`${option} requires --data-dir`);
-  const ports = parsePorts(port, brokers);
-  const registryPort = values['schema-registry'];
-  if (registryPort === undefined && values.schema.length > 0)
-    throw new UsageError('--schema requires --schema-registry');
+  const schemaRegistryPort = parsePort(values['schema-registry'], '--schema-registry');
   return {
-    ports,
-    schemaRegistryPort:
-      registryPort === undefined
-        ? undefined
-        : parseIntegerOption(registryPort, '--schema-registry', 0, maxPort),
-    schemas: values.schema.map(parseSchema),
-    topics: topic.map(parseTopic),
+    ...parseStartArguments(values),
+    ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
     memoryLimitMebibytes: parseIntegerOption(
       memoryLimit,
       '--memory-limit',
       minMemoryMebibytes,
       maxMemoryMebibytes,
     ),
-    storage:
-      directory === undefined ? undefined : { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+    ...(directory !== undefined && {
+      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+    }),
     security: parseSecurity(values),
-    advertisedHost: values.advertise,
-    enforceNaming: values['enforce-naming'],
-    stopsWithInput: values['stop-with-stdin'],
+    ...(advertise !== undefined && { advertisedHost: advertise }),
   };
 }
 
-interface BrokerOptionValues extends SecurityArguments {
-  readonly port: string;
-  readonly brokers: string;
-  readonly topic: readonly string[];
+interface BrokerOptionValues extends SecurityArguments, StartArguments {
   readonly 'schema-registry'?: string | undefined;
-  readonly schema: readonly string[];
   readonly 'memory-limit': string;
   readonly 'data-dir'?: string | undefined;
   readonly flush?: string | undefined;
@@ -160,11 +130,8 @@ function parseOptions(args: readonly string[]): BrokerOptionValues {
     const parsed = parseArgs({
       args: [...args],
       options: {
-        port: { type: 'string', default: '9092' },
-        brokers: { type: 'string', default: '3' },
-        topic: { type: 'string', multiple: true, default: [] },
+        ...sharedStartOptions,
         'schema-registry': { type: 'string' },
-        schema: { type: 'string', multiple: true, default: [] },
         'memory-limit': { type: 'string', default: '1024' },
         'data-dir': { type: 'string' },
         flush: { type: 'string' },

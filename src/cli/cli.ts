@@ -13,6 +13,7 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
   ['groups', async (args) => (await import('./groupsCommand.ts')).groupsCommand(args)],
   ['token', async (args) => (await import('./tokenCommand.ts')).tokenCommand(args)],
   ['run', async (args) => (await import('./runCommand.ts')).runCommand(args)],
+  ['exec', async (args) => (await import('./execCommand.ts')).execCommand(args)],
   ['publish', async (args) => (await import('./publishCommand.ts')).publishCommand(args)],
 ]);
 

@@ -35,6 +35,8 @@ export interface ClusterArguments {
   readonly config?: string | undefined;
   /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
   readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
+  /** The login for a cluster that the command has started. */
+  readonly security?: ClusterProfile['security'] | undefined;
 }
 
 /** @throws {UsageError} */
@@ -81,12 +83,18 @@ export async function withCluster(
 async function loadProfile({
   'bootstrap-servers': option,
   config,
+  security,
 }: ClusterArguments): Promise<ClusterProfile> {
   const servers = option === undefined ? undefined : parseServers(option);
   if (option !== undefined && servers === undefined)
     throw new UsageError(`--bootstrap-servers ${option}: expected host:port, separated by commas`);
   if (config !== undefined) return await readClientConfig(config, servers, printError);
-  return { id: 'terminal', name: '', bootstrapServers: servers ?? defaultServers };
+  return {
+    id: 'terminal',
+    name: '',
+    bootstrapServers: servers ?? defaultServers,
+    ...(security && { security }),
+  };
 }
 
 /** Chooses the registry. Credentials from the config file are sent only to the URL in that file. */

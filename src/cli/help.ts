@@ -2,6 +2,7 @@
 import { findSimilarName } from '../kafkaFile/typos.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
+import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
 
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
@@ -19,9 +20,12 @@ const commands: Readonly<Record<string, CommandHelp>> = {
     usage: '[options]',
     text: `Starts a Kafka cluster on 127.0.0.1, and prints "ready 127.0.0.1:9092,..." when clients can connect.
 
+  --file FILE             cluster file; default: the nearest .eddy/cluster.json; options override it
+  --no-file               ignore the nearest cluster file
   --port 9092             port of the first broker; the others use the next ports; 0 uses free ports
   --brokers 3             number of brokers, 1 to 9
   --topic name:partitions create a topic; can be repeated
+  --set NAME=VALUE        set a broker config, such as num.partitions=1; can be repeated
   --memory-limit 1024     maximum memory for the messages of all brokers, in MiB
   --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure
@@ -176,16 +180,12 @@ ${exitCodes}`,
   --schema-registry URL     schema registry of that cluster
 
 Without --bootstrap-servers or --config, it starts a temporary cluster with a schema registry:
-  --port PORT               port of the first broker, for the service under test; default: free ports
-  --schema-registry-port PORT
-                            port of the registry; default: a free port
-  --brokers 3               number of brokers, 1 to 9
-  --topic name:partitions   create a topic first; can be repeated
-  --schema SUBJECT=FILE     register a schema first; can be repeated
+${temporaryClusterOptions}
 
 Exit codes: 0 success, 1 an expectation failed, 2 invalid arguments or file, 3 a block could not be run.`,
     examples: ['checkout.kafka --junit results.xml', 'tests/ --config client.properties --env staging'],
   },
+  exec: execHelp,
   lint: {
     summary: 'check the topic names in source code and configuration',
     usage: '[options] PATH...',

@@ -1,71 +1,63 @@
 /**
- * The cluster that the `run` command starts if the user specifies none. It stores its data in memory, has a
- * schema registry and supports fault injection.
+ * The temporary cluster of the `run` and `exec` commands. It uses free ports, stores its data in memory and
+ * supports fault injection. It has a schema registry unless the cluster file turns that off.
  */
 import { errorStack } from '../base/errors.ts';
+import type { ClusterSecurity } from '../client/model.ts';
 import type { BrokerControl, FaultRequest } from '../run/faults.ts';
 import type { KafkaServer } from '../server/server.ts';
-import { startCluster } from '../server/startCluster.ts';
+import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { printError } from './output.ts';
 import {
-  maxPort,
-  parseIntegerOption,
-  parsePorts,
+  parsePort,
   parseSchema,
-  parseTopic,
-  prepareRegistry,
+  parseStartArguments,
+  type StartArguments,
+  sharedStartOptions,
 } from './startArguments.ts';
 
-export const startOptions = {
-  port: { type: 'string' },
-  'schema-registry-port': { type: 'string' },
-  brokers: { type: 'string' },
-  topic: { type: 'string', multiple: true },
-  schema: { type: 'string', multiple: true },
-} as const;
+export const startOptions = { ...sharedStartOptions, 'schema-registry-port': { type: 'string' } } as const;
 
-interface StartOptionValues {
-  readonly port?: string | undefined;
+export interface StartOptionValues extends StartArguments {
   readonly 'schema-registry-port'?: string | undefined;
-  readonly brokers?: string | undefined;
-  readonly topic?: readonly string[] | undefined;
-  readonly schema?: readonly string[] | undefined;
 }
 
 export interface RunCluster extends BrokerControl {
   readonly servers: string;
   readonly registryUrl: string | undefined;
+  /** The login of a user with all permissions, if the cluster file has users. */
+  readonly security: ClusterSecurity;
   close(): Promise<unknown>;
 }
 
 /** @throws {UsageError} for invalid options, or an Error that explains why the cluster did not start */
 export async function startRunCluster(values: StartOptionValues): Promise<RunCluster> {
   const schemas = (values.schema ?? []).map(parseSchema);
-  const options = {
-    ports: parsePorts(values.port ?? '0', values.brokers ?? '3'),
-    schemaRegistryPort: parseIntegerOption(
-      values['schema-registry-port'] ?? '0',
-      '--schema-registry-port',
-      0,
-      maxPort,
-    ),
-    topics: (values.topic ?? []).map(parseTopic),
-    autoCreateTopics: true,
-    defaultPartitions: 3,
-    defaultReplicationFactor: 3,
-    memoryLimitMebibytes: 1024,
-  };
-  const server = await startCluster(options, {
-    onFailure: (error) => {
-      printError(`the cluster failed: ${errorStack(error)}`);
-      process.exit(3);
-    },
-    log: () => {},
-    memoryChanged: () => {},
+  const explicit = parseStartArguments(values);
+  const registryPort = parsePort(values['schema-registry-port'], '--schema-registry-port');
+  const file = await selectClusterFile(values);
+  const options = mergeArguments(file, {
+    ...explicit,
+    port: explicit.port ?? 0,
+    schemaRegistry:
+      file?.content.schemaRegistry !== false || registryPort !== undefined || schemas.length > 0,
+    schemaRegistryPort: registryPort ?? 0,
   });
+  const { server, bootstrapServers, registryUrl, security } = await launchCluster(
+    { file, options, schemas },
+    {
+      onFailure: (error) => {
+        printError(`the cluster failed: ${errorStack(error)}`);
+        process.exit(3);
+      },
+      log: () => {},
+      memoryChanged: () => {},
+    },
+  );
   return {
-    registryUrl: await prepareRegistry(server, schemas),
-    servers: server.listening.map(({ host, port }) => `${host}:${port}`).join(','),
+    registryUrl,
+    security,
+    servers: bootstrapServers.join(','),
     nodes: () => server.nodes,
     changeNode: (request) => changeNode(server, request),
     close: () => server.close(),

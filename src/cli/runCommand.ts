@@ -52,12 +52,15 @@ async function run(args: readonly string[]): Promise<number> {
   const inputs = await readInputs(positionals, name, values.var ?? []);
   const embedded = isEmbedded ? await startRunCluster(values) : undefined;
   try {
-    if (embedded !== undefined)
-      await writeStdout(`ready ${embedded.servers}\nregistry ${embedded.registryUrl}\n\n`);
+    if (embedded !== undefined) {
+      const registryLine = embedded.registryUrl === undefined ? '' : `registry ${embedded.registryUrl}\n`;
+      await writeStdout(`ready ${embedded.servers}\n${registryLine}\n`);
+    }
     const cluster = {
       'bootstrap-servers': embedded?.servers,
       'schema-registry': embedded?.registryUrl,
       ...values,
+      security: embedded?.security,
       naming: {
         id: isEmbedded ? 'embedded' : 'terminal',
         name: isEmbedded ? 'embedded' : (name ?? values['bootstrap-servers'] ?? values.config ?? ''),

@@ -1,22 +1,70 @@
-/** Parses the cluster options that `broker` and `run` share: ports, topics and schemas. */
-import { PortInUseError } from '../server/portInUse.ts';
-import type { KafkaServer } from '../server/server.ts';
+/** Parses the cluster options that `broker`, `run` and `exec` share. */
+import type { ExplicitOptions, ExplicitTopic } from '../project/mergeServerOptions.ts';
 import { UsageError } from '../server/usageError.ts';
+import { validateBrokerConfig } from '../server/validateConfigs.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 
 const maxBrokers = 9;
-export const maxPort = 65_535;
+const maxPort = 65_535;
 
-export function parsePorts(port: string, brokers: string): readonly number[] {
-  const count = parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
-  const first = parseIntegerOption(port, '--port', 0, maxPort - count + 1);
-  return Array.from({ length: count }, (_, index) => (first === 0 ? 0 : first + index));
+/** The options have no defaults, because only those that the user has set override the cluster file. */
+export const sharedStartOptions = {
+  file: { type: 'string' },
+  'no-file': { type: 'boolean' },
+  port: { type: 'string' },
+  brokers: { type: 'string' },
+  topic: { type: 'string', multiple: true },
+  schema: { type: 'string', multiple: true },
+  set: { type: 'string', multiple: true },
+} as const;
+
+export interface FileArguments {
+  readonly file?: string | undefined;
+  readonly 'no-file'?: boolean | undefined;
 }
 
-export function parseTopic(text: string): { readonly name: string; readonly partitions: number } {
-  const [name = '', partitions = '3', ...extra] = text.split(':');
+export interface StartArguments extends FileArguments {
+  readonly port?: string | undefined;
+  readonly brokers?: string | undefined;
+  readonly topic?: readonly string[] | undefined;
+  readonly schema?: readonly string[] | undefined;
+  readonly set?: readonly string[] | undefined;
+}
+
+/** @throws {UsageError} */
+export function parseStartArguments({
+  port,
+  brokers,
+  topic = [],
+  set = [],
+}: StartArguments): ExplicitOptions {
+  const count = brokers === undefined ? undefined : parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
+  return {
+    brokers: count,
+    port: parsePort(port, '--port', count),
+    topics: topic.map(parseTopic),
+    configs: Object.fromEntries(set.map(parseConfig)),
+  };
+}
+
+/** @param count the number of consecutive ports that are needed */
+export function parsePort(text: string | undefined, option: string, count = 1): number | undefined {
+  return text === undefined ? undefined : parseIntegerOption(text, option, 0, maxPort - count + 1);
+}
+
+function parseTopic(text: string): ExplicitTopic {
+  const [name = '', partitions, ...extra] = text.split(':');
   if (name === '' || extra.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
+  if (partitions === undefined) return { name };
   return { name, partitions: parseIntegerOption(partitions, `--topic ${text}`, 1, 10_000) };
+}
+
+function parseConfig(text: string): readonly [string, string] {
+  const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+  if (name === undefined || value === undefined) throw new UsageError(`--set ${text}: expected NAME=VALUE`);
+  const reason = validateBrokerConfig(name, value);
+  if (reason !== undefined) throw new UsageError(`--set: ${reason}`);
+  return [name, value];
 }
 
 export function parseSchema(text: string): InitialSchema {
@@ -24,27 +72,6 @@ export function parseSchema(text: string): InitialSchema {
   if (subject === undefined || file === undefined)
     throw new UsageError(`--schema ${text}: expected SUBJECT=FILE`);
   return { subject, file };
-}
-
-/**
- * Registers the initial schemas.
- * @returns the registry's URL, or undefined if the registry is off
- * @throws if the port is in use or a schema is rejected. The cluster is closed first.
- */
-export async function prepareRegistry(
-  server: KafkaServer,
-  schemas: readonly InitialSchema[],
-): Promise<string | undefined> {
-  const { url, takenPort } = server.schemaRegistry ?? {};
-  try {
-    if (takenPort !== undefined) throw new PortInUseError(takenPort);
-    if (url !== undefined && schemas.length > 0)
-      await (await import('./initialSchemas.ts')).registerSchemas(url, schemas);
-    return url;
-  } catch (error) {
-    await server.close();
-    throw error;
-  }
 }
 
 export function parseIntegerOption(text: string, option: string, min: number, max: number): number {

@@ -7,6 +7,7 @@ import type { ServerOptions } from './control.ts';
 import type { RegistryServer } from './registryServer.ts';
 import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
+import { checkBrokerConfigs } from './validateConfigs.ts';
 
 /**
  * Overrides of Kafka's defaults for development. Timeouts are shorter, because all brokers run in one
@@ -36,9 +37,11 @@ type StartClusterHost = Omit<ServerHost, 'configs' | 'memoryLimitBytes'>;
 /**
  * Starts a cluster and creates its initial topics. A persistent cluster has written them to disk when this
  * resolves.
- * @throws PortInUseError, StorageError, or RangeError if a topic is rejected; nothing is left running
+ * @throws PortInUseError, StorageError, or RangeError if a config or topic is rejected; nothing is left
+ * running
  */
 export async function startCluster(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
+  checkBrokerConfigs(options.configs ?? {}, (message) => host.log(message));
   // A failure during startup rejects this call instead of being reported to the host.
   let rejectStart: ((error: unknown) => void) | undefined;
   const failure = new Promise<never>((_, reject) => {
@@ -89,6 +92,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
       'offsets.topic.replication.factor': String(Math.min(3, brokerCount)),
       'authorizer.class.name': options.security?.authorizer === undefined ? '' : standardAuthorizer,
       'connections.max.reauth.ms': String(options.security?.sasl?.maxReauthMs ?? 0),
+      ...options.configs,
     },
     ...(options.storage === undefined ? {} : { storage: options.storage }),
     ...(options.security === undefined ? {} : { security: options.security }),

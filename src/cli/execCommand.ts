@@ -1,0 +1,83 @@
+/** The `exec` command: runs a program with a temporary cluster, whose addresses are in its environment. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import { isatty } from 'node:tty';
+import { parseArgs } from 'node:util';
+import { errorCode, errorMessage } from '../base/errors.ts';
+import { UsageError } from '../server/usageError.ts';
+import { ignoreBrokenPipe, printError } from './output.ts';
+import { type StartOptionValues, startOptions, startRunCluster } from './runCluster.ts';
+
+/** These exit codes follow the conventions of POSIX shells. */
+const notExecutableExitCode = 126;
+const notFoundExitCode = 127;
+const signalExitCodeBase = 128;
+
+const isWindows = process.platform === 'win32';
+
+export async function execCommand(args: readonly string[]): Promise<number> {
+  const separator = args.indexOf('--');
+  const [program, ...programArgs] = separator < 0 ? [] : args.slice(separator + 1);
+  if (program === undefined || program === '')
+    throw new UsageError('missing command. Write it after --, as in "eddy exec -- mvn test"');
+  ignoreBrokenPipe();
+  const cluster = await startRunCluster(parseOptions(args.slice(0, separator)));
+  try {
+    const env = {
+      ...process.env,
+      KAFKA_BOOTSTRAP_SERVERS: cluster.servers,
+      SPRING_KAFKA_BOOTSTRAP_SERVERS: cluster.servers,
+      SCHEMA_REGISTRY_URL: cluster.registryUrl,
+    };
+    return await waitForExit(spawnProgram(program, programArgs, env));
+  } catch (error) {
+    const isMissing = errorCode(error) === 'ENOENT';
+    printError(
+      isMissing
+        ? `${program} was not found. Check its name and the PATH`
+        : `${program} cannot be run (${errorCode(error) ?? errorMessage(error)}). Check that it is an executable file`,
+    );
+    return isMissing ? notFoundExitCode : notExecutableExitCode;
+  } finally {
+    await cluster.close();
+  }
+}
+
+function parseOptions(args: readonly string[]): StartOptionValues {
+  try {
+    return parseArgs({ args: [...args], options: startOptions }).values;
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}
+
+function spawnProgram(program: string, args: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
+  if (!isWindows) return spawn(program, args, { env, stdio: 'inherit' });
+  // On Windows, tools such as mvn and npm are batch files, which only the shell can run.
+  const quote = (word: string): string =>
+    /^[\w.:=/\\-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;
+  return spawn([program, ...args].map(quote).join(' '), { env, stdio: 'inherit', shell: true });
+}
+
+/**
+ * Forwards signals until the program exits, so that the cluster is still there while the program cleans up.
+ */
+async function waitForExit(child: ChildProcess): Promise<number> {
+  const forward = (signal: NodeJS.Signals): void => {
+    // A terminal sends its keyboard signals to the program too. Many programs abort on a second Ctrl+C.
+    const isFromKeyboard = (signal === 'SIGINT' || signal === 'SIGQUIT') && (isWindows || isatty(0));
+    if (!isFromKeyboard) child.kill(isWindows ? 'SIGTERM' : signal);
+  };
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
+  for (const signal of signals) process.on(signal, forward);
+  try {
+    return await new Promise((resolve, reject) => {
+      child.on('error', reject);
+      child.once('exit', (code, signal) =>
+        resolve(signal === null ? (code ?? 1) : signalExitCodeBase + constants.signals[signal]),
+      );
+    });
+  } finally {
+    for (const signal of signals) process.off(signal, forward);
+  }
+}

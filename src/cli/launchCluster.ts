@@ -1,0 +1,93 @@
+/** Starts the cluster of `broker`, `run` and `exec` from the cluster file and the command's options. */
+import { errorMessage } from '../base/errors.ts';
+import type { ClusterSecurity } from '../client/model.ts';
+import { checkFileConfigs } from '../project/checkFileConfigs.ts';
+import { addInternalUser } from '../project/internalUser.ts';
+import {
+  ClusterFileError,
+  findClusterFile,
+  type LoadedClusterFile,
+  loadClusterFile,
+} from '../project/loadClusterFile.ts';
+import { type ExplicitOptions, mergeServerOptions } from '../project/mergeServerOptions.ts';
+import type { ServerOptions } from '../server/control.ts';
+import { PortInUseError } from '../server/portInUse.ts';
+import type { KafkaServer } from '../server/server.ts';
+import { startCluster } from '../server/startCluster.ts';
+import { UsageError } from '../server/usageError.ts';
+import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
+import type { InitialSchema } from './initialSchemas.ts';
+import { printError } from './output.ts';
+import type { FileArguments } from './startArguments.ts';
+
+export interface LaunchPlan {
+  readonly file: LoadedClusterFile | undefined;
+  readonly options: ServerOptions;
+  /** Registered after the file's schemas. */
+  readonly schemas: readonly InitialSchema[];
+}
+
+export interface LaunchedCluster {
+  readonly server: KafkaServer;
+  readonly bootstrapServers: readonly string[];
+  readonly registryUrl: string | undefined;
+  /** The login of the internal super user. Empty without a cluster file. */
+  readonly security: ClusterSecurity;
+}
+
+/**
+ * Loads the file of `--file`, or else the nearest cluster file, and prints its path.
+ * @throws {UsageError} if the file is invalid
+ */
+export async function selectClusterFile(values: FileArguments): Promise<LoadedClusterFile | undefined> {
+  if (values['no-file'] === true) {
+    if (values.file !== undefined) throw new UsageError('--file cannot be combined with --no-file');
+    return undefined;
+  }
+  const path = values.file ?? (await findClusterFile(process.cwd()));
+  if (path === undefined) return undefined;
+  try {
+    const file = await loadClusterFile(path);
+    await checkFileConfigs(file, { broker: validateBrokerConfig, topic: validateTopicConfig });
+    printError(`using ${file.path}`);
+    return file;
+  } catch (error) {
+    throw toUsageError(error);
+  }
+}
+
+/** @throws {UsageError} if the options contradict the file */
+export function mergeArguments(
+  file: LoadedClusterFile | undefined,
+  explicit: ExplicitOptions,
+): ServerOptions {
+  try {
+    return mergeServerOptions(file?.content ?? {}, explicit);
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}
+
+/** Resolves when the topics, schemas, ACLs and seed messages are there. On failure, nothing stays open. */
+export async function launchCluster(
+  { file, options, schemas }: LaunchPlan,
+  host: Parameters<typeof startCluster>[1],
+): Promise<LaunchedCluster> {
+  const access = file === undefined ? { options, security: {} } : addInternalUser(options);
+  const server = await startCluster(access.options, host);
+  const { url: registryUrl, takenPort } = server.schemaRegistry ?? {};
+  const bootstrapServers = server.listening.map(({ host: name, port }) => `${name}:${port}`);
+  try {
+    if (takenPort !== undefined) throw new PortInUseError(takenPort);
+    if (registryUrl !== undefined && schemas.length > 0)
+      await (await import('./initialSchemas.ts')).registerSchemas(registryUrl, schemas);
+    return { server, bootstrapServers, registryUrl, security: access.security };
+  } catch (error) {
+    await server.close();
+    throw toUsageError(error);
+  }
+}
+
+function toUsageError(error: unknown): unknown {
+  return error instanceof ClusterFileError ? new UsageError(error.message) : error;
+}
