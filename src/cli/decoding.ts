@@ -6,6 +6,7 @@ import { addTo } from '../base/multimap.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
 import type { RecordDecoder } from '../client/formats/recordDecoder.ts';
+import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
   findTopicChoice,
@@ -21,7 +22,6 @@ import { UsageError } from '../server/usageError.ts';
 import { anyHeader, parseFormatOption } from './formatOptions.ts';
 import { getTerminal, printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
-import { findNearestChoices } from './schemaOptions.ts';
 
 interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;

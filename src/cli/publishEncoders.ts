@@ -4,13 +4,13 @@ import { escapeUnprintable } from '../base/textWidth.ts';
 import type { PayloadEncoder, PayloadEncoders } from '../client/produce/payloadEncoders.ts';
 import { findTopicFormat } from '../client/produce/topicEncoders.ts';
 import { loadEncoder } from '../client/schemas/encoder.ts';
+import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
 import { type DataFormat, readFormat } from '../kafkaFile/formats.ts';
 import { toEnglish } from '../naming/sentence.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../schema/origin.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { findNearestChoices } from './schemaOptions.ts';
 
 type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;

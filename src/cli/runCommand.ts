@@ -12,12 +12,13 @@ import type { BrokerControl } from '../run/faults.ts';
 import { type FileResults, formatJunitXml } from '../run/junit.ts';
 import { type ActionResult, countTests, resultLines } from '../run/outcome.ts';
 import { checkClusterGuard } from '../run/preconditions.ts';
+import type { RunInput } from '../run/readRunInput.ts';
 import { notRunResult, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { getTerminal, ignoreBrokenPipe, printError, writeStdout } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
-import { type RunInput, readInputs } from './runInputs.ts';
+import { readInputs } from './runInputs.ts';
 
 const options = {
   ...startOptions,

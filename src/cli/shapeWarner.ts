@@ -5,11 +5,11 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../client/formats/loadTopicShape.ts';
 import type { LineMessage } from '../client/produce/messageReader.ts';
+import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
 import type { TopicShape } from '../messages/shape/topicShape.ts';
 import { printError } from './output.ts';
-import { findNearestChoices } from './schemaOptions.ts';
 
 /** Later messages are not compared, so that a large file is sent at full speed. */
 const maxComparedMessages = 1_000;

@@ -3,13 +3,13 @@ import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { describeTraceGaps } from '../client/trace/describeTraceGaps.ts';
 import { type TraceProgress, type TraceResult, traceValue } from '../client/trace/traceValue.ts';
 import { looksUnique } from '../client/trace/valueMatcher.ts';
 import { withCluster } from './clusterCommand.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';
-import { findNearestChoices } from './schemaOptions.ts';
 import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
 import { formatTraceJson, formatTraceText } from './traceText.ts';
 

@@ -1,0 +1,60 @@
+/** Compares the schemas and the compatibility level of a cluster file with those of a registry. */
+import { resolve } from 'node:path';
+import { errorMessage } from '../base/errors.ts';
+import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
+import { lookUpSource } from '../client/schemas/registerSource.ts';
+import type { RegistryAdmin } from '../client/schemas/registryService.ts';
+import { readSchemaFile } from '../client/schemas/schemaFile.ts';
+import type { ClusterPlan } from './clusterPlan.ts';
+import type { LoadedClusterFile } from './loadClusterFile.ts';
+
+export async function planSchemas(
+  { root, content: { schemaRegistry, schemas = {} } }: LoadedClusterFile,
+  registry: RegistryAdmin | undefined,
+): Promise<readonly ClusterPlan[]> {
+  const to = typeof schemaRegistry === 'object' ? schemaRegistry.compatibility : undefined;
+  if (to === undefined && Object.keys(schemas).length === 0) return [];
+  if (registry === undefined) {
+    const note = "The file's schemas and registry settings are skipped, because no schema registry is set.";
+    return [{ changes: [], notes: [note] }];
+  }
+  const plans: ClusterPlan[] = [];
+  const from = to && (await registry.level());
+  // The level comes first, because it decides whether the registry accepts the schemas.
+  if (to !== undefined && from !== to)
+    plans.push({ changes: [{ kind: 'setCompatibility', from, to }], notes: [] });
+  const { protoPaths } = await findNearestChoices(root);
+  for (const [subject, files] of Object.entries(schemas))
+    plans.push(await planSubject(subject, [files].flat(), registry, { root, protoPaths }));
+  return plans;
+}
+
+async function planSubject(
+  subject: string,
+  files: readonly string[],
+  registry: RegistryAdmin,
+  options: { readonly root: string; readonly protoPaths: readonly string[] },
+): Promise<ClusterPlan> {
+  const versions = [];
+  for (const file of files) {
+    const source = await readSchemaFile(resolve(options.root, file), options);
+    const registered = await lookUpSource(registry, subject, source).catch((cause: unknown) => {
+      throw new Error(`Cannot look up ${file} in subject ${subject}: ${errorMessage(cause)}`, { cause });
+    });
+    versions.push({ file, source, isRegistered: registered !== undefined });
+  }
+  // Registering a version after its successor would make the older schema the latest one.
+  const firstNew = versions.findLastIndex(({ isRegistered }) => isRegistered) + 1;
+  return {
+    changes: versions
+      .slice(firstNew)
+      .map(({ file, source }) => ({ kind: 'registerSchema', subject, file, source })),
+    notes: versions
+      .slice(0, firstNew)
+      .filter(({ isRegistered }) => !isRegistered)
+      .map(
+        ({ file }) =>
+          `${file} is skipped, because subject ${subject} already has a later version from the list.`,
+      ),
+  };
+}
