@@ -1,6 +1,7 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 import { findSimilarName } from '../kafkaFile/typos.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
+import { applyHelp } from './help/applyHelp.ts';
 import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
 import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
 
@@ -186,6 +187,7 @@ Exit codes: 0 success, 1 an expectation failed, 2 invalid arguments or file, 3 a
     examples: ['checkout.kafka --junit results.xml', 'tests/ --config client.properties --env staging'],
   },
   exec: execHelp,
+  apply: applyHelp,
   lint: {
     summary: 'check the topic names in source code and configuration',
     usage: '[options] PATH...',

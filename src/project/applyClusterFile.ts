@@ -5,7 +5,13 @@
 import { errorMessage } from '../base/errors.ts';
 import { registerSource } from '../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../client/schemas/registrationStatus.ts';
-import { type ClusterChange, type ClusterPlan, formatChange, type TargetCluster } from './clusterPlan.ts';
+import {
+  ApplyError,
+  type ClusterChange,
+  type ClusterPlan,
+  formatChange,
+  type TargetCluster,
+} from './clusterPlan.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { planAcls } from './planAcls.ts';
 import { planSchemas } from './planSchemas.ts';
@@ -31,7 +37,7 @@ export async function planClusterFile(
 /**
  * Checks that the cluster would accept the topic changes, and that the next version of each subject is
  * compatible. It changes nothing.
- * @throws an Error that names the rejected change
+ * @throws {ApplyError}
  */
 export async function validatePlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
   await runChanges(changes.filter(isTopicChange), maxConcurrentChanges, (change) =>
@@ -53,7 +59,7 @@ export async function validatePlan({ changes }: ClusterPlan, target: TargetClust
 
 /**
  * Applies the changes. After a failure, the earlier changes stay, and a new plan contains the remaining ones.
- * @throws an Error that names the failed change
+ * @throws {ApplyError}
  */
 export async function applyPlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
   const apply = (change: ClusterChange): Promise<void> => applyChange(change, target, false);
@@ -79,7 +85,7 @@ async function runChanges(
     const results = await Promise.allSettled(
       changes.slice(start, start + batchSize).map((change) =>
         run(change).catch((cause: unknown) => {
-          throw new Error(`Cannot ${formatChange(change)}: ${errorMessage(cause)}`, { cause });
+          throw new ApplyError(`Cannot ${formatChange(change)}: ${errorMessage(cause)}`, { cause });
         }),
       ),
     );

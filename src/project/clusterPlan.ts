@@ -43,6 +43,11 @@ export type ClusterChange =
     }
   | { readonly kind: 'createAcls'; readonly acl: AclTarget; readonly operations: readonly string[] };
 
+/** The cluster or the registry rejected a change or a schema. The message names it. */
+export class ApplyError extends Error {
+  override readonly name = 'ApplyError';
+}
+
 /** Returns a phrase that starts with a lowercase verb, such as "create topic orders". */
 export function formatChange(change: ClusterChange): string {
   switch (change.kind) {

@@ -5,7 +5,7 @@ import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import { lookUpSource } from '../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../client/schemas/registryService.ts';
 import { readSchemaFile } from '../client/schemas/schemaFile.ts';
-import type { ClusterPlan } from './clusterPlan.ts';
+import { ApplyError, type ClusterPlan } from './clusterPlan.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 
 export async function planSchemas(
@@ -39,7 +39,7 @@ async function planSubject(
   for (const file of files) {
     const source = await readSchemaFile(resolve(options.root, file), options);
     const registered = await lookUpSource(registry, subject, source).catch((cause: unknown) => {
-      throw new Error(`Cannot look up ${file} in subject ${subject}: ${errorMessage(cause)}`, { cause });
+      throw new ApplyError(`Cannot look up ${file} in subject ${subject}: ${errorMessage(cause)}`, { cause });
     });
     versions.push({ file, source, isRegistered: registered !== undefined });
   }

@@ -1,6 +1,7 @@
 /** The recognisers for configuration, scripts, infrastructure code and documentation. */
 import { containsAny } from '../patterns.ts';
 import type { Recogniser } from '../recogniser.ts';
+import { findInClusterFile } from './clusterFile.ts';
 import {
   findInBlocks,
   findInEnvironment,
@@ -65,6 +66,7 @@ export const textRecognisers: readonly Recogniser[] = [
     find: findInJson,
   },
   { paths: /(?:^|\/)\.eddy\/schemas\.json$/, prefilter: /topic/, maxLength, find: findInSchemaChoices },
+  { paths: /(?:^|\/)\.eddy\/cluster\.json$/, prefilter: /topic/, maxLength, find: findInClusterFile },
   {
     paths: withExtension('jsonc?'),
     prefilter: topicKeywords,

@@ -1,0 +1,21 @@
+/** The help of the `apply` command. */
+import { type CommandHelp, connectionOptions, yesOption } from './commandHelp.ts';
+
+export const applyHelp: CommandHelp = {
+  summary: "create the project's topics, schemas and ACLs on a cluster",
+  usage: '[options]',
+  text: `Compares .eddy/cluster.json with a cluster, shows the plan, and applies it after confirmation.
+It deletes nothing, and it can be repeated.
+
+  --file FILE               cluster file to use instead of the nearest .eddy/cluster.json
+${yesOption}
+  --seed                    also run the seed files; each run publishes their messages again
+  --env NAME                with --seed: environment in .eddy/environments.json, and the name for "@cluster:"
+  --format text|json        json prints one object per line for each change, seed file and note
+${connectionOptions}
+  --schema-registry URL     schema registry, optionally with user:password@; default: from --config
+
+Without --bootstrap-servers and --config, the ports that the file sets are used, on 127.0.0.1.
+Exit codes: 0 success, 1 not confirmed, 2 invalid arguments or an invalid file, 3 a cluster request failed.`,
+  examples: ['--seed', '--config client.properties --yes'],
+};
