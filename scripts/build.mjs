@@ -18,7 +18,7 @@ const production = process.argv.includes('--production');
 const watch = process.argv.includes('--watch');
 const only = process.argv.find((argument) => argument.startsWith('--only='))?.slice('--only='.length);
 
-/** A dynamic import of one of these modules becomes a `require` of its own bundle in the same folder. */
+/** A dynamic import of one of these modules becomes a `require` of its own bundle. */
 const lazyChunks = [
   { chunk: 'faker', filter: /^@faker-js\/faker/ },
   { chunk: 'yaml', filter: /^yaml$/ },
@@ -26,6 +26,7 @@ const lazyChunks = [
   { chunk: 'lint', filter: /\/runLint\.ts$/ },
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
   { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
+  { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },
 ];
 
 /** The WebAssembly files that the linter's parser loads on demand. They are copied next to its bundle. */
@@ -115,7 +116,11 @@ const builds = {
   },
   package: {
     ...node,
-    entryPoints: { 'package/index': 'src/package/startCluster.ts' },
+    entryPoints: {
+      'package/index': 'src/package/startCluster.ts',
+      'package/client': 'src/package/clientBundle.ts',
+    },
+    plugins: [lazyBundles(), sharedLibraries()],
   },
   webview: {
     ...common,
@@ -188,8 +193,9 @@ function lazyBundles(...names) {
       const chunks = lazyChunks.filter(({ chunk }) => names.length === 0 || names.includes(chunk));
       for (const { chunk, filter } of chunks) {
         build.onResolve({ filter }, ({ kind, path }) => {
+          if (kind === 'entry-point') return undefined;
           if (kind === 'dynamic-import') {
-            return { path: `./${chunk}.cjs`, external: true };
+            return externalBundle(build, chunk);
           }
           return { errors: [{ text: `${path} belongs to a lazy bundle: import it with import()` }] };
         });
@@ -205,11 +211,17 @@ function sharedLibraries() {
   return {
     name: 'shared-libraries',
     setup(build) {
-      build.onResolve({ filter: /^iconv-lite$/ }, () => ({ path: './encodings.cjs', external: true }));
-      build.onResolve({ filter: /^yaml$/ }, () => ({ path: './yaml.cjs', external: true }));
-      build.onResolve({ filter: /^re2js$/ }, () => ({ path: './re2.cjs', external: true }));
+      build.onResolve({ filter: /^iconv-lite$/ }, () => externalBundle(build, 'encodings'));
+      build.onResolve({ filter: /^yaml$/ }, () => externalBundle(build, 'yaml'));
+      build.onResolve({ filter: /^re2js$/ }, () => externalBundle(build, 're2'));
     },
   };
+}
+
+/** Refers to another bundle of `dist`. The bundles of the npm package's API are one folder deeper. */
+function externalBundle(build, name) {
+  const isNested = Object.keys(build.initialOptions.entryPoints).some((entry) => entry.includes('/'));
+  return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
 }
 
 /** Removes the tables of unused encodings, which make up two thirds of iconv-lite (see `decodeText.ts`). */

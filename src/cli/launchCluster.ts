@@ -79,6 +79,16 @@ export async function launchCluster(
   const bootstrapServers = server.listening.map(({ host: name, port }) => `${name}:${port}`);
   try {
     if (takenPort !== undefined) throw new PortInUseError(takenPort);
+    // The client is loaded only if it is needed, to keep the startup fast.
+    if (file !== undefined) {
+      const { prepareCluster } = await import('../project/prepareCluster.ts');
+      await prepareCluster(file, {
+        ...access,
+        bootstrapServers,
+        registryUrl,
+        log: (message) => host.log(message),
+      });
+    }
     if (registryUrl !== undefined && schemas.length > 0)
       await (await import('./initialSchemas.ts')).registerSchemas(registryUrl, schemas);
     return { server, bootstrapServers, registryUrl, security: access.security };

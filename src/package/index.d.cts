@@ -5,6 +5,16 @@
 /// <reference lib="esnext.disposable" />
 
 export interface ClusterOptions {
+  /**
+   * The path of a cluster file, such as `.eddy/cluster.json`. The cluster starts with its topics, schemas,
+   * ACLs and seed messages. The other options override the file, and its ports are ignored. Default: no file.
+   */
+  readonly file?: string;
+  /**
+   * Kafka broker configs, such as `{ 'message.max.bytes': 52428800 }`. The configs for listeners, node IDs,
+   * directories and security cannot be set.
+   */
+  readonly configs?: Readonly<Record<string, string | number | boolean>>;
   /** The number of brokers, from 1 to 9. Default: 3. */
   readonly brokers?: number;
   /** The topics to create at startup, by name. */

@@ -2,51 +2,42 @@
  * Converts the package's options to server options. They are validated at run time, because callers may use
  * plain JavaScript.
  */
+import type { ClusterFile } from '../project/clusterFile.ts';
+import { defaultBrokerCount, mergeServerOptions } from '../project/mergeServerOptions.ts';
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../server/control.ts';
-import type { ClusterOptions, SaslOptions, TopicOptions } from './index.d.cts';
+import type { ClusterOptions, SaslOptions } from './index.d.cts';
 
 const maxBrokers = 9;
 const minMemoryMebibytes = 16;
 
 /** @throws RangeError if an option is invalid */
-export function parseClusterOptions(options: ClusterOptions): ServerOptions {
-  const { brokers = 3, topics = {}, defaultPartitions = 3, memoryLimit = 1024, dataDirectory } = options;
+export function parseClusterOptions(options: ClusterOptions, file: ClusterFile = {}): ServerOptions {
+  const { brokers, topics = {}, defaultPartitions, defaultReplicationFactor, memoryLimit } = options;
+  const { schemaRegistry, dataDirectory, flush = 'os', advertisedHost } = options;
   checkRange('brokers', brokers, 1, maxBrokers);
   checkRange('defaultPartitions', defaultPartitions, 1);
   checkRange('memoryLimit', memoryLimit, minMemoryMebibytes);
-  const { defaultReplicationFactor = Math.min(3, brokers), flush = 'os', advertisedHost } = options;
-  checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokers);
+  const brokerCount = brokers ?? file.brokers ?? defaultBrokerCount;
+  checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokerCount);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush requires dataDirectory.');
-  const { schemaRegistry = false } = options;
-  if (typeof schemaRegistry !== 'boolean') throw new RangeError('schemaRegistry must be true or false.');
-  const security = toListenerSecurity(options);
-  return {
-    ports: Array.from({ length: brokers }, () => 0),
-    ...(schemaRegistry ? { schemaRegistryPort: 0 } : {}),
-    autoCreateTopics: options.autoCreateTopics ?? true,
+  if (schemaRegistry !== undefined && typeof schemaRegistry !== 'boolean')
+    throw new RangeError('schemaRegistry must be true or false.');
+  return mergeServerOptions(file, {
+    brokers,
+    port: 0,
+    schemaRegistry,
+    schemaRegistryPort: 0,
+    autoCreateTopics: options.autoCreateTopics,
     defaultPartitions,
     defaultReplicationFactor,
     memoryLimitMebibytes: memoryLimit,
-    topics: Object.entries(topics).map(([name, topic]) => toInitialTopic(name, topic, defaultPartitions)),
+    configs: options.configs,
+    topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
+    security: toListenerSecurity(options),
     ...(dataDirectory === undefined ? {} : { storage: { directory: dataDirectory, flush } }),
-    ...(security === undefined ? {} : { security }),
     ...(advertisedHost === undefined ? {} : { advertisedHost }),
-  };
-}
-
-function toInitialTopic(
-  name: string,
-  topic: TopicOptions,
-  defaultPartitions: number,
-): ServerOptions['topics'][number] {
-  const { partitions = defaultPartitions, replicationFactor, configs = {} } = topic;
-  return {
-    name,
-    partitions,
-    ...(replicationFactor === undefined ? {} : { replicationFactor }),
-    configs: Object.fromEntries(Object.entries(configs).map(([config, value]) => [config, String(value)])),
-  };
+  });
 }
 
 function toListenerSecurity({ tls, sasl, authorizer }: ClusterOptions): ListenerSecurity | undefined {
@@ -80,8 +71,13 @@ function toSaslSettings({
   };
 }
 
-function checkRange(option: string, value: number, min: number, max = Number.MAX_SAFE_INTEGER): void {
-  if (Number.isInteger(value) && value >= min && value <= max) return;
+function checkRange(
+  option: string,
+  value: number | undefined,
+  min: number,
+  max = Number.MAX_SAFE_INTEGER,
+): void {
+  if (value === undefined || (Number.isInteger(value) && value >= min && value <= max)) return;
   const range = max === Number.MAX_SAFE_INTEGER ? `of ${min} or more` : `from ${min} to ${max}`;
   throw new RangeError(`${option} must be a whole number ${range}, not ${value}.`);
 }

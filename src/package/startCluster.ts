@@ -3,17 +3,37 @@
  */
 import { fileURLToPath } from 'node:url';
 import { createClusterWorker } from '../host/controlChannel.ts';
-import type { startCluster as StartCluster } from './index.d.cts';
+import type { ServerOptions } from '../server/control.ts';
+import type { ClusterOptions, startCluster as StartCluster } from './index.d.cts';
 import { RunningCluster } from './runningCluster.ts';
 import { parseClusterOptions } from './serverOptions.ts';
 
 const defaultStartTimeoutMs = 10_000;
 
 export const startCluster: typeof StartCluster = async (options = {}) => {
+  if (options.file === undefined) return await openCluster(parseClusterOptions(options), options);
+  if (typeof options.file !== 'string')
+    throw new RangeError('file must be a path, such as ".eddy/cluster.json".');
+  const { addInternalUser, loadCheckedFile, prepareCluster } = await import('./clientBundle.ts');
+  const file = await loadCheckedFile(options.file);
+  const access = addInternalUser(parseClusterOptions(options, file.content));
+  const cluster = await openCluster(access.options, options);
+  try {
+    const registryUrl =
+      access.options.schemaRegistryPort === undefined ? undefined : cluster.schemaRegistryUrl;
+    const log = (message: string): void => options.log?.(message);
+    await prepareCluster(file, { ...access, bootstrapServers: cluster.brokers, registryUrl, log });
+    return cluster;
+  } catch (error) {
+    await cluster.stop();
+    throw error;
+  }
+};
+
+async function openCluster(serverOptions: ServerOptions, options: ClusterOptions): Promise<RunningCluster> {
   const { log = () => {}, startTimeoutMs = defaultStartTimeoutMs } = options;
-  const serverOptions = parseClusterOptions(options);
   const worker = createClusterWorker(fileURLToPath(new URL('../worker.cjs', import.meta.url)));
   const cluster = new RunningCluster(worker, log);
   await cluster.open(serverOptions, startTimeoutMs);
   return cluster;
-};
+}

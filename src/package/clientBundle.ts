@@ -1,0 +1,17 @@
+/**
+ * The parts of the package that need the Kafka client or the cluster file. They are a separate bundle, so
+ * that a test without them starts faster.
+ */
+import { checkFileConfigs } from '../project/checkFileConfigs.ts';
+import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
+import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
+
+export { addInternalUser } from '../project/internalUser.ts';
+export { prepareCluster } from '../project/prepareCluster.ts';
+
+/** @throws {ClusterFileError} */
+export async function loadCheckedFile(path: string): Promise<LoadedClusterFile> {
+  const file = await loadClusterFile(path);
+  await checkFileConfigs(file, { broker: validateBrokerConfig, topic: validateTopicConfig });
+  return file;
+}

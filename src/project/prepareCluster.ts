@@ -1,0 +1,71 @@
+/**
+ * Brings a cluster that Eddy has just started to the state in its cluster file. A stored cluster is seeded
+ * only once: a marker file in its directory contains the ID of the seeded cluster.
+ */
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { errorCode } from '../base/errors.ts';
+import { ClusterClient } from '../client/clusterClient.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { RegistryClient } from '../client/schemas/registryClient.ts';
+import type { ServerOptions } from '../server/control.ts';
+import type { ClusterFile } from './clusterFile.ts';
+import type { ClusterAccess } from './internalUser.ts';
+import type { LoadedClusterFile } from './loadClusterFile.ts';
+import { provisionCluster } from './provisionCluster.ts';
+
+const markerName = '.seeded';
+
+export interface StartedCluster extends ClusterAccess {
+  readonly bootstrapServers: readonly string[];
+  readonly registryUrl: string | undefined;
+  /** Receives the differences from the file that a stored cluster keeps. */
+  log(message: string): void;
+}
+
+/** Resolves when the file's topics, schemas, ACLs and seed messages are there. */
+export async function prepareCluster(file: LoadedClusterFile, cluster: StartedCluster): Promise<void> {
+  const { options, security, bootstrapServers, registryUrl } = cluster;
+  const service = new ClusterClient({
+    profile: { id: 'embedded', name: 'embedded', bootstrapServers, security },
+  });
+  const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
+  const content = { ...file.content, topics: getStartedTopics(file.content, options) };
+  try {
+    const directory = (content.seed ?? []).length > 0 ? options.storage?.directory : undefined;
+    const marker = directory === undefined ? undefined : await readMarker(directory, service);
+    const { notes } = await provisionCluster(
+      { ...file, content },
+      { service, registry, seeds: marker?.isSeeded !== true },
+    );
+    for (const note of notes) cluster.log(note);
+    // The marker is written last. The brokers have stored every message that they have acknowledged.
+    if (marker?.isSeeded === false) await writeFile(marker.path, marker.text);
+  } finally {
+    await service.close();
+  }
+}
+
+/** Returns the file's topics with the values of the explicit options, so that those are not reverted. */
+function getStartedTopics(file: ClusterFile, options: ServerOptions): NonNullable<ClusterFile['topics']> {
+  const declared = new Map(Object.entries(file.topics ?? {}));
+  return Object.fromEntries(
+    options.topics.flatMap(({ name, partitions, ...rest }) => {
+      const topic = declared.get(name);
+      if (topic === undefined) return [];
+      return [[name, topic.partitions === undefined ? rest : { ...rest, partitions }]];
+    }),
+  );
+}
+
+async function readMarker(
+  directory: string,
+  service: ClusterService,
+): Promise<{ readonly path: string; readonly text: string; readonly isSeeded: boolean }> {
+  const path = join(directory, markerName);
+  const text = `${(await service.metadata()).clusterId}\n`;
+  const storedText = await readFile(path, 'utf8').catch((error: unknown) => {
+    if (errorCode(error) !== 'ENOENT') throw error;
+  });
+  return { path, text, isSeeded: storedText === text };
+}
