@@ -4,6 +4,7 @@ import { controlCommandHelp } from '../server/controlCommands.ts';
 import { applyHelp } from './help/applyHelp.ts';
 import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
 import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
+import { initHelp } from './help/initHelp.ts';
 
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
@@ -187,6 +188,7 @@ Exit codes: 0 success, 1 an expectation failed, 2 invalid arguments or file, 3 a
     examples: ['checkout.kafka --junit results.xml', 'tests/ --config client.properties --env staging'],
   },
   exec: execHelp,
+  init: initHelp,
   apply: applyHelp,
   lint: {
     summary: 'check the topic names in source code and configuration',

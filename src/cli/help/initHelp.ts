@@ -1,0 +1,16 @@
+/** The help of the `init` command. */
+import type { CommandHelp } from './commandHelp.ts';
+
+export const initHelp: CommandHelp = {
+  summary: "write the project's cluster file, from its Compose file",
+  usage: '[options]',
+  text: `Writes .eddy/cluster.json in the current folder. If the project has a Compose file with Kafka, it imports
+the brokers, ports, configs and topics. It then also writes .eddy/compose.override.yaml, which connects the
+containers to Eddy. Your Compose file is not changed, and nothing is executed.
+
+  --from FILE               Compose file to import; can be repeated; default: the first one with Kafka
+  --force                   replace existing files
+
+Exit codes: 0 success, 2 invalid arguments, an existing file, or a Compose file that cannot be imported.`,
+  examples: ['--from docker/compose.yaml', '--from compose.yaml --from compose.kafka.yaml --force'],
+};

@@ -1,0 +1,63 @@
+/** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
+import { parseArgs } from 'node:util';
+import { errorMessage } from '../base/errors.ts';
+import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
+import { type ComposeImport, importCompose } from '../project/compose/importCompose.ts';
+import { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
+import { ComposeError } from '../project/compose/projectFolder.ts';
+import { configRules } from '../server/configRules.ts';
+import { UsageError } from '../server/usageError.ts';
+import { writeStdout } from './output.ts';
+
+const options = { from: { type: 'string', multiple: true }, force: { type: 'boolean' } } as const;
+
+export async function initCommand(args: readonly string[]): Promise<number> {
+  try {
+    await writeStdout(await initFolder(process.cwd(), args));
+    return 0;
+  } catch (error) {
+    throw error instanceof ComposeError ? new UsageError(error.message) : error;
+  }
+}
+
+/** Writes the files, and returns the output. */
+export async function initFolder(root: string, args: readonly string[]): Promise<string> {
+  const { from, force } = parse(args);
+  const candidates = from === undefined ? await findComposeFiles(root) : [];
+  const paths = from ?? candidates.slice(0, 1);
+  const imported = paths.length === 0 ? undefined : await importCompose(root, paths, configRules);
+  const files = formatProjectFiles(imported);
+  const [existing] = findExistingFiles(root, files);
+  if (existing !== undefined && !force)
+    throw new UsageError(`${existing} already exists. Use --force to replace it.`);
+  writeProjectFiles(root, files);
+  const lines = [
+    imported === undefined ? 'Found no Compose file with Kafka.' : formatSummary(imported),
+    `Wrote ${[...files.keys()].join(' and ')}.`,
+    ...formatSection('Not imported:', imported?.notImported ?? []),
+    ...formatSection(
+      'Other Compose files with Kafka, for --from:',
+      candidates.filter((path) => !imported?.files.includes(path)),
+    ),
+    ...formatSection('Start the cluster:', ['eddy broker']),
+    ...formatSection('Then start your services in another terminal:', imported ? [imported.command] : []),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function parse(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options }).values;
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}
+
+function formatSummary({ files, content: { brokers, topics = {}, containers } }: ComposeImport): string {
+  const counts = `brokers: ${brokers}, topics: ${Object.keys(topics).length}`;
+  return `Imported ${files.join(', ')} (${counts}, containers use ${containers?.host}:${containers?.port}).`;
+}
+
+function formatSection(title: string, items: readonly string[]): readonly string[] {
+  return items.length === 0 ? [] : ['', title, ...items.map((item) => `  ${item}`)];
+}

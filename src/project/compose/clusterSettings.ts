@@ -1,0 +1,130 @@
+/** Converts the configs and topics of a Compose project into valid values of the cluster file. */
+import { validateTopicName } from '../../naming/validity.ts';
+import type { ClusterFileTopic, ConfigValues } from '../clusterFile.ts';
+import { parseClusterFile } from '../parseClusterFile.ts';
+import { findTopics, type TopicDeclaration } from './findTopics.ts';
+import { type ClassifiedService, splitSetting } from './serviceRoles.ts';
+import { unknownText } from './variables.ts';
+
+/** The caller provides these checks, because only the broker has the definitions of configs. */
+export interface ConfigRules {
+  /** Returns true if Eddy can start with this broker config, and the config has an effect. */
+  supportsBrokerConfig(name: string, value: string): boolean;
+  supportsTopicConfig(name: string, value: string): boolean;
+}
+
+const maxTopics = 1_000;
+
+/** Settings of the container, the JVM and the cluster's layout. Eddy needs no equivalent for them. */
+const deploymentConfig = new RegExp(
+  [
+    /listener|^advertised\.|^(?:node|broker|cluster)\.id$|^process\.roles$|^controller\.quorum\.|log\.dirs?$/,
+    /zookeeper|kraft|log4j|jmx|opts$|^create\.topics|^port$|^host\.name$/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
+
+/** With one broker, Eddy's internal topics have one replica anyway. */
+const internalReplication = /^(?:offsets|transaction|share)\..*\.(?:replication\.factor|min\.isr)$/;
+
+export function convertBrokerConfigs(
+  brokers: readonly ClassifiedService[],
+  rules: ConfigRules,
+  notes: Set<string>,
+): ConfigValues {
+  // These defaults of Kafka and Redpanda differ from Eddy's.
+  const configs = new Map([['num.partitions', '1']]);
+  if (brokers.length > 1) configs.set('default.replication.factor', '1').set('min.insync.replicas', '1');
+  const declared = new Map<string, string>();
+  for (const broker of brokers) {
+    const unsupported: string[] = [];
+    for (const [name, value] of broker.configs) {
+      if (deploymentConfig.test(name) || (brokers.length === 1 && internalReplication.test(name))) continue;
+      if (value.includes(unknownText) || !rules.supportsBrokerConfig(name, value)) unsupported.push(name);
+      else if (!declared.has(name)) declared.set(name, value);
+      else if (declared.get(name) !== value)
+        notes.add(`${broker.name}: ${name}, which differs between the brokers.`);
+    }
+    if (unsupported.length > 0)
+      notes.add(
+        `${broker.name}: configs without an effect in Eddy or a usable value: ${unsupported.join(', ')}.`,
+      );
+    const listeners = ['listener.security.protocol.map', 'advertised.listeners'].map((name) =>
+      broker.configs.get(name),
+    );
+    if (/SASL|SSL/.test(listeners.join()))
+      notes.add(`${broker.name}: TLS and SASL. The imported cluster accepts plaintext without a login.`);
+  }
+  return toConfigValues([...configs, ...declared]);
+}
+
+export function convertTopics(
+  services: readonly ClassifiedService[],
+  brokerCount: number,
+  rules: ConfigRules,
+  notes: Set<string>,
+): Readonly<Record<string, ClusterFileTopic>> {
+  const topics = new Map<string, ClusterFileTopic>();
+  for (const service of services) {
+    const report = (text: string) => notes.add(`${service.name}: ${text}.`);
+    for (const topic of findTopics(service, service.commands, notes)) {
+      if (topic.name.includes(unknownText))
+        report(
+          `the topic "${topic.name.replaceAll(unknownText, '*')}", whose name is not known before it runs`,
+        );
+      else if (validateTopicName(topic.name) !== undefined) report('a topic whose name is invalid');
+      else if (topics.has(topic.name)) continue;
+      else if (topics.size >= maxTopics) report(`the topics above the limit of ${maxTopics}`);
+      else topics.set(topic.name, convertTopic(topic, brokerCount, rules, report));
+    }
+  }
+  return Object.fromEntries(topics);
+}
+
+function convertTopic(
+  topic: TopicDeclaration,
+  brokerCount: number,
+  rules: ConfigRules,
+  report: (text: string) => void,
+): ClusterFileTopic {
+  const reportSetting = (setting: string) =>
+    report(
+      `${setting.replaceAll(unknownText, '*')} of the topic "${topic.name}", which is unknown or invalid`,
+    );
+  const toCount = (setting: string, text: string | undefined, isValid: (count: number) => boolean) => {
+    // -1 selects the broker's default.
+    if (text === undefined || text === '' || text === '-1') return undefined;
+    if (/^[1-9]\d*$/.test(text) && isValid(Number(text))) return Number(text);
+    reportSetting(setting);
+    return undefined;
+  };
+  const configs = topic.configs.map(splitSetting).flatMap(([name = '', value = '']): [string, string][] => {
+    if (!value.includes(unknownText) && rules.supportsTopicConfig(name, value)) return [[name, value]];
+    reportSetting(`the config ${name}`);
+    return [];
+  });
+  const partitions = toCount('the partition count', topic.partitions, isValidPartitionCount);
+  const replicationFactor = toCount(
+    'the replication factor',
+    topic.replicationFactor,
+    (count) => count <= brokerCount,
+  );
+  return {
+    ...(partitions !== undefined && { partitions }),
+    ...(replicationFactor !== undefined && brokerCount > 1 && { replicationFactor }),
+    ...(configs.length > 0 && { configs: toConfigValues(configs) }),
+  };
+}
+
+function isValidPartitionCount(partitions: number): boolean {
+  return parseClusterFile(JSON.stringify({ topics: { topic: { partitions } } })).content !== undefined;
+}
+
+function toConfigValues(entries: readonly (readonly [string, string])[]): ConfigValues {
+  const toValue = (text: string) => {
+    if (/^(?:true|false)$/i.test(text)) return text.toLowerCase() === 'true';
+    return /^-?\d{1,15}$/.test(text) ? Number(text) : text;
+  };
+  return Object.fromEntries(entries.map(([name, text]) => [name, toValue(text)]));
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the topics that a service creates: with `kafka-topics`, with `rpk`, or through `KAFKA_CREATE_TOPICS`.
+ */
+import { posix } from 'node:path';
+import { parseArgs } from 'node:util';
+import type { ComposeService } from './composeService.ts';
+import type { Command } from './listCommands.ts';
+
+/** The values are not validated, and can contain unknown text. */
+export interface TopicDeclaration {
+  readonly name: string;
+  readonly partitions?: string;
+  readonly replicationFactor?: string;
+  /** Each is `NAME=VALUE`. */
+  readonly configs: readonly string[];
+}
+
+const text = { type: 'string' } as const;
+const texts = { type: 'string', multiple: true } as const;
+const kafkaTopicsOptions = { topic: text, partitions: text, 'replication-factor': text, config: texts };
+const rpkOptions = {
+  partitions: { ...text, short: 'p' },
+  replicas: { ...text, short: 'r' },
+  'topic-config': { ...texts, short: 'c' },
+  'config-opt': { ...texts, short: 'X' },
+  ...Object.fromEntries(
+    'brokers config profile user password sasl-mechanism'.split(' ').map((name) => [name, text]),
+  ),
+};
+
+/** Tools that change a cluster in ways that are not imported. */
+const otherTools = /^kafka-(?:configs|acls|(?:\w+-)*console-producer)$/;
+
+export function findTopics(
+  service: ComposeService,
+  commands: readonly Command[],
+  notes: Set<string>,
+): readonly TopicDeclaration[] {
+  const topics = [...parseCreateTopics(service)];
+  for (const command of commands) {
+    if (command[0] === 'echo' || command[0] === 'printf') continue;
+    // The tool can follow a wrapper such as `timeout` or `xargs`.
+    const programs = command.map((word) => posix.basename(word).replace(/\.sh$/, ''));
+    const rpkCommand = programs.includes('rpk') ? command.join(' ') : '';
+    const otherTool =
+      programs.find((program) => otherTools.test(program)) ??
+      /\b(?:topic (?:alter-config|add-partitions|produce)|cluster config set|acl)\b/.exec(rpkCommand)?.[0];
+    if (programs.includes('kafka-topics') && command.includes('--create')) {
+      topics.push(parseKafkaTopics(command));
+      if (command.includes('--zookeeper'))
+        notes.add(`${service.name}: kafka-topics --zookeeper cannot reach Eddy. Use --bootstrap-server.`);
+    } else if (rpkCommand.includes(' topic create')) topics.push(...parseRpk(command));
+    else if (otherTool !== undefined || (programs.includes('kafka-topics') && command.includes('--alter')))
+      notes.add(
+        `${service.name}: the "${otherTool ?? 'kafka-topics --alter'}" command. It still runs in its container.`,
+      );
+  }
+  return topics;
+}
+
+/** The format of wurstmeister's image is `NAME:PARTITIONS:REPLICAS:CLEANUP_POLICY`. */
+function parseCreateTopics({ environment }: ComposeService): readonly TopicDeclaration[] {
+  const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.replace(/^\$'\\n'$/, '\n') || ',';
+  const entries = environment.get('KAFKA_CREATE_TOPICS')?.split(separator) ?? [];
+  return entries.flatMap((entry) => {
+    const [name, partitions, replicationFactor, policy] = entry.trim().split(':');
+    return name
+      ? [{ name, partitions, replicationFactor, configs: policy ? [`cleanup.policy=${policy}`] : [] }]
+      : [];
+  });
+}
+
+function parseKafkaTopics(command: Command): TopicDeclaration {
+  const { values } = parseArgs({ args: [...command], options: kafkaTopicsOptions, strict: false });
+  return {
+    name: typeof values.topic === 'string' ? values.topic : '',
+    partitions: values.partitions?.toString(),
+    replicationFactor: values['replication-factor']?.toString(),
+    configs: values.config?.map(String) ?? [],
+  };
+}
+
+function parseRpk(command: Command): readonly TopicDeclaration[] {
+  const args = command.slice(command.indexOf('create') + 1);
+  const { values, positionals } = parseArgs({ args, options: rpkOptions, strict: false });
+  return positionals.map((name) => ({
+    name,
+    partitions: values.partitions?.toString(),
+    replicationFactor: values.replicas?.toString(),
+    configs: values['topic-config']?.map(String) ?? [],
+  }));
+}

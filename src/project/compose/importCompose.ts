@@ -1,0 +1,167 @@
+/**
+ * Imports the Kafka of a Compose project. The result is a cluster file, and an override that connects to it.
+ */
+import { dirname, posix, resolve } from 'node:path';
+import type { ClusterFile } from '../clusterFile.ts';
+import { containerForwarders, type Forwarder } from '../containerAccess.ts';
+import { parseClusterFile } from '../parseClusterFile.ts';
+import {
+  countUsers,
+  findBrokerAddresses,
+  findRegistryAddresses,
+  type ServiceAddresses,
+} from './addresses.ts';
+import { type ConfigRules, convertBrokerConfigs, convertTopics } from './clusterSettings.ts';
+import { formatOverride, overridePath } from './composeOverride.ts';
+import { findRelatedFiles } from './findComposeFiles.ts';
+import { loadServices } from './loadServices.ts';
+import { ComposeError, ProjectFolder } from './projectFolder.ts';
+import { type ClassifiedService, classifyServices, imageName } from './serviceRoles.ts';
+
+export interface ComposeImport {
+  /** The Compose files that were read, relative to the project's root. */
+  readonly files: readonly string[];
+  readonly content: ClusterFile;
+  /** One line for each setting or file that was not imported. The lines contain no config values. */
+  readonly notImported: readonly string[];
+  /** The text of `.eddy/compose.override.yaml`. */
+  readonly override: string;
+  /** The command that starts the project with the override, from the project's root. */
+  readonly command: string;
+}
+
+/**
+ * @param root the folder that contains `.eddy`. No file outside it is read.
+ * @param paths the Compose files, in the order of `-f`. For a single file, related files are added.
+ * @throws {ComposeError}
+ */
+export async function importCompose(
+  root: string,
+  paths: readonly string[],
+  rules: ConfigRules,
+): Promise<ComposeImport> {
+  const project = new ProjectFolder(root);
+  const notes = new Set<string>();
+  const [first = '', ...others] = paths.map((path) => resolve(root, path));
+  const absolutePaths = others.length > 0 ? [first, ...others] : await findRelatedFiles(project, first);
+  const files = absolutePaths.map((path) => project.relative(path));
+  const services = classifyServices(await loadServices(project, absolutePaths, notes), project, notes);
+  const brokers = services.filter(({ role }) => role === 'broker');
+  const clients = services.filter(({ role }) => role === undefined);
+  const [broker, ...otherBrokers] = brokers.map((service) => findBrokerAddresses(service, clients, notes));
+  if (broker === undefined)
+    throw new ComposeError(
+      `${files.join(', ')}: no service is a Kafka or Redpanda broker. Select another file.`,
+    );
+  const registry = findRegistry(services, broker, notes);
+  const topics = convertTopics(services, brokers.length, rules, notes);
+  const content: ClusterFile = {
+    brokers: brokers.length,
+    ...(broker.hostPort !== undefined && { port: broker.hostPort }),
+    configs: convertBrokerConfigs(brokers, rules, notes),
+    ...(Object.keys(topics).length > 0 && { topics }),
+    ...(registry && { schemaRegistry: describeRegistry(registry, services) }),
+    containers: {
+      host: broker.host,
+      port: broker.port,
+      ...(registry && { schemaRegistry: { host: registry.host, port: registry.port } }),
+    },
+  };
+  const [problem] = parseClusterFile(JSON.stringify(content)).problems;
+  if (problem !== undefined)
+    throw new ComposeError(`${files.join(', ')} cannot be imported. ${problem.message}`);
+  for (const [index, { service, hostPort }] of otherBrokers.entries()) {
+    const port = (broker.hostPort ?? 9092) + index + 1;
+    if (hostPort !== undefined && hostPort !== port)
+      notes.add(
+        `${service}: the published port ${hostPort}. Eddy's brokers use consecutive ports, so use ${port}.`,
+      );
+  }
+  const command = `docker compose ${[...files, overridePath].map((file) => `-f ${quote(file)}`).join(' ')} up`;
+  const override = formatOverride({
+    forwarders: assignForwarders(content, [broker, ...otherBrokers], registry),
+    disabled: findUnusedCoordinators(services, notes),
+    services,
+    rootPath: posix.relative(`/${project.relative(dirname(absolutePaths[0] ?? ''))}`, '/'),
+    command,
+  });
+  return { files, content, notImported: [...notes].map(removeControlCharacters), override, command };
+}
+
+const removeControlCharacters = (text: string) => text.replace(/[\p{Cc}\uFFFD]/gu, '*');
+const quote = (path: string) =>
+  /^[\w./-]+$/.test(path) ? path : `'${removeControlCharacters(path).replaceAll("'", "'\\''")}'`;
+
+function findRegistry(
+  services: readonly ClassifiedService[],
+  broker: ServiceAddresses,
+  notes: Set<string>,
+): ServiceAddresses | undefined {
+  const clients = services.filter(({ role }) => role === undefined);
+  const registries = services.filter(({ role }) => role === 'registry');
+  const [first, ...others] =
+    registries.length > 0 ? registries : services.filter(({ name }) => name === broker.service);
+  for (const { name } of [
+    ...others,
+    ...clients.filter((client) => /apicurio-registry|karapace/.test(imageName(client))),
+  ])
+    notes.add(`${name}: this schema registry. It still runs in its container.`);
+  const addresses = first && findRegistryAddresses(first, clients);
+  // One container has one forwarder, and a forwarder has one host name.
+  return addresses?.service === broker.service ? { ...addresses, host: broker.host } : addresses;
+}
+
+function describeRegistry(
+  { service, hostPort }: ServiceAddresses,
+  services: readonly ClassifiedService[],
+): ClusterFile['schemaRegistry'] {
+  const environment = services.find(({ name }) => name === service)?.environment;
+  const [level] = ['SCHEMA', 'AVRO'].flatMap(
+    (prefix) => environment?.get(`SCHEMA_REGISTRY_${prefix}_COMPATIBILITY_LEVEL`) ?? [],
+  );
+  const settings = {
+    ...(hostPort !== undefined && { port: hostPort }),
+    ...(level !== undefined && { compatibility: level.toUpperCase() }),
+  };
+  return Object.keys(settings).length === 0 || settings;
+}
+
+function assignForwarders(
+  content: ClusterFile,
+  brokers: readonly ServiceAddresses[],
+  registry: ServiceAddresses | undefined,
+): ReadonlyMap<string, Forwarder> {
+  const forwarders = new Map<string, Forwarder>();
+  const main = containerForwarders(content);
+  for (const { service, host, port } of registry === undefined ? brokers : [...brokers, registry]) {
+    // Clients use the other brokers' names only to bootstrap, so those forward to the first broker.
+    const [forwarder] = [
+      ...main.filter((candidate) => candidate.host === host),
+      ...containerForwarders({ port: content.port, brokers: 1, containers: { host, port } }),
+    ];
+    if (forwarder !== undefined) forwarders.set(service, forwarder);
+  }
+  return forwarders;
+}
+
+/** Returns the ZooKeeper and controller services that only Kafka used. */
+function findUnusedCoordinators(
+  services: readonly ClassifiedService[],
+  notes: Set<string>,
+): readonly string[] {
+  const clients = services.filter(({ role }) => role === undefined);
+  const coordinators = services.filter(({ role }) => role === 'coordinator');
+  const users = clients.filter((client) =>
+    coordinators.some(
+      ({ name, aliases }) =>
+        client.links.includes(name) ||
+        [name, ...aliases].some((host) => countUsers([client], host, ':\\d+') > 0),
+    ),
+  );
+  const names = coordinators.map(({ name }) => name);
+  if (users.length === 0) return names;
+  notes.add(
+    `${names.join(', ')}: still starts for ${users.map(({ name }) => name).join(', ')}, but has no Kafka data.`,
+  );
+  return [];
+}

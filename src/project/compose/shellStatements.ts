@@ -1,0 +1,115 @@
+/** Splits a shell script into statements, and expands their words. Only common syntax is supported. */
+import { findClosing, interpolate, unknownText } from './variables.ts';
+
+/**
+ * The words of a simple command, still with their quotes. A keyword such as `do` is a statement of its own.
+ * An array assignment starts with the word `NAME=(`, and a function definition is `function NAME`.
+ */
+export interface Statement {
+  readonly words: readonly string[];
+  /** True if the output goes to the next statement. */
+  readonly isPiped: boolean;
+}
+
+const maxWordLength = 64 * 1024;
+const keywords = new Set('if then elif else fi while until do done ! { }'.split(' '));
+
+export function splitStatements(script: string): readonly Statement[] {
+  const text = removeHereDocuments(script).replaceAll('\\\n', '');
+  const separator = /[ \t]+|#.*|\d?[<>]+&?[ \t]*[^\s;&|()]*|&>+[ \t]*[^\s;&|()]*|\(\s*\)|\|\||[\n;&|()]/y;
+  const statements: Statement[] = [];
+  let words: string[] = [];
+  const finish = (isPiped = false) => {
+    if (words.length > 0) statements.push({ words, isPiped });
+    words = [];
+  };
+  for (let index = 0; index < text.length; ) {
+    separator.lastIndex = index;
+    const token = separator.exec(text)?.[0] ?? text.slice(index, findWordEnd(text, index));
+    index += token.length;
+    if (/^[ \t#]|^[\d&]?[<>]/.test(token) || (token === '\n' && words[0]?.endsWith('=('))) continue;
+    if (token.endsWith('=') && text[index] === '(') {
+      words = [`${token}(`];
+      index++;
+    } else if (/^[\n;&|()]/.test(token)) {
+      if (/^\(\s*\)$/.test(token) && words.length === 1) words.unshift('function');
+      finish(token === '|');
+    } else {
+      if (token === '{' && words[0] === 'function') finish();
+      words.push(token);
+      if (words.length === 1 && keywords.has(token)) finish();
+    }
+  }
+  finish();
+  return statements;
+}
+
+function removeHereDocuments(script: string): string {
+  let delimiter: string | undefined;
+  const lines = script.split('\n').filter((line) => {
+    const isCode = delimiter === undefined;
+    if (isCode) delimiter = /^[^#<]*<<-? ?['"]?([A-Za-z_]\w*)/.exec(line)?.[1];
+    else if (line.trim() === delimiter) delimiter = undefined;
+    return isCode;
+  });
+  return lines.join('\n');
+}
+
+function findWordEnd(text: string, start: number): number {
+  let index = start;
+  while (index < text.length && !/[ \t\n;&|()<>]/.test(text.charAt(index))) index = findPartEnd(text, index);
+  return index;
+}
+
+/** Returns the end of the quoted text, substitution or single character at `start`. */
+function findPartEnd(text: string, start: number, isQuoted = false): number {
+  const character = text[start];
+  if (character === '\\') return start + 2;
+  if (character === '$' && /[({]/.test(text.charAt(start + 1))) return findClosing(text, start + 1) + 1;
+  if (character === '`' || (character === "'" && !isQuoted))
+    return text.indexOf(character, start + 1) + 1 || text.length;
+  if (character !== '"' || isQuoted) return start + 1;
+  let index = start + 1;
+  while (index < text.length && text[index] !== '"') index = findPartEnd(text, index, true);
+  return index + 1;
+}
+
+/** Shell variables. A scalar is an array with one item, and `@` holds the arguments. */
+export type ShellVariables = Map<string, readonly string[]>;
+
+/** Separates fields during expansion. */
+const fieldBreak = '\0';
+
+/** Removes the quotes from a word, replaces its variables, and splits it into fields. */
+export function expandWord(word: string, variables: ShellVariables): readonly string[] {
+  const text = expandParts(word, variables, false);
+  return text === '' && /^["']/.test(word) ? [''] : text.split(fieldBreak).filter((field) => field !== '');
+}
+
+function expandParts(text: string, variables: ShellVariables, isQuoted: boolean): string {
+  const simpleReference = /\$(?:[A-Za-z_]\w*|[\d@*])/y;
+  let result = '';
+  for (let index = 0; index < text.length; ) {
+    simpleReference.lastIndex = index;
+    const part = simpleReference.exec(text)?.[0] ?? text.slice(index, findPartEnd(text, index, isQuoted));
+    index += part.length;
+    if (part.length === 1) result += part;
+    else if (part.startsWith('\\')) result += isQuoted && !/["$\\`]/.test(part.charAt(1)) ? part : part[1];
+    else if (part.startsWith("'")) result += part.slice(1, -1);
+    else if (part.startsWith('"')) result += expandParts(part.slice(1, -1), variables, true);
+    else if (isQuoted) result += substitute(part, variables);
+    else result += substitute(part, variables).replace(/\s+/g, fieldBreak);
+    if (result.length > maxWordLength) return unknownText;
+  }
+  return result;
+}
+
+function substitute(reference: string, variables: ShellVariables): string {
+  if (/^`|^\$\(/.test(reference)) return unknownText;
+  const arrayName = /^\$\{(\w+)\[[@*]\]\}$/.exec(reference)?.[1] ?? /^\$\{?(@)\}?$/.exec(reference)?.[1];
+  if (arrayName !== undefined) return variables.get(arrayName)?.join(fieldBreak) ?? unknownText;
+  return interpolate(reference, (name) => {
+    if (name === '*') return variables.get('@')?.join(' ');
+    return /^\d+$/.test(name) ? variables.get('@')?.[Number(name) - 1] : variables.get(name)?.[0];
+  });
+}

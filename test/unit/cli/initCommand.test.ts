@@ -1,0 +1,57 @@
+/** Tests which Compose file `eddy init` selects, and which files it writes. */
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { initFolder } from '../../../src/cli/initCommand.ts';
+import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
+import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
+
+describe('eddy init', () => {
+  const createProject = useTemporaryProjects();
+  const readContent = (root: string) =>
+    parseClusterFile(readFileSync(join(root, '.eddy/cluster.json'), 'utf8')).content;
+
+  it('writes only a small cluster file if no Compose file has Kafka', async () => {
+    const root = createProject({
+      'compose.yaml': 'services:\n  db: { image: postgres }',
+      'node_modules/a/compose.yaml': oneBroker,
+    });
+    assert.match(
+      await initFolder(root, []),
+      /^Found no Compose file with Kafka\.\nWrote \.eddy\/cluster\.json\./,
+    );
+    assert.equal(readContent(root)?.brokers, 1);
+    assert.equal(existsSync(join(root, '.eddy/compose.override.yaml')), false);
+  });
+
+  it('imports the nearest Compose file, and lists the others and the command', async () => {
+    const root = createProject({ 'docker-compose.yml': oneBroker, 'ci/compose.yaml': oneBroker });
+    assert.match(
+      await initFolder(root, []),
+      /--from:\n {2}ci\/compose\.yaml\n.*-f docker-compose\.yml -f \.eddy\/compose\.override\.yaml up\n$/s,
+    );
+    assert.deepEqual(readContent(root)?.containers, { host: 'kafka', port: 9092 });
+    assert.match(readFileSync(join(root, '.eddy/compose.override.yaml'), 'utf8'), /socat/);
+  });
+
+  it('reports a Compose file with Kafka that it cannot read', async () => {
+    await assert.rejects(
+      initFolder(createProject({ 'compose.yaml': `${oneBroker}  a: [` }), []),
+      /invalid YAML/,
+    );
+  });
+
+  it('replaces a file only with --force', async () => {
+    const root = createProject({ 'a.yaml': oneBroker, '.eddy/cluster.json': '{ "brokers": 5 }' });
+    await assert.rejects(initFolder(root, ['--from', 'a.yaml']), /already exists\. Use --force/);
+    assert.equal(readContent(root)?.brokers, 5);
+    await initFolder(root, ['--from', 'a.yaml', '--force']);
+    assert.equal(readContent(root)?.brokers, 1);
+  });
+
+  it('does not write through a symbolic link', async () => {
+    const root = createProject({ '../other/cluster.json': '{}' });
+    symlinkSync(join(root, '../other'), join(root, '.eddy'), 'junction');
+    await assert.rejects(initFolder(root, ['--force']), /\.eddy is a symbolic link/);
+  });
+});
