@@ -410,6 +410,7 @@ describe('packaged extension', function () {
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     // The tabs of the light theme do not pass the contrast check.
     if ((await page.locator('.monaco-workbench.vs').count()) > 0) await toggleTheme(page, 'vs-dark');
+    await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('');
     await topicBox.fill('audit');
     await topicBox.press('Enter');
     await rows.first().click();
