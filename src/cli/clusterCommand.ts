@@ -9,7 +9,11 @@ import { diagnose } from '../client/doctor.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
-import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
+import {
+  type RegistryAdmin,
+  RegistryError,
+  type RegistryService,
+} from '../client/schemas/registryService.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
 import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
@@ -77,6 +81,30 @@ export async function withCluster(
     return 3;
   } finally {
     await service.close();
+  }
+}
+
+/**
+ * Like `withCluster`, for a command that needs only the schema registry.
+ * @throws {UsageError} if the connection options are invalid or specify no registry
+ */
+export async function withRegistry(
+  { config, 'schema-registry': url }: ClusterArguments,
+  work: (registry: RegistryAdmin) => Promise<number>,
+): Promise<number> {
+  // With the default servers, the file does not need bootstrap.servers.
+  const profile =
+    config === undefined ? undefined : await readClientConfig(config, defaultServers, printError);
+  const registry = resolveRegistry(url, profile?.schemaRegistry);
+  if (registry === undefined)
+    throw new UsageError(
+      'missing schema registry. Add --schema-registry URL, or --config with schema.registry.url',
+    );
+  try {
+    return await work(new RegistryClient(registry));
+  } catch (error) {
+    printError(errorMessage(error));
+    return error instanceof UsageError ? 2 : 3;
   }
 }
 

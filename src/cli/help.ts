@@ -1,8 +1,10 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 import { findSimilarName } from '../kafkaFile/typos.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
+import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
 import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
+import { completionHelp } from './help/completionHelp.ts';
 import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
 import { initHelp } from './help/initHelp.ts';
 
@@ -168,6 +170,9 @@ ${connectionOptions}
 ${exitCodes}`,
     examples: ['billing'],
   },
+  topic: topicHelp,
+  group: groupHelp,
+  schema: schemaHelp,
   run: {
     summary: 'run .kafka files and check their expectations',
     usage: '[options] FILE...',
@@ -222,9 +227,11 @@ Exit codes: 0 success, 1 problems found, 2 invalid arguments, 3 an internal erro
   --lifetime 3600         seconds until the token expires; --lifetime=-60 creates an expired token`,
     examples: ['--user anna --secret test --audience kafka'],
   },
+  completion: completionHelp,
 };
 
 export const commandNames = Object.keys(commands);
+export const commandHelps = Object.entries(commands);
 
 /** The names that other Kafka tools use for these commands. */
 const synonyms: ReadonlyMap<string, string> = new Map([

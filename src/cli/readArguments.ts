@@ -102,7 +102,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
 }
 
 /** Rewrites `--from -10m` as `--from=-10m`. Otherwise Node.js parses the value as another option. */
-function joinNegativeValues(args: readonly string[]): readonly string[] {
+export function joinNegativeValues(args: readonly string[]): readonly string[] {
   const result: string[] = [];
   for (const [index, argument] of args.entries()) {
     const previous = args[index - 1];

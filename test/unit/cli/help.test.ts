@@ -23,7 +23,7 @@ describe('command-line help', () => {
   });
 
   it('suggests the closest command, and none for an unrelated word', () => {
-    const inputs = ['topic', 'pubilsh', 'red', 'Broker', 'consume', 'frobnicate', ''];
+    const inputs = ['topcs', 'pubilsh', 'red', 'Broker', 'consume', 'frobnicate', ''];
     assert.deepEqual(inputs.map(suggestCommand), [
       'topics',
       'publish',

@@ -1,0 +1,173 @@
+/** The `topic` command: creates, describes, alters or deletes one topic. */
+import type { ConfigEntry } from '../../client/adminService.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { findTopicInfo } from '../../client/connection/metadata.ts';
+import type { TopicInfo } from '../../client/model.ts';
+import { findSimilarName } from '../../kafkaFile/typos.ts';
+import { UsageError } from '../../server/usageError.ts';
+import { withCluster } from '../clusterCommand.ts';
+import { confirm } from '../confirm.ts';
+import { getTerminal } from '../output.ts';
+import { formatTable } from '../table.ts';
+import { toTopicRow } from '../topicsCommand.ts';
+import { countOf, printPreview, printResult } from './subcommands.ts';
+import { parseTopicArguments, type TopicArguments } from './topicArguments.ts';
+
+/** In CreateTopics, selects the cluster's default partition count or replication factor. */
+const clusterDefault = -1;
+/** The configs that determine when brokers delete messages. */
+const deletionConfigs = /retention\.|^cleanup\.policy$|\.compaction\.lag\.ms$/;
+
+const actions = { create: createTopic, describe: describeTopic, alter: alterTopic, delete: deleteTopic };
+
+export async function topicCommand(args: readonly string[]): Promise<number> {
+  const request = parseTopicArguments(args);
+  return await withCluster(request.cluster, (service) => actions[request.action](service, request));
+}
+
+/** @throws {UsageError} if the topic does not exist */
+export async function requireTopic(service: ClusterService, name: string): Promise<TopicInfo> {
+  const cluster = await service.metadata();
+  const topic = findTopicInfo(cluster, name);
+  if (topic !== undefined) return topic;
+  throw new UsageError(`topic not found: ${name}${suggest(name, cluster.topics)}`);
+}
+
+async function createTopic(service: ClusterService, request: TopicArguments): Promise<number> {
+  const { topic, set: configs } = request;
+  await service.createTopic({
+    name: topic,
+    partitions: request.partitions ?? clusterDefault,
+    replicationFactor: request.replicationFactor ?? clusterDefault,
+    configs,
+  });
+  // The topic may be missing from the metadata of a broker that lags behind. The counts are then omitted.
+  const created = findTopicInfo(await service.metadata(), topic);
+  const partitions = created?.partitions.length ?? request.partitions ?? null;
+  const replicas = created?.partitions[0]?.replicas.length ?? request.replicationFactor ?? null;
+  const size =
+    partitions && replicas
+      ? ` with ${countOf(partitions, 'partition')} and replication factor ${replicas}`
+      : '';
+  const result = { topic, partitions, replicas, configs };
+  await printResult(request.format, [result], `Created the topic ${topic}${size}.\n`);
+  return 0;
+}
+
+async function describeTopic(
+  service: ClusterService,
+  { topic, all, format }: TopicArguments,
+): Promise<number> {
+  const info = await requireTopic(service, topic);
+  const [offsets, entries] = await Promise.all([service.offsets([topic]), readConfigs(service, topic)]);
+  const ranges = new Map(offsets.map((range) => [range.partition, range]));
+  const partitions = info.partitions.map(({ partition, leader, replicas, isr }) => ({
+    partition,
+    leader: leader < 0 ? null : leader,
+    replicas,
+    isr,
+    start: ranges.get(partition)?.low ?? null,
+    end: ranges.get(partition)?.high ?? null,
+  }));
+  const configs = entries
+    .filter(({ source }) => all || source === 'dynamic-topic')
+    .map(({ name, value, source }) => ({ name, value: value ?? null, source }));
+  const partitionTable = formatTable(
+    ['partition', 'leader', 'replicas', 'isr', 'start', 'end'],
+    partitions.map(({ partition, leader, replicas, isr, start, end }) =>
+      [partition, leader, replicas.join(','), isr.join(','), start, end].map((cell) => cell ?? undefined),
+    ),
+    getTerminal(),
+  );
+  const configTable = formatTable(
+    ['config', 'value', 'source'],
+    configs.map(({ name, value, source }) => [name, value ?? undefined, source]),
+    getTerminal(),
+  );
+  const text = configs.length === 0 ? partitionTable : `${partitionTable}\n${configTable}`;
+  await printResult(format, [{ topic, id: info.id, internal: info.internal, partitions, configs }], text);
+  return 0;
+}
+
+async function alterTopic(service: ClusterService, request: TopicArguments): Promise<number> {
+  const { topic, set, unset } = request;
+  const currentCount = (await requireTopic(service, topic)).partitions.length;
+  const { partitions = currentCount } = request;
+  const hasConfigs = Object.keys(set).length + unset.length > 0;
+  const changes = hasConfigs ? planConfigChanges(await readConfigs(service, topic), set, unset) : [];
+  const apply = async (validateOnly: boolean): Promise<void> => {
+    if (hasConfigs) await service.admin.alterTopicConfigs(topic, { set, delete: unset }, { validateOnly });
+    if (partitions !== currentCount)
+      await service.admin.createPartitions(topic, partitions, { validateOnly });
+  };
+  // Validating both requests first prevents a partial change, and a prompt for an invalid one.
+  await apply(true);
+  const warnings: string[] = [];
+  if (changes.some(({ name }) => deletionConfigs.test(name)))
+    warnings.push('The new configs can make the brokers delete messages.\n');
+  if (partitions !== currentCount) {
+    changes.push({ name: 'partitions', from: String(currentCount), to: String(partitions) });
+    warnings.push('Partitions cannot be removed later, and existing keys may map to other partitions.\n');
+  }
+  const lines = changes.map(({ name, from, to }) => `${name}: ${from ?? 'none'} -> ${to ?? 'default'}\n`);
+  printPreview([...lines, ...warnings].join(''));
+  if (warnings.length > 0 && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
+  await apply(false);
+  const text = changes.length > 0 ? `Altered the topic ${topic}.` : `${topic} already has these settings.`;
+  await printResult(request.format, [{ topic, changes }], `${text}\n`);
+  return 0;
+}
+
+interface Change {
+  readonly name: string;
+  readonly from: string | null;
+  /** Null if the config is reset to its default. */
+  readonly to: string | null;
+}
+
+/**
+ * Returns the changes, without the configs that the topic already has.
+ * @throws {UsageError} if `unset` has an unknown name, which Kafka would ignore
+ */
+function planConfigChanges(
+  entries: readonly ConfigEntry[],
+  set: TopicArguments['set'],
+  unset: readonly string[],
+): Change[] {
+  const requested = [...Object.entries(set), ...unset.map((name) => [name, null] as const)];
+  return requested.flatMap(([name, to]) => {
+    const entry = entries.find((candidate) => candidate.name === name);
+    if (entry === undefined && to === null)
+      throw new UsageError(`--unset: unknown topic config: ${name}${suggest(name, entries)}`);
+    const override = entry?.source === 'dynamic-topic' ? entry.value : null;
+    return override === to ? [] : [{ name, from: entry?.value ?? null, to }];
+  });
+}
+
+async function deleteTopic(service: ClusterService, { topic, yes, format }: TopicArguments): Promise<number> {
+  const info = await requireTopic(service, topic);
+  const offsetSpans = (await service.offsets([topic])).map(({ low, high }) => high - low);
+  const { partitions, messages } = toTopicRow(info, offsetSpans);
+  const content =
+    messages === null
+      ? 'an unknown number of messages'
+      : `${messages > 0 ? 'up to ' : ''}${countOf(messages, 'message')}`;
+  printPreview(`${topic} has ${countOf(partitions, 'partition')} and ${content}. It cannot be restored.\n`);
+  if (!(await confirm(`Delete the topic ${topic}?`, yes))) return 1;
+  await service.deleteTopics([topic]);
+  await printResult(format, [{ topic, deleted: true }], `Deleted the topic ${topic}.\n`);
+  return 0;
+}
+
+async function readConfigs(service: ClusterService, topic: string): Promise<readonly ConfigEntry[]> {
+  const { values, errors } = await service.admin.describeTopicConfigs([topic]);
+  const error = errors.get(topic);
+  if (error !== undefined) throw error;
+  return values.get(topic) ?? [];
+}
+
+function suggest(input: string, candidates: readonly { readonly name: string }[]): string {
+  const names = candidates.map(({ name }) => name);
+  const similar = findSimilarName(input, names);
+  return similar === undefined ? '' : `. Did you mean "${similar.name}"?`;
+}

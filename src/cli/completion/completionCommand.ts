@@ -1,0 +1,32 @@
+/** The `completion` command: prints the completion script of a shell. */
+import { parseArgs } from 'node:util';
+import { errorMessage } from '../../base/errors.ts';
+import { UsageError } from '../../server/usageError.ts';
+import { printResult } from '../admin/subcommands.ts';
+import { parseFormat } from '../formats.ts';
+import { commandHelps } from '../help.ts';
+import { toCompletion } from './completionTable.ts';
+import { shellScripts } from './shellScripts.ts';
+
+export async function completionCommand(args: readonly string[]): Promise<number> {
+  const { values, positionals } = parseArguments(args);
+  const format = parseFormat(values.format, ['text', 'json']);
+  const shell = positionals.join(' ');
+  const generate = shellScripts.get(shell);
+  // The JSON is the same for all shells, so it does not need one.
+  if (generate === undefined && (format === 'text' || shell !== '')) {
+    const problem = shell === '' ? 'missing shell' : `unknown shell: ${shell}`;
+    throw new UsageError(`${problem}. Use "eddy completion ${[...shellScripts.keys()].join('|')}"`);
+  }
+  const table = commandHelps.map(([command, help]) => toCompletion(command, help));
+  await printResult(format, table, generate?.(table) ?? '');
+  return 0;
+}
+
+function parseArguments(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], allowPositionals: true, options: { format: { type: 'string' } } });
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}

@@ -1,0 +1,105 @@
+/** The `topic`, `group` and `schema` commands. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { isEddy } from '../cluster.ts';
+import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
+import { bytes, createTestTopic, openClient, read } from './clients.ts';
+import { type CliResult, cli, outputLines, run } from './terminal.ts';
+
+function parseResult(result: CliResult) {
+  assert.equal(result.code, 0, result.stderr);
+  return outputLines(result).map((line) => JSON.parse(line));
+}
+
+const runJson = async (...args: readonly string[]) => parseResult(await run([...args, '--format', 'json']));
+
+async function startRegistry(clean: CleanUp): Promise<string> {
+  const options = ['--port', '0', '--brokers', '1', '--schema-registry', '0', '--stop-with-stdin'];
+  const child = spawn(process.execPath, [cli, 'broker', ...options], { stdio: ['pipe', 'pipe', 'ignore'] });
+  const exited = once(child, 'exit');
+  clean.defer(async () => {
+    child.stdin.end();
+    await exited;
+  });
+  for await (const line of createInterface({ input: child.stdout }))
+    if (line.startsWith('registry ')) return line.slice('registry '.length);
+  throw new Error('the registry did not start');
+}
+
+describe('administration on the command line', () => {
+  const clean: CleanUp = cleanUp();
+
+  it('creates, alters, describes and deletes a topic, and adds partitions only with --yes', async () => {
+    const client = openClient(clean);
+    const topic = unique('eddy.admin.event.tested');
+    const exists = async () => (await client.metadata()).topics.some(({ name }) => name === topic);
+    clean.defer(async () => (await exists()) && client.deleteTopics([topic]));
+    const create = ['--partitions', '2', '--replication-factor', '2', '--set', 'retention.ms=60000'];
+    assert.deepEqual(await runJson('topic', 'create', topic, ...create), [
+      { topic, partitions: 2, replicas: 2, configs: { 'retention.ms': '60000' } },
+    ]);
+    const changes = ['--partitions', '3', '--set', 'max.message.bytes=5000', '--unset', 'retention.ms'];
+    const unconfirmed = await run(['topic', 'alter', topic, ...changes], 'y\n');
+    assert.deepEqual([unconfirmed.code, unconfirmed.stdout], [2, '']);
+    assert.match(unconfirmed.stderr, /retention.ms: 60000 -> default\npartitions: 2 -> 3\n.*Add --yes/s);
+    const [altered] = await runJson('topic', 'alter', topic, ...changes, '--yes');
+    assert.equal(altered.changes.length, 3);
+    const [{ partitions, configs }] = await runJson('topic', 'describe', topic);
+    assert.equal(partitions.length, 3);
+    assert.deepEqual(configs, [{ name: 'max.message.bytes', value: '5000', source: 'dynamic-topic' }]);
+    assert.deepEqual(await runJson('topic', 'delete', topic, '--yes'), [{ topic, deleted: true }]);
+    await eventually('the topic to disappear', async () => !(await exists()) || undefined);
+  }).timeout(60_000);
+
+  it('resets, describes and deletes a group, but not while it has members', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const group = unique('billing');
+    const start = Date.now() - 60_000;
+    await client.produce([0, 1, 2].map((index) => ({ topic, value: bytes('a'), timestamp: start + index })));
+    const consumer = await read(clean, client, { groupId: group, topics: [topic], from: 'earliest' });
+    await consumer.waitForCount(3);
+    const reset = ['group', 'reset', group, '--topic', topic, '--to', String(start + 1), '--yes'];
+    const rejected = await run(reset);
+    assert.deepEqual(
+      [rejected.code, rejected.stderr],
+      [3, `eddy: ${group} has 1 active member. Stop its consumers before you reset offsets.\n`],
+    );
+    await consumer.consumption.close();
+    assert.deepEqual(await runJson(...reset), [
+      { group, topic, partition: 0, from: 3, to: 1, lag: 2, clamped: false },
+    ]);
+    const [{ state, offsets }] = await runJson('group', 'describe', group);
+    assert.equal(state, 'Empty');
+    assert.deepEqual(offsets, [{ topic, partition: 0, committed: 1, end: 3, lag: 2, member: null }]);
+    assert.deepEqual(await runJson('group', 'delete', group, '--yes'), [{ group, deleted: true }]);
+    assert.equal((await client.describeGroup(group)).state, 'Dead');
+  }).timeout(60_000);
+
+  it('registers, lists and prints a schema, and exits with 1 for an incompatible one', async function () {
+    if (!isEddy()) this.skip();
+    const folder = await mkdtemp(join(tmpdir(), 'eddy-schema-'));
+    clean.defer(() => rm(folder, { recursive: true }));
+    const [first, incompatible] = [join(folder, 'first.avsc'), join(folder, 'incompatible.avsc')];
+    await Promise.all([writeFile(first, '"string"'), writeFile(incompatible, '"int"')]);
+    const registry = ['--schema-registry', await startRegistry(clean)];
+    const version = { subject: 'orders-value', version: 1, id: 1 };
+    assert.deepEqual(await runJson('schema', 'register', 'orders-value', first, ...registry), [
+      { ...version, created: true },
+    ]);
+    const [listed, printed, checked] = await Promise.all([
+      runJson('schema', 'list', ...registry),
+      run(['schema', 'get', 'orders-value', ...registry]),
+      run(['schema', 'check', 'orders-value', incompatible, ...registry]),
+    ]);
+    assert.deepEqual(listed, [{ ...version, type: 'AVRO' }]);
+    assert.equal(printed.stdout, '"string"\n');
+    assert.equal(checked.code, 1);
+    assert.match(checked.stdout, /is incompatible with orders-value, whose latest version is 1\.\n {2}\S/);
+  }).timeout(60_000);
+});
