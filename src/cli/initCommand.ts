@@ -3,7 +3,12 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
 import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../project/compose/importCompose.ts';
-import { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
+import {
+  findExistingFiles,
+  formatProjectFiles,
+  notImportedTitle,
+  writeProjectFiles,
+} from '../project/compose/initProject.ts';
 import { ComposeError } from '../project/compose/projectFolder.ts';
 import { configRules } from '../server/configRules.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -34,7 +39,7 @@ export async function initFolder(root: string, args: readonly string[]): Promise
   const lines = [
     imported === undefined ? 'Found no Compose file with Kafka.' : formatSummary(imported),
     `Wrote ${[...files.keys()].join(' and ')}.`,
-    ...formatSection('Not imported:', imported?.notImported ?? []),
+    ...formatSection(notImportedTitle, imported?.notImported ?? []),
     ...formatSection(
       'Other Compose files with Kafka, for --from:',
       candidates.filter((path) => !imported?.files.includes(path)),

@@ -68,7 +68,7 @@ export function convertTopics(
   const topics = new Map<string, ClusterFileTopic>();
   for (const service of services) {
     const report = (text: string) => notes.add(`${service.name}: ${text}.`);
-    for (const topic of findTopics(service, service.commands, notes)) {
+    for (const topic of findTopics(service, notes)) {
       if (topic.name.includes(unknownText))
         report(
           `the topic "${topic.name.replaceAll(unknownText, '*')}", whose name is not known before it runs`,

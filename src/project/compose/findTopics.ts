@@ -3,8 +3,8 @@
  */
 import { posix } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { ComposeService } from './composeService.ts';
 import type { Command } from './listCommands.ts';
+import type { ClassifiedService } from './serviceRoles.ts';
 
 /** The values are not validated, and can contain unknown text. */
 export interface TopicDeclaration {
@@ -31,13 +31,15 @@ const rpkOptions = {
 /** Tools that change a cluster in ways that are not imported. */
 const otherTools = /^kafka-(?:configs|acls|(?:\w+-)*console-producer)$/;
 
-export function findTopics(
-  service: ComposeService,
-  commands: readonly Command[],
-  notes: Set<string>,
-): readonly TopicDeclaration[] {
+export function findTopics(service: ClassifiedService, notes: Set<string>): readonly TopicDeclaration[] {
   const topics = [...parseCreateTopics(service)];
-  for (const command of commands) {
+  const reportDuplicate = (tool: string) => {
+    if (service.role === undefined)
+      notes.add(
+        `${service.name}: ${tool} fails for a topic that Eddy has created, unless the script checks first.`,
+      );
+  };
+  for (const command of service.commands) {
     if (command[0] === 'echo' || command[0] === 'printf') continue;
     // The tool can follow a wrapper such as `timeout` or `xargs`.
     const programs = command.map((word) => posix.basename(word).replace(/\.sh$/, ''));
@@ -47,10 +49,13 @@ export function findTopics(
       /\b(?:topic (?:alter-config|add-partitions|produce)|cluster config set|acl)\b/.exec(rpkCommand)?.[0];
     if (programs.includes('kafka-topics') && command.includes('--create')) {
       topics.push(parseKafkaTopics(command));
+      if (!command.includes('--if-not-exists')) reportDuplicate('kafka-topics without --if-not-exists');
       if (command.includes('--zookeeper'))
         notes.add(`${service.name}: kafka-topics --zookeeper cannot reach Eddy. Use --bootstrap-server.`);
-    } else if (rpkCommand.includes(' topic create')) topics.push(...parseRpk(command));
-    else if (otherTool !== undefined || (programs.includes('kafka-topics') && command.includes('--alter')))
+    } else if (rpkCommand.includes(' topic create')) {
+      topics.push(...parseRpk(command));
+      if (command[0] !== 'xargs' && !command.includes('--if-not-exists')) reportDuplicate('rpk topic create');
+    } else if (otherTool !== undefined || (programs.includes('kafka-topics') && command.includes('--alter')))
       notes.add(
         `${service.name}: the "${otherTool ?? 'kafka-topics --alter'}" command. It still runs in its container.`,
       );
@@ -59,7 +64,7 @@ export function findTopics(
 }
 
 /** The format of wurstmeister's image is `NAME:PARTITIONS:REPLICAS:CLEANUP_POLICY`. */
-function parseCreateTopics({ environment }: ComposeService): readonly TopicDeclaration[] {
+function parseCreateTopics({ environment }: ClassifiedService): readonly TopicDeclaration[] {
   const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.replace(/^\$'\\n'$/, '\n') || ',';
   const entries = environment.get('KAFKA_CREATE_TOPICS')?.split(separator) ?? [];
   return entries.flatMap((entry) => {

@@ -22,7 +22,7 @@ export interface ComposeImport {
   /** The Compose files that were read, relative to the project's root. */
   readonly files: readonly string[];
   readonly content: ClusterFile;
-  /** One line for each setting or file that was not imported. The lines contain no config values. */
+  /** One line for each setting that was not imported or needs a check. No line contains a config's value. */
   readonly notImported: readonly string[];
   /** The text of `.eddy/compose.override.yaml`. */
   readonly override: string;

@@ -10,6 +10,8 @@ import { ComposeError } from './projectFolder.ts';
 /** File texts by path, relative to the project's root. */
 export type ProjectFiles = ReadonlyMap<string, string>;
 
+export const notImportedTitle = 'Not imported, or needs a check:';
+
 const starterContent: ClusterFile = { brokers: 1, port: 9092, configs: { 'num.partitions': 1 }, topics: {} };
 const starterComments = [
   'The Kafka cluster of this project. Start it with "eddy broker". Examples of what you can add:',
@@ -25,7 +27,8 @@ export function formatProjectFiles(imported: ComposeImport | undefined): Project
   const { files, content, notImported, override } = imported;
   const comments = [
     `Imported from ${files.join(', ')}.`,
-    ...notImported.map((note) => `Not imported: ${note}`),
+    ...(notImported.length > 0 ? [notImportedTitle] : []),
+    ...notImported.map((note) => `- ${note}`),
   ];
   const text = formatClusterFile(content, comments);
   return new Map([

@@ -15,7 +15,7 @@ describe('the import of init containers', () => {
       'scripts/init.sh': script,
     });
 
-  const create = 'kafka-topics.sh --create --topic';
+  const create = 'kafka-topics.sh --create --if-not-exists --topic';
   for (const [title, script, names] of [
     ['nested loops', `for a in a b; do for n in 1 2\ndo ${create} $a-$n; done; done`, 'a-1 a-2 b-1 b-2'],
     [
@@ -27,13 +27,13 @@ describe('the import of init containers', () => {
     ['a function', `make() {\n local name=$1\n ${create} "$name"\n}\nmake a\nmake "$2"`, 'a y'],
     [
       'a tool in a variable',
-      'K="/bin/kafka-topics --create"\n$K \\\n --topic a > /dev/null 2>&1 && echo ok',
+      'K="/bin/kafka-topics --create --if-not-exists"\n$K \\\n --topic a > /dev/null 2>&1 && echo ok',
       'a',
     ],
     ['conditions', `until nc -z kafka 9092; do sleep 1; done\nif ! ${create} a; then exit 1; fi`, 'a'],
     ['comments and printed text', `# ${create} b\necho "$(date "+%s") it's" ${create} c\n${create} a`, 'a'],
     ['a here-document', `cat <<EOF\nit's ${create} b\nEOF\n${create} a`, 'a'],
-    ['rpk', 'rpk topic create a b -p 2 -X brokers=kafka:9092 --brokers kafka:9092', 'a b'],
+    ['rpk', 'rpk topic create a b --if-not-exists -p 2 -X brokers=kafka:9092 --brokers kafka:9092', 'a b'],
     ['arguments that are piped to xargs', 'echo "$@" | xargs -r rpk topic create', 'x y'],
   ] as const) {
     it(`reads a script with ${title}`, async () => {
@@ -63,6 +63,11 @@ command: |
     ['too many partitions', `${create} a --partitions 999999`, /partition count of the topic "a"/],
     ['too many replicas', `${create} a --replication-factor 3`, /replication factor of the topic "a"/],
     ['an unknown config', `${create} a --config colour=red`, /config colour of the topic "a"/],
+    [
+      'a command that fails on an existing topic',
+      'kafka-topics --create --topic a',
+      /without --if-not-exists/,
+    ],
     ['other tools', 'kafka-acls.sh --add', /"kafka-acls" command/],
     ['a missing script', 'sh /s/other.sh', /scripts\/other\.sh does not exist/],
     ['endless recursion', 'f() { f; }\nf', /read only in part/],
