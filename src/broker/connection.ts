@@ -16,6 +16,7 @@ import { apiVersionsApi } from '../protocol/messages/apiVersions.ts';
 import { fetchApi } from '../protocol/messages/fetch.ts';
 import { produceApi } from '../protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
+import { type AdvertisedEndpoints, withAdvertisedEndpoints } from './advertisedEndpoints.ts';
 import type { Broker } from './broker.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
@@ -62,6 +63,8 @@ export interface ConnectedClient {
   readonly port?: number | undefined;
   /** The subject of the client's TLS certificate, if it presented one, such as `CN=anna,O=Acme`. */
   readonly certificateName?: string | undefined;
+  /** The addresses of the listener that the client connected to, unless that is the first listener. */
+  readonly advertisedEndpoints?: AdvertisedEndpoints | undefined;
 }
 
 type Respond = (response: Encodable<Api['response']> | undefined) => void;
@@ -196,8 +199,8 @@ export class Connection {
       if (throttleTimeMs > 0) this.#mute(throttleTimeMs);
       if (response === undefined) this.#sendResponse(slot);
       else {
-        const finalResponse =
-          throttleTimeMs === handlerThrottleMs ? response : { ...response, throttleTimeMs };
+        const body = withAdvertisedEndpoints(api, response, this.#client.advertisedEndpoints);
+        const finalResponse = throttleTimeMs === handlerThrottleMs ? body : { ...body, throttleTimeMs };
         this.#sendResponse(slot, encodeResponseFrame(api, apiVersion, correlationId, finalResponse));
       }
     };

@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { errorMessage, errorStack } from '../base/errors.ts';
 import { defaultConvention } from '../naming/convention.ts';
+import { containerListenerOptions } from '../project/containerAccess.ts';
 import type { ExplicitOptions } from '../project/mergeServerOptions.ts';
 import type { FlushPolicy, StorageLoss } from '../server/control.ts';
 import { runControlCommand } from '../server/controlCommands.ts';
@@ -34,6 +35,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const options = mergeArguments(file, explicit);
   if (options.schemaRegistryPort === undefined && schemas.length > 0)
     throw new UsageError('--schema requires --schema-registry');
+  const containers = file && containerListenerOptions(file.content, file.root, options.ports.length);
   let hasStrayDirectories = false;
   const log = (message: string, loss?: StorageLoss): void => {
     process.stderr.write(`eddy: ${message}\n`);
@@ -42,7 +44,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const namingGuard = new NamingGuard(log);
   if (values['enforce-naming']) namingGuard.enforce({ convention: defaultConvention });
   const { server, bootstrapServers, registryUrl } = await launchCluster(
-    { file, options, schemas },
+    { file, options: { ...options, containers }, schemas },
     {
       createTopicPolicy: (name) => namingGuard.validate(name),
       onFailure: (error) => {
@@ -55,6 +57,9 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   );
   process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
+  const [route] = server.containerPorts;
+  if (route !== undefined)
+    process.stdout.write(`containers ${route.host}:${route.port} via 127.0.0.1:${route.loopbackPort}\n`);
   if (hasStrayDirectories)
     log('to restore the directories that were moved aside, start once with --restore-strays');
   const stop = (): void => {

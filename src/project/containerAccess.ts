@@ -8,9 +8,8 @@
 import { join, posix } from 'node:path';
 import type { ContainerListenerOptions, ContainerPort } from '../server/control.ts';
 import { type ClusterFile, type ClusterFileContainers, clusterFilePath } from './clusterFile.ts';
+import { defaultBrokerCount, defaultPort } from './mergeServerOptions.ts';
 
-const defaultPort = 9092;
-const defaultBrokerCount = 3;
 const loopbackPortOffset = 10_000;
 /** Linux assigns the ports from 32768 to outgoing connections, so a fixed port must stay below them. */
 const maxFirstLoopbackPort = 32_000;

@@ -31,7 +31,7 @@ export interface ExplicitTopic {
 }
 
 export const defaultBrokerCount = 3;
-const defaultPort = 9092;
+export const defaultPort = 9092;
 const defaultRegistryPort = 8081;
 const maxPort = 65_535;
 

@@ -1,11 +1,12 @@
-/** Manages one broker's port and client sockets. It does not interpret the bytes. */
+/** Manages one broker's ports and client sockets. It does not interpret the bytes. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket } from 'node:tls';
+import type { AdvertisedEndpoints } from '../broker/advertisedEndpoints.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
-import type { ListenerSecurity } from './control.ts';
-import { PortInUseError } from './portInUse.ts';
-
-export const loopbackHost = '127.0.0.1';
+import { listenForContainers } from './containerPort.ts';
+import type { ContainerPort, ListenerSecurity } from './control.ts';
+import { ipv6LoopbackHost, listenOnLoopback, loopbackHost } from './loopback.ts';
+import type { ServerHost } from './serverHost.ts';
 
 /**
  * A broker's `max.connections`. The limit is above what local applications need, but low enough to bound
@@ -17,25 +18,62 @@ export interface NodeListener {
   readonly nodeId: number;
   /** 0 until the system has assigned a port. */
   port: number;
-  server: Server | undefined;
+  /** The node's address on the listener for containers, if there is one. */
+  containerPort: ContainerPort | undefined;
+  /** One server per address, with the endpoints that it advertises. Empty while the node is down. */
+  readonly servers: Map<Server, AdvertisedEndpoints | undefined>;
   readonly sockets: Map<Socket, Connection>;
   readonly tls: ListenerSecurity['tls'];
 }
 
-/** @throws PortInUseError if the port is in use */
-export function listen(listener: NodeListener): Promise<void> {
-  const server = createListenerServer(listener.tls);
-  return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) => {
-      reject(error.code === 'EADDRINUSE' ? new PortInUseError(listener.port) : error);
-    });
-    server.listen(listener.port, loopbackHost, () => {
-      const address = server.address();
-      if (address !== null && typeof address === 'object') listener.port = address.port;
-      listener.server = server;
-      resolve();
-    });
-  });
+/**
+ * Opens the ports of all nodes. On failure, none stays open.
+ * @throws PortInUseError if a port is in use
+ */
+export async function openListeners(ports: readonly number[], host: ServerHost): Promise<NodeListener[]> {
+  const listeners = ports.map(
+    (port, index): NodeListener => ({
+      nodeId: index + 1,
+      port,
+      containerPort: host.containers?.brokers[index],
+      servers: new Map(),
+      sockets: new Map(),
+      tls: host.security?.tls,
+    }),
+  );
+  try {
+    for (const listener of listeners) await listen(listener, host);
+    if (host.containers !== undefined) await host.registry?.listenForContainers(host.containers);
+  } catch (error) {
+    for (const listener of listeners) closeListener(listener);
+    throw error;
+  }
+  return listeners;
+}
+
+/**
+ * Opens the ports of one node. On failure, none stays open.
+ * @throws PortInUseError if a port is in use
+ */
+export async function listen(listener: NodeListener, host: ServerHost): Promise<void> {
+  const context = {
+    createServer: () => createListenerServer(listener.tls),
+    log: (message: string) => host.log(message),
+  };
+  const first = await listenOnLoopback(listener.port, context);
+  listener.port = first.port;
+  for (const server of first.servers) listener.servers.set(server, undefined);
+  const { containers } = host;
+  if (containers === undefined || listener.containerPort === undefined) return;
+  const endpoints = new Map(containers.brokers.map(({ host, port }, index) => [index + 1, { host, port }]));
+  try {
+    const second = await listenForContainers(listener.containerPort, containers.socketDirectory, context);
+    listener.containerPort = { ...listener.containerPort, loopbackPort: second.port };
+    for (const server of second.servers) listener.servers.set(server, endpoints);
+  } catch (error) {
+    closeListener(listener);
+    throw error;
+  }
 }
 
 function createListenerServer(tls: ListenerSecurity['tls']): Server {
@@ -51,19 +89,22 @@ function createListenerServer(tls: ListenerSecurity['tls']): Server {
  * @param getThrottleMs returns the throttle time of a client that exceeds its connection rate, or 0
  */
 export function acceptClients(
-  { server, tls, sockets }: NodeListener,
-  getThrottleMs: (socket: Socket) => number,
-  accept: (socket: Socket) => void,
+  { servers, tls, sockets }: NodeListener,
+  getThrottleMs: (client: ConnectedClient) => number,
+  accept: (socket: Socket, client: ConnectedClient) => void,
 ): void {
-  server?.on(tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => {
-    if (sockets.size >= maxConnectionsPerNode) {
-      socket.destroy();
-      return;
-    }
-    const throttleMs = getThrottleMs(socket);
-    if (throttleMs > 0) closeAfter(socket, throttleMs);
-    else accept(socket);
-  });
+  for (const [server, advertisedEndpoints] of servers) {
+    server.on(tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => {
+      if (sockets.size >= maxConnectionsPerNode) {
+        socket.destroy();
+        return;
+      }
+      const client = { ...describeClient(socket), advertisedEndpoints };
+      const throttleMs = getThrottleMs(client);
+      if (throttleMs > 0) closeAfter(socket, throttleMs);
+      else accept(socket, client);
+    });
+  }
 }
 
 /**
@@ -78,10 +119,14 @@ function closeAfter(socket: Socket, waitMs: number): void {
   socket.unref();
 }
 
-/** Returns the client's address and certificate name, in Kafka's format. */
-export function describeClient(socket: Socket): ConnectedClient {
+/**
+ * Returns the client's address and certificate name, in Kafka's format. Clients on ::1 and on a Unix socket
+ * count as 127.0.0.1, so that ACLs and quotas for that address apply to every route.
+ */
+function describeClient(socket: Socket): ConnectedClient {
+  const { remoteAddress = loopbackHost } = socket;
   return {
-    host: `/${socket.remoteAddress ?? loopbackHost}`,
+    host: `/${remoteAddress === ipv6LoopbackHost ? loopbackHost : remoteAddress}`,
     port: socket.remotePort,
     certificateName: certificateName(socket),
   };
@@ -105,10 +150,10 @@ export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   for (const part of parts) socket.write(part);
 }
 
-/** Closes the port and all its connections. */
+/** Closes the node's ports and all their connections. */
 export function closeListener(listener: NodeListener): void {
-  listener.server?.close();
-  listener.server = undefined;
+  for (const server of listener.servers.keys()) server.close();
+  listener.servers.clear();
   for (const socket of listener.sockets.keys()) socket.destroy();
   listener.sockets.clear();
 }

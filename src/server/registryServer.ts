@@ -1,25 +1,28 @@
 /**
- * The HTTP server of the schema registry, on 127.0.0.1. It rejects requests from web pages. The schema logic
+ * The HTTP server of the schema registry, on loopback. It rejects requests from web pages. The schema logic
  * is in `registry/`.
  */
 
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { errorMessage } from '../base/errors.ts';
 import { RegistryApiError } from '../registry/registryApiError.ts';
 import { handleRegistryRequest, needsSchemaTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemaInspector.ts';
-import type { RegistryStatus } from './control.ts';
-import { loopbackHost } from './listener.ts';
+import { listenForContainers } from './containerPort.ts';
+import type { ContainerListenerOptions, RegistryStatus } from './control.ts';
+import { ipv6LoopbackHost, type ListenContext, listenOnLoopback, loopbackHost } from './loopback.ts';
 import { RegistryLog, type RegistryLogHost } from './registryLog.ts';
 
 const maxBodyBytes = 4 * 1024 * 1024;
 
 export class RegistryServer {
-  readonly #server = createServer((request, response) => void this.#respond(request, response));
-  readonly #hostNames: readonly string[];
+  readonly #servers: Server[] = [];
+  readonly #listenContext: ListenContext<Server> = {
+    createServer: () => createServer((request, response) => void this.#respond(request, response)),
+    log: (message) => this.#log(message),
+  };
+  readonly #hostNames: Set<string>;
   readonly #log: (message: string) => void;
   #onReady: ((storage: RegistryLog) => void) | undefined;
   /**
@@ -32,9 +35,7 @@ export class RegistryServer {
   #status: RegistryStatus | undefined;
 
   constructor(advertisedHost: string | undefined, log: (message: string) => void) {
-    this.#hostNames = [
-      ...new Set([loopbackHost, 'localhost', advertisedHost?.toLowerCase() ?? loopbackHost]),
-    ];
+    this.#hostNames = new Set([loopbackHost, 'localhost', advertisedHost?.toLowerCase() ?? loopbackHost]);
     this.#log = log;
   }
 
@@ -48,12 +49,24 @@ export class RegistryServer {
    */
   async listen(port: number): Promise<void> {
     try {
-      await once(this.#server.listen(port, loopbackHost), 'listening');
-      this.#status = { url: `http://${loopbackHost}:${(this.#server.address() as AddressInfo).port}` };
+      const loopback = await listenOnLoopback(port, this.#listenContext);
+      this.#servers.push(...loopback.servers);
+      this.#status = { url: `http://${loopbackHost}:${loopback.port}` };
     } catch (error) {
       this.#log(`the schema registry did not start: ${errorMessage(error)}`);
       this.#status = { takenPort: port };
     }
+  }
+
+  /**
+   * Opens the port and the socket for containers, and accepts the host name that they use.
+   * @throws PortInUseError if the port is in use
+   */
+  async listenForContainers({ schemaRegistry, socketDirectory }: ContainerListenerOptions): Promise<void> {
+    if (schemaRegistry === undefined) return;
+    const { servers } = await listenForContainers(schemaRegistry, socketDirectory, this.#listenContext);
+    this.#servers.push(...servers);
+    this.#hostNames.add(schemaRegistry.host.toLowerCase());
   }
 
   /** Starts serving requests. Call it once the brokers are ready. */
@@ -62,8 +75,10 @@ export class RegistryServer {
   }
 
   close(): void {
-    this.#server.close();
-    this.#server.closeAllConnections();
+    for (const server of this.#servers.splice(0)) {
+      server.close();
+      server.closeAllConnections();
+    }
   }
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -97,10 +112,10 @@ export class RegistryServer {
         'This registry does not accept requests from web pages (with an Origin header).',
       );
     const name = (headers.host ?? loopbackHost).replace(/:\d+$/, '').toLowerCase();
-    if (!this.#hostNames.includes(name))
+    if (!this.#hostNames.has(name) && name !== `[${ipv6LoopbackHost}]`)
       throw new RegistryApiError(
         'forbidden',
-        `This registry does not accept the host name ${name}. Use ${this.#hostNames.join(' or ')}.`,
+        `This registry does not accept the host name ${name}. Use ${[...this.#hostNames].join(' or ')}.`,
       );
   }
 }

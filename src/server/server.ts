@@ -1,12 +1,12 @@
 /**
- * Connects the cluster logic, which does no I/O, to the outside world: sockets on 127.0.0.1, the clock,
+ * Connects the cluster logic, which does no I/O, to the outside world: loopback sockets, the clock,
  * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
 import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
-import type { Connection } from '../broker/connection.ts';
+import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
@@ -15,6 +15,7 @@ import { ClusterEventLog, findActiveController, formatStraysMessage } from './cl
 import { newClusterId } from './clusterId.ts';
 import type {
   BrokerAddress,
+  ContainerPort,
   Fault,
   MemoryStatus,
   NodeStatus,
@@ -27,14 +28,14 @@ import { validateDelay, validateFault } from './faultValidation.ts';
 import {
   acceptClients,
   closeListener,
-  describeClient,
   hasCapacity,
   listClientIds,
   listen,
-  loopbackHost,
   type NodeListener,
+  openListeners,
   writeToSocket,
 } from './listener.ts';
+import { loopbackHost } from './loopback.ts';
 import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
 import { Persistence } from './persistence.ts';
@@ -112,31 +113,16 @@ export class KafkaServer {
     serverHost: ServerHost,
     topics: ServerOptions['topics'] = [],
   ): Promise<KafkaServer> {
-    const listeners: NodeListener[] = [];
     const { storage } = serverHost;
     const nodeIds = ports.map((_, index) => index + 1);
     const persistence =
       storage === undefined
         ? undefined
         : await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss));
-    try {
-      for (const [index, port] of ports.entries()) {
-        const tls = serverHost.security?.tls;
-        const listener: NodeListener = {
-          nodeId: index + 1,
-          port,
-          server: undefined,
-          sockets: new Map(),
-          tls,
-        };
-        listeners.push(listener);
-        await listen(listener);
-      }
-    } catch (error) {
-      for (const { server } of listeners) server?.close();
+    const listeners = await openListeners(ports, serverHost).catch(async (error: unknown) => {
       await persistence?.close();
       throw error;
-    }
+    });
     const server = new KafkaServer(serverHost, listeners, persistence);
     for (const listener of listeners) server.#serve(listener);
     await new Promise<void>((resolve) => {
@@ -167,6 +153,11 @@ export class KafkaServer {
 
   get listening(): readonly BrokerAddress[] {
     return [...this.#listeners.values()].map(({ nodeId, port }) => ({ nodeId, host: loopbackHost, port }));
+  }
+
+  /** The brokers' addresses on the listener for containers. Empty if there is none. */
+  get containerPorts(): readonly ContainerPort[] {
+    return [...this.#listeners.values()].flatMap(({ containerPort }) => containerPort ?? []);
   }
 
   get nodes(): readonly NodeStatus[] {
@@ -218,8 +209,8 @@ export class KafkaServer {
     const listener = this.#getListener(nodeId);
     if (this.#stopCallbacks.has(nodeId)) await this.stopNode(nodeId);
     if (getNodeState(this.#cluster, nodeId) === 'running') return;
-    if (listener.server === undefined) {
-      await listen(listener);
+    if (listener.servers.size === 0) {
+      await listen(listener, this.#host);
       this.#serve(listener);
     }
     this.#run(() => this.#cluster.startNode(nodeId));
@@ -321,15 +312,14 @@ export class KafkaServer {
 
   #serve(listener: NodeListener): void {
     const { nodeId } = listener;
-    const getThrottleMs = (socket: Socket): number =>
-      this.#cluster.connectionWaitMs(nodeId, describeClient(socket));
-    acceptClients(listener, getThrottleMs, (socket) => {
-      if (getNodeState(this.#cluster, nodeId) === 'running') this.#accept(listener, socket);
+    const getThrottleMs = (client: ConnectedClient): number => this.#cluster.connectionWaitMs(nodeId, client);
+    acceptClients(listener, getThrottleMs, (socket, client) => {
+      if (getNodeState(this.#cluster, nodeId) === 'running') this.#accept(listener, socket, client);
       else socket.destroy();
     });
   }
 
-  #accept(listener: NodeListener, socket: Socket): void {
+  #accept(listener: NodeListener, socket: Socket, client: ConnectedClient): void {
     const { nodeId } = listener;
     socket.setNoDelay(true);
     const idleMs = new BrokerConfigs(this.#host.configs).number('connections.max.idle.ms');
@@ -343,15 +333,14 @@ export class KafkaServer {
       {
         write: (parts) => afterWrite(() => writeToSocket(socket, parts)),
         close: (reason) => {
-          this.#host.log(
-            `broker ${nodeId} closed the connection of ${socket.remoteAddress}:${socket.remotePort}: ${reason}`,
-          );
+          const peer = client.port === undefined ? 'a container' : `${socket.remoteAddress}:${client.port}`;
+          this.#host.log(`broker ${nodeId} closed the connection of ${peer}: ${reason}`);
           // Send earlier responses first, such as an authentication error.
           afterWrite(() => socket.destroySoon());
         },
         drained: () => this.#resume(socket, connection),
       },
-      describeClient(socket),
+      client,
     );
     listener.sockets.set(socket, connection);
     socket.on('data', (chunk) => {

@@ -5,6 +5,7 @@
 import type { AppendedBatch } from '../broker/clusterObserver.ts';
 import type {
   ClusterEvent,
+  ContainerListenerOptions,
   ListenerSecurity,
   MemoryStatus,
   RequestTrace,
@@ -20,6 +21,7 @@ export interface ServerHost {
   readonly security?: ListenerSecurity;
   /** The host name in Metadata responses. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;
+  readonly containers?: ContainerListenerOptions | undefined;
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /** The initial data of an in-memory cluster. */

@@ -97,6 +97,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     ...(options.storage === undefined ? {} : { storage: options.storage }),
     ...(options.security === undefined ? {} : { security: options.security }),
     ...(options.advertisedHost === undefined ? {} : { advertisedHost: options.advertisedHost }),
+    containers: options.containers,
     ...host,
   };
   return await KafkaServer.start(options.ports, serverHost, options.topics);

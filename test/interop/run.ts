@@ -19,6 +19,7 @@ const linter = 'test/interop/lint/*.test.ts';
 const runner = 'test/interop/runner/*.test.ts';
 const schemas = 'test/interop/schemas/*.test.ts';
 const explorer = 'test/interop/explorer/*.test.ts';
+const containers = 'test/interop/containers/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
@@ -48,6 +49,7 @@ const outcomes = [
     runTests('apache-kafka', conformance, clients, explorer),
   ),
   await runStep(`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)),
+  await runStep('Clients in a separate network namespace', () => runTests(eddyCluster(), containers)),
   await runStep('Apache Kafka 2.8 with ZooKeeper: the explorer', () =>
     runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
   ),

@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { type ClientLink, Cluster } from '../../../src/broker/cluster.ts';
 import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
+import type { ConnectedClient } from '../../../src/broker/connection.ts';
 import type { Disk } from '../../../src/broker/disk.ts';
 import { FaultInjectingNetwork } from '../../../src/broker/faultInjectingNetwork.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -117,7 +118,7 @@ export class TestCluster {
 
   /** @param certificateName The subject of the client's TLS certificate. */
   client(nodeId: number, certificateName?: string): TestClient {
-    return new TestClient(this, nodeId, certificateName);
+    return new TestClient(this, nodeId, { certificateName });
   }
 
   /** Sends a request on a new connection and waits for the response. */
@@ -202,7 +203,7 @@ export class TestClient {
   readonly raw: Buffer[] = [];
   closed: string | undefined;
 
-  constructor(test: TestCluster, nodeId: number, certificateName?: string) {
+  constructor(test: TestCluster, nodeId: number, client: Partial<ConnectedClient> = {}) {
     this.#test = test;
     this.#nodeId = nodeId;
     const link: ClientLink = {
@@ -216,7 +217,7 @@ export class TestClient {
       },
       drained: () => {},
     };
-    this.#connection = test.cluster.connect(nodeId, link, { host: '/127.0.0.1', certificateName });
+    this.#connection = test.cluster.connect(nodeId, link, { host: '/127.0.0.1', ...client });
   }
 
   send(bytes: Buffer): void {

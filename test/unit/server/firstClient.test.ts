@@ -13,8 +13,9 @@ describe('the first client of a cluster', () => {
   it('sees the initial topics', async () => {
     const responses: Promise<unknown[]>[] = [];
     const requestMetadata = (event: unknown): void => {
-      const { port } = (event as { server: Server }).server.address() as AddressInfo;
-      const socket = connect(port, '127.0.0.1');
+      const { address, port } = (event as { server: Server }).server.address() as AddressInfo;
+      if (address !== '127.0.0.1') return;
+      const socket = connect(port, address);
       socket.write(request);
       responses.push(once(socket, 'data').finally(() => socket.destroy()));
     };
