@@ -34,8 +34,8 @@ export interface ParsedClusterFile {
   readonly paths: readonly JsonString[];
 }
 
-const maxBrokers = 9;
-const maxPartitions = 10_000;
+export const maxBrokers = 9;
+export const maxPartitions = 10_000;
 const compatibilityLevels = [
   'NONE',
   ...['BACKWARD', 'FORWARD', 'FULL'].flatMap((level) => [level, `${level}_TRANSITIVE`]),

@@ -8,6 +8,9 @@ import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../../../src/project/applyClusterFile.ts';
 import type { ClusterFile } from '../../../src/project/clusterFile.ts';
 import { formatChange } from '../../../src/project/clusterPlan.ts';
+import { describeAsClusterFile } from '../../../src/project/describeAsClusterFile.ts';
+import { formatClusterFile } from '../../../src/project/formatClusterFile.ts';
+import { loadClusterFile } from '../../../src/project/loadClusterFile.ts';
 import { provisionCluster } from '../../../src/project/provisionCluster.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
@@ -18,6 +21,8 @@ const projectFiles = {
   'v1.avsc': record(id),
   'v2.avsc': record(id, { name: 'note', type: 'string', default: '' }),
   'incompatible.avsc': record(id, { name: 'price', type: 'int' }),
+  'money.proto': 'syntax = "proto3"; message Money { int32 cents = 1; }',
+  'bill.proto': 'syntax = "proto3"; import "money.proto"; message Bill { Money total = 1; }',
   'seed.kafka': 'PRODUCER\ntopic: orders\nkey: {{region}}\nhello\n',
   'invalid.kafka': '\nPRODUCER\ntopic: orders\nkey: {{unknown}}\nhello\n',
   'failing.kafka': '\n\nPRODUCER\ntopic: orders\n-- @partition: 7\nhello\n',
@@ -35,13 +40,17 @@ const provision = (content: ClusterFile, seeds = false) =>
 const countMessages = async () => (await target.service.offsets(['orders']))[0]?.high;
 const emptyPlan = { changes: [], notes: [] };
 
+async function writeFiles(files: Iterable<readonly [string, string]>): Promise<void> {
+  for (const [path, text] of files) {
+    await mkdir(dirname(join(root, path)), { recursive: true });
+    await writeFile(join(root, path), text);
+  }
+}
+
 describe('a cluster file', () => {
   beforeEach(async () => {
     root = await mkdtemp(join(tmpdir(), 'eddy-apply-'));
-    for (const [path, text] of Object.entries(projectFiles)) {
-      await mkdir(dirname(join(root, path)), { recursive: true });
-      await writeFile(join(root, path), text);
-    }
+    await writeFiles(Object.entries(projectFiles));
     server = await startCluster(
       {
         ports: [0],
@@ -158,5 +167,29 @@ describe('a cluster file', () => {
       provision({ topics: { orders: {} }, seed: ['failing.kafka'] }, true),
       /failing\.kafka:3: .*no partition 7/,
     );
+  });
+
+  it('can be written from a cluster, and then has no changes for that cluster', async () => {
+    await provision({
+      topics: { orders: { partitions: 2, configs: { 'retention.ms': 1000 } } },
+      schemaRegistry: { compatibility: 'FULL' },
+      schemas: { 'a/b': ['v1.avsc', 'v2.avsc'], 'A.B': 'bill.proto' },
+    });
+    const { content, files, notes } = await describeAsClusterFile(target);
+    assert.deepEqual(notes, []);
+    assert.deepEqual(content, {
+      brokers: 1,
+      topics: { orders: { partitions: 2, replicationFactor: 1, configs: { 'retention.ms': '1000' } } },
+      schemaRegistry: { compatibility: 'FULL' },
+      schemas: {
+        'A.B': '.eddy/schemas/A-B/A-B.proto',
+        'a/b': '.eddy/schemas/a-b-2/a-b-2.avsc',
+        'money.proto': '.eddy/schemas/money-proto/money-proto.proto',
+      },
+    });
+    await rm(join(root, 'money.proto'));
+    await writeFiles([...files, ['.eddy/cluster.json', formatClusterFile(content)]]);
+    const file = await loadClusterFile(join(root, '.eddy/cluster.json'));
+    assert.deepEqual(await planClusterFile(file, target), emptyPlan);
   });
 });
