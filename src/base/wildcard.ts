@@ -1,4 +1,4 @@
-/** Topic patterns, in which `*` stands for any number of characters. Topic names cannot contain `*`. */
+/** Topic patterns, in which `*` matches any number of characters. Topic names cannot contain `*`. */
 
 export function isPattern(text: string): boolean {
   return text.includes('*');

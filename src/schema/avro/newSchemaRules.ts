@@ -123,7 +123,7 @@ class RuleChecker {
     return (isFloat && numberText.test(stringValue(value) ?? '')) || this.#fits(type, value, depth);
   }
 
-  /** As in Java, the length of a `fixed` value and the symbol of an enum are not checked. */
+  /** The length of a `fixed` value and the symbol of an enum are not checked, as in Java. */
   #fits(type: AvroType, value: JsonNode, depth: number): boolean {
     if (++this.#stepCount > schemaLimits.nodes || depth > 3 * schemaLimits.depth)
       throw new SchemaError('Invalid Avro schema: its defaults are too large or too deeply nested to check.');
