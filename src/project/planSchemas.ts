@@ -1,10 +1,12 @@
 /** Compares the schemas and the compatibility level of a cluster file with those of a registry. */
 import { resolve } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
+import { lineNumberAt } from '../base/lineIndex.ts';
 import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import { lookUpSource } from '../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../client/schemas/registryService.ts';
 import { readSchemaFile } from '../client/schemas/schemaFile.ts';
+import { SchemaError, type SchemaSource } from '../schema/schema.ts';
 import { ApplyError, type ClusterPlan } from './clusterPlan.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 
@@ -41,6 +43,7 @@ async function planSubject(
     const registered = await lookUpSource(registry, subject, source).catch((cause: unknown) => {
       throw new ApplyError(`Cannot look up ${file} in subject ${subject}: ${errorMessage(cause)}`, { cause });
     });
+    if (registered === undefined) await checkNewSchema(file, source);
     versions.push({ file, source, isRegistered: registered !== undefined });
   }
   // Registering a version after its successor would make the older schema the latest one.
@@ -57,4 +60,15 @@ async function planSubject(
           `${file} is skipped, because subject ${subject} already has a later version from the list.`,
       ),
   };
+}
+
+/**
+ * A lookup in a new subject does not parse the schema, so the registry would reject it only during the
+ * changes.
+ */
+async function checkNewSchema(file: string, source: SchemaSource): Promise<void> {
+  const { findSchemaProblems } = await import('../schema/kinds.ts');
+  const [problem] = findSchemaProblems(source);
+  if (problem !== undefined)
+    throw new SchemaError(`${file}:${lineNumberAt(source.text, problem.start)}: ${problem.message}`);
 }

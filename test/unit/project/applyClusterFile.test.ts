@@ -23,6 +23,7 @@ const projectFiles = {
   'incompatible.avsc': record(id, { name: 'price', type: 'int' }),
   'money.proto': 'syntax = "proto3"; message Money { int32 cents = 1; }',
   'bill.proto': 'syntax = "proto3"; import "money.proto"; message Bill { Money total = 1; }',
+  'invalid.avsc': '\n{ "type": "nope" }',
   'seed.kafka': 'PRODUCER\ntopic: orders\nkey: {{region}}\nhello\n',
   'invalid.kafka': '\nPRODUCER\ntopic: orders\nkey: {{unknown}}\nhello\n',
   'failing.kafka': '\n\nPRODUCER\ntopic: orders\n-- @partition: 7\nhello\n',
@@ -146,6 +147,10 @@ describe('a cluster file', () => {
     const incompatible = await plan({ schemas: { s: 'incompatible.avsc' } });
     await assert.rejects(validatePlan(incompatible, target), /incompatible with version 1.*price/);
     await assert.rejects(applyPlan(incompatible, target), /Cannot register incompatible.avsc in subject s/);
+  });
+
+  it('rejects an invalid schema file with its line, before the first change', async () => {
+    await assert.rejects(plan({ schemas: { s: 'invalid.avsc' } }), /^SchemaError: invalid\.avsc:2: .*"nope"/);
   });
 
   it('seeds only on request, with the variables of the embedded cluster', async () => {
