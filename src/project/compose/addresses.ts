@@ -8,7 +8,7 @@ export interface ServiceAddresses {
   readonly host: string;
   readonly port: number;
   /** The published port that programs on the host use. */
-  readonly hostPort?: number;
+  readonly hostPort: number | undefined;
 }
 
 interface Listener {

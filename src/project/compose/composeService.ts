@@ -8,14 +8,14 @@ export type Attributes = Readonly<Record<string, unknown>>;
 
 export interface ComposeService {
   readonly name: string;
-  readonly image?: string;
+  readonly image: string | undefined;
   /** False if the file only adds to a service of another file. */
   readonly isComplete: boolean;
   /** The names under which other containers reach the service, besides `name`. */
   readonly aliases: readonly string[];
   readonly environment: Variables;
-  readonly entrypoint?: readonly string[];
-  readonly command?: readonly string[];
+  readonly entrypoint: readonly string[] | undefined;
+  readonly command: readonly string[] | undefined;
   /** The commands of the health check and the `post_start` hooks. */
   readonly hooks: readonly (readonly string[])[];
   readonly ports: readonly { readonly published: number; readonly target: number }[];

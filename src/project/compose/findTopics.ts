@@ -9,8 +9,8 @@ import type { ClassifiedService } from './serviceRoles.ts';
 /** The values are not validated, and can contain unknown text. */
 export interface TopicDeclaration {
   readonly name: string;
-  readonly partitions?: string;
-  readonly replicationFactor?: string;
+  readonly partitions: string | undefined;
+  readonly replicationFactor: string | undefined;
   /** Each is `NAME=VALUE`. */
   readonly configs: readonly string[];
 }

@@ -2,7 +2,7 @@
  * Imports the Kafka of a Compose project. The result is a cluster file, and an override that connects to it.
  */
 import { dirname, posix, resolve } from 'node:path';
-import type { ClusterFile } from '../clusterFile.ts';
+import type { ClusterFile, ClusterFileRegistry } from '../clusterFile.ts';
 import { containerForwarders, type Forwarder } from '../containerAccess.ts';
 import { parseClusterFile } from '../parseClusterFile.ts';
 import {
@@ -114,7 +114,7 @@ function findRegistry(
 function describeRegistry(
   { service, hostPort }: ServiceAddresses,
   services: readonly ClassifiedService[],
-): ClusterFile['schemaRegistry'] {
+): true | ClusterFileRegistry {
   const environment = services.find(({ name }) => name === service)?.environment;
   const [level] = ['SCHEMA', 'AVRO'].flatMap(
     (prefix) => environment?.get(`SCHEMA_REGISTRY_${prefix}_COMPATIBILITY_LEVEL`) ?? [],
@@ -137,7 +137,7 @@ function assignForwarders(
     // Clients use the other brokers' names only to bootstrap, so those forward to the first broker.
     const [forwarder] = [
       ...main.filter((candidate) => candidate.host === host),
-      ...containerForwarders({ port: content.port, brokers: 1, containers: { host, port } }),
+      ...containerForwarders({ ...content, brokers: 1, containers: { host, port } }),
     ];
     if (forwarder !== undefined) forwarders.set(service, forwarder);
   }

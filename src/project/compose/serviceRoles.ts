@@ -5,7 +5,7 @@ import type { ProjectFolder } from './projectFolder.ts';
 
 export interface ClassifiedService extends ComposeService {
   /** `coordinator` is ZooKeeper or a dedicated KRaft controller. */
-  readonly role?: 'broker' | 'coordinator' | 'registry';
+  readonly role: 'broker' | 'coordinator' | 'registry' | undefined;
   readonly commands: readonly Command[];
   /** The settings of a broker, by Kafka's config names. */
   readonly configs: ReadonlyMap<string, string>;
