@@ -1,15 +1,13 @@
 /** The `group` command: describes or deletes one consumer group, or resets its offsets. */
 import type { ClusterService } from '../../client/clusterService.ts';
-import { brokerError } from '../../client/errors.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
-import { errorCodes } from '../../protocol/errors.ts';
 import { UsageError } from '../../server/usageError.ts';
 import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';
-import { getTerminal } from '../output.ts';
+import { getTerminal, printError } from '../output.ts';
 import { joinNegativeValues } from '../readArguments.ts';
 import { parseReadPosition } from '../readPosition.ts';
 import { formatTable } from '../table.ts';
@@ -91,11 +89,11 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const target = parseResetTarget(to, Date.now());
   const { partitions } = await requireTopic(service, topic);
   const detail = await service.describeGroup(group);
-  requireNoMembers(detail, 'reset offsets');
+  if (detail.members.length > 0) return reportActiveMembers(detail, 'reset offsets');
   const rows = await previewReset(service, detail, topic, target);
   if (rows.length < partitions.length) {
-    const message = `Some partitions of ${topic} have no leader. Try again when their brokers are running.`;
-    throw brokerError(errorCodes.LEADER_NOT_AVAILABLE, message);
+    printError(`Some partitions of ${topic} have no leader. Try again when their brokers are running.`);
+    return 3;
   }
   if (detail.state === 'Dead') printPreview(`The group ${group} does not exist. The reset creates it.\n`);
   for (const row of rows) {
@@ -129,7 +127,7 @@ export function parseResetTarget(text: string, now: number): ResetTarget {
 
 async function deleteGroup(service: ClusterService, { group, yes, format }: GroupRequest): Promise<number> {
   const detail = await requireGroup(service, group);
-  requireNoMembers(detail, 'delete the group');
+  if (detail.members.length > 0) return reportActiveMembers(detail, 'delete the group');
   const count = countOf(detail.partitions.length, 'partition');
   printPreview(`${formatOffsets(detail)}${group} has offsets for ${count}. They cannot be restored.\n`);
   if (!(await confirm(`Delete the group ${group}?`, yes))) return 1;
@@ -145,11 +143,11 @@ async function requireGroup(service: ClusterService, group: string): Promise<Gro
   return detail;
 }
 
-/** Fails before the prompt, because the coordinator would reject the change after it. */
-function requireNoMembers({ groupId, members }: GroupDetail, action: string): void {
-  if (members.length === 0) return;
-  const message = `${groupId} has ${countOf(members.length, 'active member')}. Stop its consumers before you ${action}.`;
-  throw brokerError(errorCodes.NON_EMPTY_GROUP, message);
+/** Returns the exit code of a failed request, because the coordinator would reject the change. */
+function reportActiveMembers({ groupId, members }: GroupDetail, action: string): number {
+  const count = countOf(members.length, 'active member');
+  printError(`${groupId} has ${count}. Stop its consumers before you ${action}.`);
+  return 3;
 }
 
 function countAssigned({ assignment }: GroupMember): number {
