@@ -1,6 +1,7 @@
 /** Loads the services of Compose files, with their variables, anchors, `include` and `extends` resolved. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import type { parseDocument } from 'yaml';
 import { isObject } from '../../base/isObject.ts';
 import {
   type Attributes,
@@ -37,19 +38,19 @@ export async function loadServices(
   paths: readonly string[],
   notes: Set<string>,
 ): Promise<readonly ComposeService[]> {
-  const loader = new ServiceLoader(await import('yaml'));
+  const loader = new ServiceLoader((await import('yaml')).parseDocument);
   loader.loadProject(paths, { project, notes, folder: project.root, variables: new Map() }, 0);
   return [...loader.services.values()];
 }
 
 class ServiceLoader {
   readonly services = new Map<string, ComposeService>();
-  readonly #yaml: typeof import('yaml');
+  readonly #parseDocument: typeof parseDocument;
   readonly #documents = new Map<string, Attributes>();
   #expandedSize = 0;
 
-  constructor(yaml: typeof import('yaml')) {
-    this.#yaml = yaml;
+  constructor(parse: typeof parseDocument) {
+    this.#parseDocument = parse;
   }
 
   /** The first file determines the folder of `.env` and of relative paths. */
@@ -94,7 +95,7 @@ class ServiceLoader {
     if (cached !== undefined) return cached;
     // Scalars stay strings, because configs such as 9223372036854775807 do not fit in a number.
     const options = { schema: 'failsafe' as const, customTags: ['null' as const], merge: true };
-    const document = this.#yaml.parseDocument(project.read(path), { ...options, uniqueKeys: false });
+    const document = this.#parseDocument(project.read(path), { ...options, uniqueKeys: false });
     const [error] = document.errors;
     if (error !== undefined)
       throw new ComposeError(`${name}:${error.linePos?.[0].line ?? 1}: invalid YAML (${error.code}).`);
