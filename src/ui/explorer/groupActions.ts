@@ -7,12 +7,8 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { isRemovable } from '../../client/groups/members.ts';
-import {
-  planReset,
-  type ResetPartition,
-  type ResetRow,
-  type ResetTarget,
-} from '../../client/groups/offsetReset.ts';
+import type { ResetRow, ResetTarget } from '../../client/groups/offsetReset.ts';
+import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -46,13 +42,7 @@ async function resetOffsets({ service, group, topic: requestedTopic, l10n }: Gro
   const rows = await previewReset(service, detail, topic, target);
   const selected = await confirmReset(rows, title, l10n);
   if (selected === undefined || selected.length === 0) return;
-  const offsets = selected.map(({ partition, to }) => ({ topic, partition, offset: to }));
-  const { admin } = service;
-  const { failures } =
-    detail.type === 'share'
-      ? await admin.alterShareOffsets(group, offsets)
-      : await admin.alterGroupOffsets(group, offsets);
-  if (failures[0] !== undefined) throw failures[0].error;
+  await applyReset(service, detail, selected);
   void vscode.window.showInformationMessage(
     l10n.t('Offsets were reset. Partitions affected: {0}.', selected.length),
   );
@@ -132,29 +122,6 @@ function toResetTarget(
   convert: (text: string) => ResetTarget,
 ): ResetTarget | undefined {
   return result.kind === 'next' ? convert(result.value) : undefined;
-}
-
-async function previewReset(
-  service: ClusterService,
-  detail: GroupDetail,
-  topic: string,
-  target: ResetTarget,
-): Promise<readonly ResetRow[]> {
-  const ranges = await service.offsets([topic]);
-  const times = target.kind === 'time' ? await service.offsetsForTime(ranges, target.timestamp) : [];
-  const partitions = ranges.map(
-    ({ partition, low, high }): ResetPartition => ({
-      topic,
-      partition,
-      low,
-      high,
-      committed: currentOffset(
-        detail.partitions.find((candidate) => candidate.topic === topic && candidate.partition === partition),
-      ),
-      atTime: times.find((candidate) => candidate.partition === partition)?.offset,
-    }),
-  );
-  return planReset(partitions, target);
 }
 
 /**
