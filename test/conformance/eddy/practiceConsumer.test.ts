@@ -106,6 +106,11 @@ describe('practice consumers', () => {
         'all processed',
         () => consumers.reduce((sum, { state }) => sum + state.processed, 0) >= 30 || undefined,
       );
+      // The group is stable before its members have received their assignments.
+      await eventually(
+        'all assigned',
+        () => consumers.every(({ state }) => state.phase !== 'joining') || undefined,
+      );
       const phases = consumers.map(({ state }) => state.phase).toSorted();
       assert.deepEqual(phases, expected.map((share) => (share === 0 ? 'idle' : 'consuming')).toSorted());
       await eventually(
