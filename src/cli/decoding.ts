@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
-import { addTo } from '../base/multimap.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
+import { decodeByTopic } from '../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../client/formats/recordDecoder.ts';
 import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
@@ -54,24 +54,12 @@ export async function createDecoding(
   if (decodings.size === 0) return undefined;
   if (topics.length === 1) return [...decodings.values()][0];
   return {
-    decode: (records) => decodeByTopic(records, decodings),
+    decode: (records) =>
+      decodeByTopic(records, (topic, topicRecords) => decodings.get(topic)?.decode(topicRecords)),
     forgetSchemas: () => {
       for (const decoding of decodings.values()) decoding.forgetSchemas();
     },
   };
-}
-
-/** Preserves the order of the records. */
-async function decodeByTopic(
-  records: readonly StoredRecord[],
-  decodings: ReadonlyMap<string, Decoding>,
-): Promise<readonly StoredRecord[]> {
-  const byTopic = new Map<string, StoredRecord[]>();
-  for (const record of records) addTo(byTopic, record.topic, record);
-  const decoded = new Map<string, Iterator<StoredRecord, undefined> | undefined>();
-  for (const [topic, topicRecords] of byTopic)
-    decoded.set(topic, (await decodings.get(topic)?.decode(topicRecords))?.values());
-  return records.map((record) => decoded.get(record.topic)?.next().value ?? record);
 }
 
 function createTopicDecoding(

@@ -5,7 +5,9 @@
  * A value that looks unique, or has no origin, matches any key, header or field. Other values match only
  * within their `IdentifierScope`.
  */
+
 import { isObject } from '../../base/isObject.ts';
+import { isUuid } from '../../base/isUuid.ts';
 import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
 import { decodedText, headerText } from '../../messages/decoded.ts';
 import { formatFieldPath } from '../../messages/fieldPath.ts';
@@ -19,7 +21,6 @@ import type { TraceRequest } from './traceValue.ts';
 type Path = (string | number)[];
 
 const maxDepth = 64;
-const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 /** Returns true for a value that is unlikely to occur by chance, such as a UUID or `ORD-20931`. */
 export function looksUnique(value: string): boolean {
@@ -36,7 +37,7 @@ export class ValueMatcher {
   constructor(request: TraceRequest) {
     const traceId = parseTraceId(request.value);
     this.#isTraceId = traceId !== undefined;
-    this.#isUuid = uuidPattern.test(request.value);
+    this.#isUuid = isUuid(request.value);
     this.value = traceId ?? (this.#isUuid ? request.value.toLowerCase() : request.value);
     const matchesAnywhere = request.origin === undefined || looksUnique(request.value);
     this.#scope = matchesAnywhere ? undefined : new IdentifierScope(request);

@@ -1,5 +1,6 @@
 /** Decodes the records of the Messages view with the schemas and formats of their topics. */
 import type { Disposable } from '../../base/disposable.ts';
+import { decodeByTopic } from '../../client/formats/decodeByTopic.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import type { InspectedPayload } from '../../client/schemas/schemaDecoder.ts';
 import type { RecordField } from '../../client/schemas/topicChoices.ts';
@@ -64,13 +65,9 @@ export class MessagesDecoder {
   async decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]> {
     const active = this.#active;
     if (active === undefined) return records;
-    const decodedByTopic = new Map<string, Iterator<StoredRecord>>();
-    for (const topic of new Set(records.map((record) => record.topic))) {
-      const decoder = await this.#getDecoder(topic);
-      const topicRecords = records.filter((record) => record.topic === topic);
-      decodedByTopic.set(topic, (await decoder.decode(topicRecords, () => active === this.#active)).values());
-    }
-    return records.map((record) => decodedByTopic.get(record.topic)?.next().value ?? record);
+    return await decodeByTopic(records, async (topic, topicRecords) =>
+      (await this.#getDecoder(topic)).decode(topicRecords, () => active === this.#active),
+    );
   }
 
   async inspect(record: StoredRecord | undefined): Promise<InspectedSides> {

@@ -2,6 +2,7 @@
  * Turns a recent message into a new one. Its own IDs and its trace get fresh values, so that consumers do not
  * treat it as a duplicate. References such as `customerId` stay, because a consumer may look them up.
  */
+import { isUuid } from '../../base/isUuid.ts';
 import { addTo } from '../../base/multimap.ts';
 import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText, ProducerText } from '../../kafkaFile/producerText.ts';
@@ -16,7 +17,6 @@ import { getEncoding, type JsonField, listJsonFields, listValueFields } from './
 /** Returns this many random hexadecimal digits. */
 export type RandomHex = (length: number) => string;
 
-const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** Words that, followed by "id", identify a message instead of referring to something. */
 const messageIdWords =
   /^(?:x|ce|kafka)?(?:|uu|gu|event|message|msg|request|correlation|trace|transaction|idempotency)$/;
@@ -155,8 +155,7 @@ function scalarText({ node }: JsonField): string | undefined {
 
 /** Returns a new ID of the same style, or the same ID if its style is unknown. */
 function createId(id: string, others: readonly (string | undefined)[], randomHex: RandomHex): string {
-  if (uuidPattern.test(id))
-    return `${randomHex(8)}-${randomHex(4)}-4${randomHex(3)}-8${randomHex(3)}-${randomHex(12)}`;
+  if (isUuid(id)) return `${randomHex(8)}-${randomHex(4)}-4${randomHex(3)}-8${randomHex(3)}-${randomHex(12)}`;
   if (/^(?=.*[a-f])[\da-f]{16,64}$/.test(id)) return randomHex(id.length);
   const split = (text = ''): readonly string[] => /^([^\d]{0,64})(\d{1,18})$/.exec(text)?.slice(1) ?? [];
   const [prefix, digits] = split(id);

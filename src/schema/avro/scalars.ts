@@ -1,4 +1,5 @@
 /** Encodes scalar JSON values as Avro bytes. */
+import { isUuid } from '../../base/isUuid.ts';
 import type { JsonNode } from '../exactJson.ts';
 import type { AvroWriter } from './bytes.ts';
 import { decimalBytes, normalizeNumber, parseDecimal } from './decimals.ts';
@@ -70,8 +71,6 @@ export function formatAlternatives(
   return listed.length === 0 ? `${last}` : `${listed.join(', ')} or ${last}`;
 }
 
-const uuidPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-
 function writeInteger(
   writer: AvroWriter,
   bits: 32 | 64,
@@ -105,7 +104,7 @@ function writeFloatingPoint(
 
 function writeText(writer: AvroWriter, logical: LogicalType | undefined, node: JsonNode): string | undefined {
   if (node.type !== 'string') return 'text in double quotes';
-  if (logical !== undefined && !uuidPattern.test(node.value)) return 'a UUID';
+  if (logical !== undefined && !isUuid(node.value)) return 'a UUID';
   if (/\p{Surrogate}/u.test(node.value)) return 'text without unpaired surrogates';
   writer.bytes(Buffer.from(node.value));
   return undefined;
@@ -129,8 +128,8 @@ function toBytes(
     return bytes ?? `a decimal number with at most ${precision} digits, ${scale} of them after the point`;
   }
   if (logical?.name === 'uuid') {
-    const isUuid = node.type === 'string' && uuidPattern.test(node.value);
-    return isUuid ? Buffer.from(node.value.replaceAll('-', ''), 'hex') : 'a UUID';
+    const isUuidText = node.type === 'string' && isUuid(node.value);
+    return isUuidText ? Buffer.from(node.value.replaceAll('-', ''), 'hex') : 'a UUID';
   }
   const isBytes = node.type === 'string' && !/[^\0-\xff]/.test(node.value);
   if (isBytes && (size === undefined || size === node.value.length)) return Buffer.from(node.value, 'latin1');
