@@ -28,12 +28,12 @@ const allowedImports: Readonly<Record<string, string>> = {
   connection: 'client',
   run: 'connection client messages kafkaFile schema',
   project: 'run connection client naming kafkaFile schema',
-  clusters: 'connection client host naming',
+  clusters: 'project connection client host naming',
   sidebar: 'commands clusters connection client naming schema',
   dashboard: 'clusters run client messages kafkaFile schema',
   learn: 'commands dashboard clusters client messages',
   cli: 'project server lint run connection client naming messages kafkaFile schema',
-  ui: 'commands learn dashboard sidebar clusters run connection client host naming messages kafkaFile schema',
+  ui: 'commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
 };
 
@@ -52,6 +52,7 @@ const uiLayers = [
   'editor',
   'testing',
   'dashboard',
+  'project',
   'learn',
 ];
 
