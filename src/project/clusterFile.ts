@@ -23,6 +23,8 @@ export interface ClusterFile {
   /** The names of the users that need no ACL. */
   readonly superUsers?: readonly string[];
   readonly containers?: ClusterFileContainers;
+  /** If true, the editor's new terminals get the cluster's addresses as environment variables. */
+  readonly terminalVariables?: boolean;
 }
 
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;

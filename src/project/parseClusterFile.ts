@@ -145,6 +145,7 @@ const clusterFile = objectOf(
     acls: listOf(acl, '[{ "user": "alice", "operations": ["Read"], "topic": "orders" }]'),
     superUsers: listOf(userName, '["admin"]'),
     containers,
+    terminalVariables: boolean,
   },
   '{ "topics": { "orders": {} } }',
 );

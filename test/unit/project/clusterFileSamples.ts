@@ -20,6 +20,7 @@ export const completeClusterFile: ClusterFile = {
     { user: 'alice', operations: ['Write'], transactionalId: 'tx' },
   ],
   superUsers: ['admin'],
+  terminalVariables: true,
   containers: { host: 'kafka', port: 29092, schemaRegistry: { host: 'registry', port: 8081 } },
 };
 
