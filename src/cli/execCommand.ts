@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { parseArgs } from 'node:util';
 import { errorCode, errorMessage } from '../base/errors.ts';
+import { getClusterVariables } from '../project/clusterVariables.ts';
 import { UsageError } from '../server/usageError.ts';
 import { ignoreBrokenPipe, printError } from './output.ts';
 import { type StartOptionValues, startOptions, startRunCluster } from './runCluster.ts';
@@ -25,9 +26,8 @@ export async function execCommand(args: readonly string[]): Promise<number> {
   try {
     const env = {
       ...process.env,
-      KAFKA_BOOTSTRAP_SERVERS: cluster.servers,
+      ...getClusterVariables(cluster.servers, cluster.registryUrl),
       SPRING_KAFKA_BOOTSTRAP_SERVERS: cluster.servers,
-      SCHEMA_REGISTRY_URL: cluster.registryUrl,
     };
     return await waitForExit(spawnProgram(program, programArgs, env));
   } catch (error) {
