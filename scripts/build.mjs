@@ -1,7 +1,7 @@
 /**
  * Builds all shipped bundles: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`. Code that
- * only some sessions need (schemas, fake data, YAML, key stores, the linter's parser) goes into separate
- * bundles that load on first use.
+ * only some sessions need (schemas, fake data, YAML, key stores, project files, the linter's parser) goes
+ * into separate bundles that load on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, stat } from 'node:fs/promises';
@@ -26,6 +26,7 @@ const lazyChunks = [
   { chunk: 'lint', filter: /\/runLint\.ts$/ },
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
   { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
+  { chunk: 'project', filter: /\/projectBundle\.ts$/ },
   { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },
 ];
 
@@ -100,6 +101,11 @@ const builds = {
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
   javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
+  project: {
+    ...node,
+    entryPoints: { project: 'src/host/projectBundle.ts' },
+    plugins: [lazyBundles(), sharedLibraries()],
+  },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cli: {
     ...node,

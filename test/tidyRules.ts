@@ -37,6 +37,9 @@ const allowedImports: Readonly<Record<string, string>> = {
   'extension.ts': 'ui dashboard clusters run host',
 };
 
+/** The entries of lazy bundles that may import other folders than their own folder may. */
+const bundleImports: Readonly<Record<string, string>> = { 'src/host/projectBundle.ts': 'project server' };
+
 /** The folders of `src/ui`, lowest first. Each may import the ones before it. */
 const uiLayers = [
   'common',
@@ -206,7 +209,7 @@ function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
   if (fromFolder === 'ui' && toFolder === 'ui') {
     return uiLayers.includes(toLayer) && uiLayers.indexOf(toLayer) <= uiLayers.indexOf(fromLayer);
   }
-  const allowed = allowedImports[fromFolder];
+  const allowed = bundleImports[from] ?? allowedImports[fromFolder];
   return allowed !== undefined && [fromFolder, ...allowed.split(' ')].includes(toFolder);
 }
 
