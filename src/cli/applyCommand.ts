@@ -2,7 +2,6 @@
  * The `apply` command: shows how a cluster differs from the project's cluster file, and applies the changes.
  */
 import { escapeUnprintable } from '../base/textWidth.ts';
-import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../project/applyClusterFile.ts';
 import { type ClusterFile, clusterFilePath } from '../project/clusterFile.ts';
 import { ApplyError, type ClusterPlan, formatChange } from '../project/clusterPlan.ts';
@@ -45,10 +44,9 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   const isLocal = (values['bootstrap-servers'] ?? values.config) === undefined;
   const addresses = { ...(isLocal && getLocalAddresses(file.content)), ...values };
   const name = values.env ?? (isLocal ? 'embedded' : (values['bootstrap-servers'] ?? values.config ?? ''));
-  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, connected) => {
-    const registry = connected instanceof RegistryClient ? connected : undefined;
-    return apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError);
-  });
+  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) =>
+    apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError),
+  );
 }
 
 async function apply(

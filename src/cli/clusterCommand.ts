@@ -9,11 +9,7 @@ import { diagnose } from '../client/doctor.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
-import {
-  type RegistryAdmin,
-  RegistryError,
-  type RegistryService,
-} from '../client/schemas/registryService.ts';
+import { type RegistryAdmin, RegistryError } from '../client/schemas/registryService.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
 import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
@@ -63,7 +59,7 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
  */
 export async function withCluster(
   cluster: ClusterArguments,
-  work: (service: ClusterService, registry: RegistryService | undefined) => Promise<number>,
+  work: (service: ClusterService, registry: RegistryClient | undefined) => Promise<number>,
 ): Promise<number> {
   const profile = { ...(await loadProfile(cluster)), ...cluster.naming };
   const registry = resolveRegistry(cluster['schema-registry'], profile.schemaRegistry);

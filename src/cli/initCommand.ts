@@ -5,8 +5,8 @@ import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../project/compose/importCompose.ts';
 import {
   findExistingFiles,
+  formatNotImportedTitle,
   formatProjectFiles,
-  notImportedTitle,
   writeProjectFiles,
 } from '../project/compose/initProject.ts';
 import { ComposeError } from '../project/compose/projectFolder.ts';
@@ -39,7 +39,7 @@ export async function initFolder(root: string, args: readonly string[]): Promise
   const lines = [
     imported === undefined ? 'Found no Compose file with Kafka.' : formatSummary(imported),
     `Wrote ${[...files.keys()].join(' and ')}.`,
-    ...formatSection(notImportedTitle, imported?.notImported ?? []),
+    ...formatSection(formatNotImportedTitle(), imported?.notImported ?? []),
     ...formatSection(
       'Other Compose files with Kafka, for --from:',
       candidates.filter((path) => !imported?.files.includes(path)),

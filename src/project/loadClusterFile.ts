@@ -1,13 +1,13 @@
 /** Finds and reads `.eddy/cluster.json`, and checks that the files that it names exist in the project. */
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { englishLocalizer } from '../base/localizer.ts';
+import { englishLocalizer, type Localizer } from '../base/localizer.ts';
 import { isInsideRoot } from '../client/schemas/schemaFile.ts';
 import { readTextFile } from '../run/textFile.ts';
 import type { JsonString } from '../schema/exactJson.ts';
 import { type ClusterFile, clusterFilePath } from './clusterFile.ts';
 import { type JsonProblem, problemAt } from './jsonRules.ts';
-import { addLines, type ClusterFileProblem, parseClusterFile } from './parseClusterFile.ts';
+import { type ClusterFileProblem, formatProblems, parseClusterFile } from './parseClusterFile.ts';
 
 export interface LoadedClusterFile {
   /** The absolute path of the file. */
@@ -45,26 +45,47 @@ export async function findClusterFile(folder: string): Promise<string | undefine
 }
 
 /** @throws {ClusterFileError} */
-export async function loadClusterFile(path: string): Promise<LoadedClusterFile> {
-  const file = await readTextFile(path, undefined, englishLocalizer);
+export async function loadClusterFile(
+  path: string,
+  l10n: Localizer = englishLocalizer,
+): Promise<LoadedClusterFile> {
+  const file = await readTextFile(path, undefined, l10n);
   if ('failure' in file) throw new ClusterFileError(path, [], file.failure);
-  const { content, problems, paths } = parseClusterFile(file.text);
+  const { content, problems, paths } = parseClusterFile(file.text, l10n);
   if (content === undefined) throw new ClusterFileError(path, problems);
-  const folder = dirname(resolve(path));
-  const root = basename(folder) === dirname(clusterFilePath) ? dirname(folder) : folder;
-  const pathProblems = (await Promise.all(paths.map((node) => checkPath(node, root)))).flat();
-  if (pathProblems.length > 0) throw new ClusterFileError(path, addLines(file.text, pathProblems));
+  const root = getProjectRoot(path);
+  const pathProblems = await findPathProblems(paths, root);
+  if (pathProblems.length > 0)
+    throw new ClusterFileError(path, formatProblems(file.text, pathProblems, l10n));
   return { path: resolve(path), root, content };
+}
+
+/** Returns the folder that the paths in a cluster file are relative to. */
+export function getProjectRoot(path: string): string {
+  const folder = dirname(resolve(path));
+  return basename(folder) === dirname(clusterFilePath) ? dirname(folder) : folder;
+}
+
+export async function findPathProblems(
+  paths: readonly JsonString[],
+  root: string,
+): Promise<readonly JsonProblem[]> {
+  return (await Promise.all(paths.map((node) => checkPath(node, root)))).flat();
 }
 
 async function checkPath(node: JsonString, root: string): Promise<readonly JsonProblem[]> {
   const path = resolve(root, node.value);
-  const outside = problemAt(node, `${node.value} is outside ${root}. Move the file into that folder.`);
+  const outside = problemAt(node, (l10n) =>
+    l10n.t('{0} is outside {1}. Move the file into that folder.', node.value, root),
+  );
   if (relative(root, path).split(sep)[0] === '..') return outside;
   const stats = await stat(path).catch(() => undefined);
   if (stats === undefined)
-    return problemAt(node, `${node.value} does not exist. Check the path, which is relative to ${root}.`);
-  if (!stats.isFile()) return problemAt(node, `${node.value} is not a file. List each file by its path.`);
+    return problemAt(node, (l10n) =>
+      l10n.t('{0} does not exist. Check the path, which is relative to {1}.', node.value, root),
+    );
+  if (!stats.isFile())
+    return problemAt(node, (l10n) => l10n.t('{0} is not a file. List each file by its path.', node.value));
   // A symbolic link can also lead out of the project.
   return (await isInsideRoot(path, root)) ? [] : outside;
 }

@@ -3,7 +3,8 @@
  * `media/cluster.schema.json` defines the same rules for the editor.
  */
 import { LineIndex } from '../base/lineIndex.ts';
-import { toEnglish } from '../naming/sentence.ts';
+import { englishLocalizer, type Localizer } from '../base/localizer.ts';
+import { aclOperationNames } from '../client/admin/aclOperations.ts';
 import { validateTopicName } from '../naming/validity.ts';
 import { getMember, type JsonNode, type JsonString, parseJsonWithComments } from '../schema/exactJson.ts';
 import type { ClusterFile } from './clusterFile.ts';
@@ -19,9 +20,11 @@ import {
   oneOf,
   problemAt,
   string,
+  syntaxErrorAt,
 } from './jsonRules.ts';
 
-export interface ClusterFileProblem extends JsonProblem {
+export interface ClusterFileProblem extends Omit<JsonProblem, 'message'> {
+  readonly message: string;
   /** Starts at 1. */
   readonly line: number;
 }
@@ -40,36 +43,32 @@ const compatibilityLevels = [
   'NONE',
   ...['BACKWARD', 'FORWARD', 'FULL'].flatMap((level) => [level, `${level}_TRANSITIVE`]),
 ];
-const aclOperations = [
-  'All',
-  'Read',
-  'Write',
-  'Create',
-  'Delete',
-  'Alter',
-  'Describe',
-  'ClusterAction',
-  'DescribeConfigs',
-  'AlterConfigs',
-  'IdempotentWrite',
-  'TwoPhaseCommit',
-];
+/** The file has no key for the resource type `user`, to which the token operations apply. */
+const aclOperations = aclOperationNames.filter((name) => !/^(?:Unknown|Any)$|Tokens$/.test(name));
 const aclResourceKeys = ['topic', 'group', 'transactionalId', 'cluster'];
 
 const port = integer(1, 65_535);
-const host = string('a host name such as "kafka"', /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/);
-const userName = string('a user name in quotes');
-const resourceName = string('a name such as "orders", or a prefix such as "orders.*"', /^(?:[^*]+\*?|\*)$/);
+const host = string((l10n) => l10n.t('a host name such as "kafka"'), /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/);
+const userName = string((l10n) => l10n.t('a user name in quotes'));
+const resourceName = string(
+  (l10n) => l10n.t('a name such as "orders", or a prefix such as "orders.*"'),
+  /^(?:[^*]+\*?|\*)$/,
+);
 
 const configValue: JsonRule = (node, name) =>
   node.type === 'string' || node.type === 'number' || node.type === 'boolean'
     ? []
-    : expected(node, name, 'a string, a number or a boolean. Write a list as one string with commas');
+    : expected(node, name, (l10n) =>
+        l10n.t('a string, a number or a boolean. Write a list as one string with commas'),
+      );
 
 const path: JsonRule = (node, name) => {
-  if (node.type !== 'string' || node.value === '') return expected(node, name, 'a path in quotes');
+  if (node.type !== 'string' || node.value === '')
+    return expected(node, name, (l10n) => l10n.t('a path in quotes'));
   return /^[/\\]|^[A-Za-z]:|\\/.test(node.value)
-    ? expected(node, name, 'relative to the folder that contains .eddy, with forward slashes')
+    ? expected(node, name, (l10n) =>
+        l10n.t('relative to the folder that contains .eddy, with forward slashes'),
+      )
     : [];
 };
 
@@ -78,7 +77,9 @@ const schemaPaths: JsonRule = (node, name) =>
 
 const topicName: JsonRule<JsonString> = (key) => {
   const error = validateTopicName(key.value);
-  return error === undefined ? [] : problemAt(key, toEnglish(error.reason));
+  return error === undefined
+    ? []
+    : problemAt(key, (l10n) => l10n.t(error.reason.template, ...error.reason.values));
 };
 
 const topic = objectOf(
@@ -102,7 +103,8 @@ const aclKeys = objectOf(
     topic: resourceName,
     group: resourceName,
     transactionalId: resourceName,
-    cluster: (node, name) => (node.type === 'boolean' && node.value ? [] : expected(node, name, 'true')),
+    cluster: (node, name) =>
+      node.type === 'boolean' && node.value ? [] : expected(node, name, () => 'true'),
     deny: boolean,
   },
   '{ "user": "alice", "operations": ["Read"], "topic": "orders" }',
@@ -113,11 +115,10 @@ const acl: JsonRule = (node, name) => {
   const problems = aclKeys(node, name);
   const count = aclResourceKeys.filter((key) => getMember(node, key) !== undefined).length;
   if (problems.length > 0 || count === 1) return problems;
-  return problemAt(
-    node,
+  return problemAt(node, (l10n) =>
     count === 0
-      ? `"${name}" has no resource. Add one of: ${aclResourceKeys.join(', ')}.`
-      : `"${name}" has several resources. Write one ACL for each resource.`,
+      ? l10n.t('"{0}" has no resource. Add one of: {1}.', name, aclResourceKeys.join(', '))
+      : l10n.t('"{0}" has several resources. Write one ACL for each resource.', name),
   );
 };
 
@@ -133,7 +134,7 @@ const containers = objectOf(
 
 const clusterFile = objectOf(
   {
-    $schema: string('a URL in quotes'),
+    $schema: string((l10n) => l10n.t('a URL in quotes')),
     brokers: integer(1, maxBrokers),
     port,
     configs: mapOf(configValue, '{ "num.partitions": 1 }'),
@@ -141,7 +142,10 @@ const clusterFile = objectOf(
     schemaRegistry: (node, name) => (node.type === 'boolean' ? [] : registrySettings(node, name)),
     schemas: mapOf(schemaPaths, '{ "orders-value": "schemas/order.avsc" }'),
     seed: listOf(path, '["kafka/seed.kafka"]'),
-    users: mapOf(string('a password in quotes'), '{ "alice": "alice-secret" }'),
+    users: mapOf(
+      string((l10n) => l10n.t('a password in quotes')),
+      '{ "alice": "alice-secret" }',
+    ),
     acls: listOf(acl, '[{ "user": "alice", "operations": ["Read"], "topic": "orders" }]'),
     superUsers: listOf(userName, '["admin"]'),
     containers,
@@ -150,14 +154,14 @@ const clusterFile = objectOf(
   '{ "topics": { "orders": {} } }',
 );
 
-export function parseClusterFile(text: string): ParsedClusterFile {
+export function parseClusterFile(text: string, l10n: Localizer = englishLocalizer): ParsedClusterFile {
   const reject = (problems: readonly JsonProblem[]): ParsedClusterFile => ({
     content: undefined,
-    problems: addLines(text, problems),
+    problems: formatProblems(text, problems, l10n),
     paths: [],
   });
   const { node, problem } = parseJsonWithComments(text.trim() === '' ? '{}' : text);
-  if (problem !== undefined) return reject(problemAt(problem, problem.message));
+  if (problem !== undefined) return reject(syntaxErrorAt(problem, () => problem.message));
   const problems = clusterFile(node, '');
   if (problems.length > 0) return reject(problems);
   const conflicts = findConflicts(node);
@@ -170,9 +174,18 @@ export function parseClusterFile(text: string): ParsedClusterFile {
   };
 }
 
-export function addLines(text: string, problems: readonly JsonProblem[]): readonly ClusterFileProblem[] {
+/** Translates the problems, and adds their line numbers. */
+export function formatProblems(
+  text: string,
+  problems: readonly JsonProblem[],
+  l10n: Localizer,
+): readonly ClusterFileProblem[] {
   const lines = new LineIndex(text);
-  return problems.map((problem) => ({ ...problem, line: lines.lineAt(problem.start) + 1 }));
+  return problems.map((problem) => ({
+    ...problem,
+    message: problem.message(l10n),
+    line: lines.lineAt(problem.start) + 1,
+  }));
 }
 
 /** Finds valid values that contradict each other. */
@@ -181,14 +194,21 @@ function findConflicts(file: JsonNode): readonly JsonProblem[] {
   const problems = listChildren(getMember(file, 'topics')).flatMap((topicNode) => {
     const factor = getMember(topicNode, 'replicationFactor');
     return factor?.type === 'number' && brokers?.type === 'number' && factor.value > brokers.value
-      ? problemAt(
-          factor,
-          `The replication factor is ${factor.value}, but "brokers" is ${brokers.value}. Lower it, or add brokers.`,
+      ? problemAt(factor, (l10n) =>
+          l10n.t(
+            'The replication factor is {0}, but "brokers" is {1}. Lower it, or add brokers.',
+            String(factor.value),
+            String(brokers.value),
+          ),
         )
       : [];
   });
   if (registry?.type === 'boolean' && !registry.value && listChildren(getMember(file, 'schemas')).length > 0)
-    problems.push(...problemAt(registry, '"schemas" needs the registry. Remove "schemaRegistry": false.'));
+    problems.push(
+      ...problemAt(registry, (l10n) =>
+        l10n.t('"schemas" needs the registry. Remove "schemaRegistry": false.'),
+      ),
+    );
   return problems;
 }
 

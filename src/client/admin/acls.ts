@@ -5,6 +5,7 @@ import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { AclResource, AclTarget } from '../adminService.ts';
 import type { OpenCluster } from '../openCluster.ts';
+import { aclOperationNames } from './aclOperations.ts';
 
 /** The codes of Kafka's ResourceType, PatternType, AclOperation and AclPermissionType. */
 const matchAny = 1;
@@ -20,24 +21,6 @@ const resourceTypes = [
   'delegation-token',
   'user',
 ] as const;
-const operations = [
-  'Unknown',
-  'Any',
-  'All',
-  'Read',
-  'Write',
-  'Create',
-  'Delete',
-  'Alter',
-  'Describe',
-  'ClusterAction',
-  'DescribeConfigs',
-  'AlterConfigs',
-  'IdempotentWrite',
-  'CreateTokens',
-  'DescribeTokens',
-  'TwoPhaseCommit',
-];
 const matchAllFilter = {
   resourceTypeFilter: matchAny,
   resourceNameFilter: null,
@@ -61,7 +44,7 @@ export async function describeAcls(cluster: OpenCluster): Promise<readonly AclRe
       rules: acls.map(({ principal, host, operation, permissionType }) => ({
         principal,
         host,
-        operation: operations[operation] ?? 'Unknown',
+        operation: aclOperationNames[operation] ?? 'Unknown',
         isDenied: permissionType === denyPermission,
       })),
     }))
@@ -79,7 +62,7 @@ export async function createAcls(
     resourcePatternType: target.isPrefix ? prefixedPattern : literalPattern,
     principal: target.principal,
     host: target.host,
-    operation: operations.indexOf(name),
+    operation: aclOperationNames.indexOf(name),
     permissionType: target.isDenied ? denyPermission : allowPermission,
   }));
   const { results } = await pool.request(createAclsApi, 'any', { creations });

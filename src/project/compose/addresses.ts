@@ -1,4 +1,5 @@
 /** Determines the addresses under which the host and the other containers reach a broker or a registry. */
+import type { ImportNotes } from './projectFolder.ts';
 import { type ClassifiedService, imageName, registryListeners } from './serviceRoles.ts';
 import { unknownText } from './variables.ts';
 
@@ -35,7 +36,7 @@ export function countUsers(services: readonly ClassifiedService[], host: string,
 export function findBrokerAddresses(
   broker: ClassifiedService,
   clients: readonly ClassifiedService[],
-  notes: Set<string>,
+  notes: ImportNotes,
 ): ServiceAddresses {
   const { name, aliases, configs, ports } = broker;
   const controllerNames = (configs.get('controller.listener.names') ?? 'CONTROLLER').split(',');
@@ -43,8 +44,11 @@ export function findBrokerAddresses(
     parseListeners(configs.get(config)).filter((listener) => !controllerNames.includes(listener.name));
   const [bound, advertised] = [readListeners('listeners'), readListeners('advertised.listeners')];
   if (configs.get('advertised.listeners')?.includes(unknownText))
-    notes.add(
-      `${name}: a variable in advertised.listeners has no value. Check the cluster file's addresses.`,
+    notes.add((l10n) =>
+      l10n.t(
+        "{0}: a variable in advertised.listeners has no value. Check the cluster file's addresses.",
+        name,
+      ),
     );
   const defaults = bound.length > 0 ? bound : [{ name: '', host: '', port: 9092 }];
   const listeners = advertised.length > 0 ? advertised : defaults;
@@ -61,8 +65,15 @@ export function findBrokerAddresses(
     ports.find((port) => [...listeners, ...bound].some((listener) => listener.port === port.target));
   for (const { host, port, users } of candidates) {
     if (users > 0 && port !== first.port)
-      notes.add(
-        `${name}: the second address ${host}:${port}. Change its clients to ${first.host}:${first.port}.`,
+      notes.add((l10n) =>
+        l10n.t(
+          '{0}: the second address {1}:{2}. Change its clients to {3}:{4}.',
+          name,
+          host,
+          port,
+          first.host,
+          first.port,
+        ),
       );
   }
   return { service: name, host: first.host, port: first.port, hostPort: published?.published };

@@ -1,8 +1,11 @@
 /** Converts the configs and topics of a Compose project into valid values of the cluster file. */
+
 import { validateTopicName } from '../../naming/validity.ts';
 import type { ClusterFileTopic, ConfigValues } from '../clusterFile.ts';
+import type { LocalizableText } from '../localizableText.ts';
 import { parseClusterFile } from '../parseClusterFile.ts';
 import { findTopics, type TopicDeclaration } from './findTopics.ts';
+import type { ImportNotes } from './projectFolder.ts';
 import { type ClassifiedService, splitSetting } from './serviceRoles.ts';
 import { unknownText } from './variables.ts';
 
@@ -31,7 +34,7 @@ const internalReplication = /^(?:offsets|transaction|share)\..*\.(?:replication\
 export function convertBrokerConfigs(
   brokers: readonly ClassifiedService[],
   rules: ConfigRules,
-  notes: Set<string>,
+  notes: ImportNotes,
 ): ConfigValues {
   // These defaults of Kafka and Redpanda differ from Eddy's.
   const configs = new Map([['num.partitions', '1']]);
@@ -44,17 +47,23 @@ export function convertBrokerConfigs(
       if (value.includes(unknownText) || !rules.supportsBrokerConfig(name, value)) unsupported.push(name);
       else if (!declared.has(name)) declared.set(name, value);
       else if (declared.get(name) !== value)
-        notes.add(`${broker.name}: ${name}, which differs between the brokers.`);
+        notes.add((l10n) => l10n.t('{0}: {1}, which differs between the brokers.', broker.name, name));
     }
     if (unsupported.length > 0)
-      notes.add(
-        `${broker.name}: configs without an effect in Eddy or a usable value: ${unsupported.join(', ')}.`,
+      notes.add((l10n) =>
+        l10n.t(
+          '{0}: configs without an effect in Eddy or a usable value: {1}.',
+          broker.name,
+          unsupported.join(', '),
+        ),
       );
     const listeners = ['listener.security.protocol.map', 'advertised.listeners'].map((name) =>
       broker.configs.get(name),
     );
     if (/SASL|SSL/.test(listeners.join()))
-      notes.add(`${broker.name}: TLS and SASL. The imported cluster accepts plaintext without a login.`);
+      notes.add((l10n) =>
+        l10n.t('{0}: TLS and SASL. The imported cluster accepts plaintext without a login.', broker.name),
+      );
   }
   return toConfigValues([...configs, ...declared]);
 }
@@ -63,19 +72,24 @@ export function convertTopics(
   services: readonly ClassifiedService[],
   brokerCount: number,
   rules: ConfigRules,
-  notes: Set<string>,
+  notes: ImportNotes,
 ): Readonly<Record<string, ClusterFileTopic>> {
   const topics = new Map<string, ClusterFileTopic>();
   for (const service of services) {
-    const report = (text: string) => notes.add(`${service.name}: ${text}.`);
+    const report = (text: LocalizableText) => notes.add((l10n) => `${service.name}: ${text(l10n)}.`);
     for (const topic of findTopics(service, notes)) {
       if (topic.name.includes(unknownText))
-        report(
-          `the topic "${topic.name.replaceAll(unknownText, '*')}", whose name is not known before it runs`,
+        report((l10n) =>
+          l10n.t(
+            'the topic "{0}", whose name is not known before it runs',
+            topic.name.replaceAll(unknownText, '*'),
+          ),
         );
-      else if (validateTopicName(topic.name) !== undefined) report('a topic whose name is invalid');
+      else if (validateTopicName(topic.name) !== undefined)
+        report((l10n) => l10n.t('a topic whose name is invalid'));
       else if (topics.has(topic.name)) continue;
-      else if (topics.size >= maxTopics) report(`the topics above the limit of ${maxTopics}`);
+      else if (topics.size >= maxTopics)
+        report((l10n) => l10n.t('the topics above the limit of {0}', maxTopics));
       else topics.set(topic.name, convertTopic(topic, brokerCount, rules, report));
     }
   }
@@ -86,13 +100,21 @@ function convertTopic(
   topic: TopicDeclaration,
   brokerCount: number,
   rules: ConfigRules,
-  report: (text: string) => void,
+  report: (text: LocalizableText) => void,
 ): ClusterFileTopic {
-  const reportSetting = (setting: string) =>
-    report(
-      `${setting.replaceAll(unknownText, '*')} of the topic "${topic.name}", which is unknown or invalid`,
+  const reportSetting = (setting: LocalizableText) =>
+    report((l10n) =>
+      l10n.t(
+        '{0} of the topic "{1}", which is unknown or invalid',
+        setting(l10n).replaceAll(unknownText, '*'),
+        topic.name,
+      ),
     );
-  const toCount = (setting: string, text: string | undefined, isValid: (count: number) => boolean) => {
+  const toCount = (
+    setting: LocalizableText,
+    text: string | undefined,
+    isValid: (count: number) => boolean,
+  ) => {
     // -1 selects the broker's default.
     if (text === undefined || text === '' || text === '-1') return undefined;
     if (/^[1-9]\d*$/.test(text) && isValid(Number(text))) return Number(text);
@@ -101,12 +123,16 @@ function convertTopic(
   };
   const configs = topic.configs.map(splitSetting).flatMap(([name = '', value = '']): [string, string][] => {
     if (!value.includes(unknownText) && rules.supportsTopicConfig(name, value)) return [[name, value]];
-    reportSetting(`the config ${name}`);
+    reportSetting((l10n) => l10n.t('the config {0}', name));
     return [];
   });
-  const partitions = toCount('the partition count', topic.partitions, isValidPartitionCount);
+  const partitions = toCount(
+    (l10n) => l10n.t('the partition count'),
+    topic.partitions,
+    isValidPartitionCount,
+  );
   const replicationFactor = toCount(
-    'the replication factor',
+    (l10n) => l10n.t('the replication factor'),
     topic.replicationFactor,
     (count) => count <= brokerCount,
   );

@@ -1,7 +1,7 @@
 /** A Compose service, with the short and long forms of each attribute converted to one form. */
 import { resolve } from 'node:path';
 import { isObject } from '../../base/isObject.ts';
-import type { ProjectFolder } from './projectFolder.ts';
+import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { hideSecret, parseEnvFile, type Variables } from './variables.ts';
 
 export type Attributes = Readonly<Record<string, unknown>>;
@@ -30,7 +30,7 @@ export interface ServiceContext {
   /** The folder that relative paths start from. */
   readonly folder: string;
   readonly variables: Variables;
-  readonly notes: Set<string>;
+  readonly notes: ImportNotes;
 }
 
 export function asAttributes(value: unknown): Attributes {
@@ -96,7 +96,7 @@ function readEnvironment({ environment, env_file, build }: Attributes, context: 
   const result = readDockerfileEnvironment(build, context);
   for (const entry of asList(env_file)) {
     const { path = entry, required } = asAttributes(entry);
-    const notes = required === 'false' ? new Set<string>() : context.notes;
+    const notes: ImportNotes = required === 'false' ? new Set() : context.notes;
     const text = context.project.tryRead(resolve(context.folder, asText(path) ?? ''), notes);
     for (const [name, value] of parseEnvFile(text ?? '', context.variables)) result.set(name, value);
   }

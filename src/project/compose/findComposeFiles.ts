@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { loadServices, readDotEnv } from './loadServices.ts';
-import { ComposeError, ProjectFolder } from './projectFolder.ts';
+import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { classifyServices } from './serviceRoles.ts';
 
 const maxFolderDepth = 3;
@@ -28,7 +28,7 @@ export async function findComposeFiles(folder: string): Promise<readonly string[
 }
 
 async function hasBroker(project: ProjectFolder, path: string): Promise<boolean> {
-  const notes = new Set<string>();
+  const notes: ImportNotes = new Set();
   try {
     const services = classifyServices(await loadServices(project, [path], notes), project, notes);
     return services.some(({ role }) => role === 'broker');

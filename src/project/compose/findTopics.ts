@@ -1,9 +1,12 @@
 /**
  * Finds the topics that a service creates: with `kafka-topics`, with `rpk`, or through `KAFKA_CREATE_TOPICS`.
  */
+
 import { posix } from 'node:path';
 import { parseArgs } from 'node:util';
+import type { LocalizableText } from '../localizableText.ts';
 import type { Command } from './listCommands.ts';
+import type { ImportNotes } from './projectFolder.ts';
 import type { ClassifiedService } from './serviceRoles.ts';
 
 /** The values are not validated, and can contain unknown text. */
@@ -31,12 +34,16 @@ const rpkOptions = {
 /** Tools that change a cluster in ways that are not imported. */
 const otherTools = /^kafka-(?:configs|acls|(?:\w+-)*console-producer)$/;
 
-export function findTopics(service: ClassifiedService, notes: Set<string>): readonly TopicDeclaration[] {
+export function findTopics(service: ClassifiedService, notes: ImportNotes): readonly TopicDeclaration[] {
   const topics = [...parseCreateTopics(service)];
-  const reportDuplicate = (tool: string) => {
+  const reportDuplicate = (tool: LocalizableText) => {
     if (service.role === undefined)
-      notes.add(
-        `${service.name}: ${tool} fails for a topic that Eddy has created, unless the script checks first.`,
+      notes.add((l10n) =>
+        l10n.t(
+          '{0}: {1} fails for a topic that Eddy has created, unless the script checks first.',
+          service.name,
+          tool(l10n),
+        ),
       );
   };
   for (const command of service.commands) {
@@ -49,15 +56,23 @@ export function findTopics(service: ClassifiedService, notes: Set<string>): read
       /\b(?:topic (?:alter-config|add-partitions|produce)|cluster config set|acl)\b/.exec(rpkCommand)?.[0];
     if (programs.includes('kafka-topics') && command.includes('--create')) {
       topics.push(parseKafkaTopics(command));
-      if (!command.includes('--if-not-exists')) reportDuplicate('kafka-topics without --if-not-exists');
+      if (!command.includes('--if-not-exists'))
+        reportDuplicate((l10n) => l10n.t('kafka-topics without --if-not-exists'));
       if (command.includes('--zookeeper'))
-        notes.add(`${service.name}: kafka-topics --zookeeper cannot reach Eddy. Use --bootstrap-server.`);
+        notes.add((l10n) =>
+          l10n.t('{0}: kafka-topics --zookeeper cannot reach Eddy. Use --bootstrap-server.', service.name),
+        );
     } else if (rpkCommand.includes(' topic create')) {
       topics.push(...parseRpk(command));
-      if (command[0] !== 'xargs' && !command.includes('--if-not-exists')) reportDuplicate('rpk topic create');
+      if (command[0] !== 'xargs' && !command.includes('--if-not-exists'))
+        reportDuplicate(() => 'rpk topic create');
     } else if (otherTool !== undefined || (programs.includes('kafka-topics') && command.includes('--alter')))
-      notes.add(
-        `${service.name}: the "${otherTool ?? 'kafka-topics --alter'}" command. It still runs in its container.`,
+      notes.add((l10n) =>
+        l10n.t(
+          '{0}: the "{1}" command. It still runs in its container.',
+          service.name,
+          otherTool ?? 'kafka-topics --alter',
+        ),
       );
   }
   return topics;

@@ -1,7 +1,9 @@
 /**
  * Imports the Kafka of a Compose project. The result is a cluster file, and an override that connects to it.
  */
+
 import { dirname, posix, resolve } from 'node:path';
+import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import type { ClusterFile, ClusterFileRegistry } from '../clusterFile.ts';
 import { containerForwarders, type Forwarder } from '../containerAccess.ts';
 import { parseClusterFile } from '../parseClusterFile.ts';
@@ -15,7 +17,7 @@ import { type ConfigRules, convertBrokerConfigs, convertTopics } from './cluster
 import { formatOverride, overridePath } from './composeOverride.ts';
 import { findRelatedFiles } from './findComposeFiles.ts';
 import { loadServices } from './loadServices.ts';
-import { ComposeError, ProjectFolder } from './projectFolder.ts';
+import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { type ClassifiedService, classifyServices, imageName } from './serviceRoles.ts';
 
 export interface ComposeImport {
@@ -39,9 +41,23 @@ export async function importCompose(
   root: string,
   paths: readonly string[],
   rules: ConfigRules,
+  l10n: Localizer = englishLocalizer,
+): Promise<ComposeImport> {
+  try {
+    return await convertProject(root, paths, rules, l10n);
+  } catch (error) {
+    throw error instanceof ComposeError ? new ComposeError(error.text, l10n) : error;
+  }
+}
+
+async function convertProject(
+  root: string,
+  paths: readonly string[],
+  rules: ConfigRules,
+  l10n: Localizer,
 ): Promise<ComposeImport> {
   const project = new ProjectFolder(root);
-  const notes = new Set<string>();
+  const notes: ImportNotes = new Set();
   const [first = '', ...others] = paths.map((path) => resolve(root, path));
   const absolutePaths = others.length > 0 ? [first, ...others] : await findRelatedFiles(project, first);
   const files = absolutePaths.map((path) => project.relative(path));
@@ -50,8 +66,8 @@ export async function importCompose(
   const clients = services.filter(({ role }) => role === undefined);
   const [broker, ...otherBrokers] = brokers.map((service) => findBrokerAddresses(service, clients, notes));
   if (broker === undefined)
-    throw new ComposeError(
-      `${files.join(', ')}: no service is a Kafka or Redpanda broker. Select another file.`,
+    throw new ComposeError((l10n) =>
+      l10n.t('{0}: no service is a Kafka or Redpanda broker. Select another file.', files.join(', ')),
     );
   const registry = findRegistry(services, broker, notes);
   const topics = convertTopics(services, brokers.length, rules, notes);
@@ -67,14 +83,21 @@ export async function importCompose(
       ...(registry && { schemaRegistry: { host: registry.host, port: registry.port } }),
     },
   };
-  const [problem] = parseClusterFile(JSON.stringify(content)).problems;
+  const [problem] = parseClusterFile(JSON.stringify(content), l10n).problems;
   if (problem !== undefined)
-    throw new ComposeError(`${files.join(', ')} cannot be imported. ${problem.message}`);
+    throw new ComposeError((l10n) =>
+      l10n.t('{0} cannot be imported. {1}', files.join(', '), problem.message),
+    );
   for (const [index, { service, hostPort }] of otherBrokers.entries()) {
     const port = (broker.hostPort ?? 9092) + index + 1;
     if (hostPort !== undefined && hostPort !== port)
-      notes.add(
-        `${service}: the published port ${hostPort}. Eddy's brokers use consecutive ports, so use ${port}.`,
+      notes.add((l10n) =>
+        l10n.t(
+          "{0}: the published port {1}. Eddy's brokers use consecutive ports, so use {2}.",
+          service,
+          hostPort,
+          port,
+        ),
       );
   }
   const command = `docker compose ${[...files, overridePath].map((file) => `-f ${quote(file)}`).join(' ')} up`;
@@ -85,7 +108,8 @@ export async function importCompose(
     rootPath: posix.relative(`/${project.relative(dirname(absolutePaths[0] ?? ''))}`, '/'),
     command,
   });
-  return { files, content, notImported: [...notes].map(removeControlCharacters), override, command };
+  const notImported = [...new Set([...notes].map((note) => removeControlCharacters(note(l10n))))];
+  return { files, content, notImported, override, command };
 }
 
 const removeControlCharacters = (text: string) => text.replace(/[\p{Cc}\uFFFD]/gu, '*');
@@ -95,7 +119,7 @@ const quote = (path: string) =>
 function findRegistry(
   services: readonly ClassifiedService[],
   broker: ServiceAddresses,
-  notes: Set<string>,
+  notes: ImportNotes,
 ): ServiceAddresses | undefined {
   const clients = services.filter(({ role }) => role === undefined);
   const registries = services.filter(({ role }) => role === 'registry');
@@ -105,7 +129,7 @@ function findRegistry(
     ...others,
     ...clients.filter((client) => /apicurio-registry|karapace/.test(imageName(client))),
   ])
-    notes.add(`${name}: this schema registry. It still runs in its container.`);
+    notes.add((l10n) => l10n.t('{0}: this schema registry. It still runs in its container.', name));
   const addresses = first && findRegistryAddresses(first, clients);
   // One container has one forwarder, and a forwarder has one host name.
   return addresses?.service === broker.service ? { ...addresses, host: broker.host } : addresses;
@@ -147,7 +171,7 @@ function assignForwarders(
 /** Returns the ZooKeeper and controller services that only Kafka used. */
 function findUnusedCoordinators(
   services: readonly ClassifiedService[],
-  notes: Set<string>,
+  notes: ImportNotes,
 ): readonly string[] {
   const clients = services.filter(({ role }) => role === undefined);
   const coordinators = services.filter(({ role }) => role === 'coordinator');
@@ -160,8 +184,12 @@ function findUnusedCoordinators(
   );
   const names = coordinators.map(({ name }) => name);
   if (users.length === 0) return names;
-  notes.add(
-    `${names.join(', ')}: still starts for ${users.map(({ name }) => name).join(', ')}, but has no Kafka data.`,
+  notes.add((l10n) =>
+    l10n.t(
+      '{0}: still starts for {1}, but has no Kafka data.',
+      names.join(', '),
+      users.map(({ name }) => name).join(', '),
+    ),
   );
   return [];
 }

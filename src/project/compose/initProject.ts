@@ -1,6 +1,8 @@
 /** Writes the first files of a project's `.eddy` folder. */
+
 import { lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { type ClusterFile, clusterFilePath } from '../clusterFile.ts';
 import { formatClusterFile } from '../formatClusterFile.ts';
 import { overridePath } from './composeOverride.ts';
@@ -10,7 +12,9 @@ import { ComposeError } from './projectFolder.ts';
 /** File texts by path, relative to the project's root. */
 export type ProjectFiles = ReadonlyMap<string, string>;
 
-export const notImportedTitle = 'Not imported, or needs a check:';
+export function formatNotImportedTitle(l10n: Localizer = englishLocalizer): string {
+  return l10n.t('Not imported, or needs a check:');
+}
 
 const starterContent: ClusterFile = { brokers: 1, port: 9092, configs: { 'num.partitions': 1 }, topics: {} };
 const starterComments = [
@@ -21,13 +25,16 @@ const starterComments = [
 ];
 
 /** Returns the files for an import, or a small cluster file without one. */
-export function formatProjectFiles(imported: ComposeImport | undefined): ProjectFiles {
+export function formatProjectFiles(
+  imported: ComposeImport | undefined,
+  l10n: Localizer = englishLocalizer,
+): ProjectFiles {
   if (imported === undefined)
     return new Map([[clusterFilePath, formatClusterFile(starterContent, starterComments)]]);
   const { files, content, notImported, override } = imported;
   const comments = [
-    `Imported from ${files.join(', ')}.`,
-    ...(notImported.length > 0 ? [notImportedTitle] : []),
+    l10n.t('Imported from {0}.', files.join(', ')),
+    ...(notImported.length > 0 ? [formatNotImportedTitle(l10n)] : []),
     ...notImported.map((note) => `- ${note}`),
   ];
   const text = formatClusterFile(content, comments);
@@ -47,10 +54,23 @@ export function findExistingFiles(root: string, files: ProjectFiles): readonly s
  * Writes the files, and replaces existing ones.
  * @throws {ComposeError} for a symbolic link, with which a cloned project could overwrite any file
  */
-export function writeProjectFiles(root: string, files: ProjectFiles): void {
-  const folder = dirname(clusterFilePath);
-  const link = [folder, ...files.keys()].find((path) => lstat(join(root, path))?.isSymbolicLink());
-  if (link !== undefined) throw new ComposeError(`${link} is a symbolic link. Remove it first.`);
-  mkdirSync(join(root, folder), { recursive: true });
-  for (const [path, text] of files) writeFileSync(join(root, path), text);
+export function writeProjectFiles(
+  root: string,
+  files: ProjectFiles,
+  l10n: Localizer = englishLocalizer,
+): void {
+  const link = [...files.keys()]
+    .flatMap(listPathPrefixes)
+    .find((path) => lstat(join(root, path))?.isSymbolicLink());
+  if (link !== undefined)
+    throw new ComposeError((l10n) => l10n.t('{0} is a symbolic link. Remove it first.', link), l10n);
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+}
+
+/** For `a/b/c`, returns `a`, `a/b` and `a/b/c`. */
+function listPathPrefixes(path: string): readonly string[] {
+  return path.split('/').map((_, index, parts) => parts.slice(0, index + 1).join('/'));
 }

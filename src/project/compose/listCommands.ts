@@ -4,7 +4,7 @@
  */
 import { join, posix } from 'node:path';
 import type { ComposeService } from './composeService.ts';
-import { ComposeError, type ProjectFolder } from './projectFolder.ts';
+import { ComposeError, type ImportNotes, type ProjectFolder } from './projectFolder.ts';
 import { expandWord, type ShellVariables, type Statement, splitStatements } from './shellStatements.ts';
 import { unknownText } from './variables.ts';
 
@@ -22,7 +22,7 @@ export const createScriptBudget = (): ScriptBudget => ({ remaining: 4 * 1024 * 1
 export function listCommands(
   service: ComposeService,
   project: ProjectFolder,
-  notes: Set<string>,
+  notes: ImportNotes,
   budget: ScriptBudget,
 ): readonly Command[] {
   const reader = new ScriptReader(service, project, notes, budget);
@@ -32,7 +32,9 @@ export function listCommands(
     for (const command of [main, ...service.hooks]) reader.readCommand(command, variables, 0);
   } catch (error) {
     if (!(error instanceof ComposeError)) throw error;
-    notes.add(`${service.name}: its script is too long or too deeply nested, and was read only in part.`);
+    notes.add((l10n) =>
+      l10n.t('{0}: its script is too long or too deeply nested, and was read only in part.', service.name),
+    );
   }
   return reader.commands;
 }
@@ -42,10 +44,10 @@ class ScriptReader {
   readonly #functions = new Map<string, readonly Statement[]>();
   readonly #service: ComposeService;
   readonly #project: ProjectFolder;
-  readonly #notes: Set<string>;
+  readonly #notes: ImportNotes;
   readonly #budget: ScriptBudget;
 
-  constructor(service: ComposeService, project: ProjectFolder, notes: Set<string>, budget: ScriptBudget) {
+  constructor(service: ComposeService, project: ProjectFolder, notes: ImportNotes, budget: ScriptBudget) {
     this.#budget = budget;
     this.#service = service;
     this.#project = project;
@@ -150,7 +152,8 @@ class ScriptReader {
 
   #spend(work: number, depth: number): void {
     this.#budget.remaining -= work;
-    if (this.#budget.remaining < 0 || depth > maxDepth) throw new ComposeError('The script exceeds a limit.');
+    if (this.#budget.remaining < 0 || depth > maxDepth)
+      throw new ComposeError((l10n) => l10n.t('The script exceeds a limit.'));
   }
 }
 

@@ -13,7 +13,7 @@ import {
   readService,
   type ServiceContext,
 } from './composeService.ts';
-import { ComposeError, type ProjectFolder } from './projectFolder.ts';
+import { ComposeError, type ImportNotes, type ProjectFolder } from './projectFolder.ts';
 import { interpolate, parseEnvFile, type Variables } from './variables.ts';
 
 const maxReferenceDepth = 10;
@@ -23,7 +23,7 @@ const maxYamlDepth = 50;
 const maxExpandedSize = 16 * 1024 * 1024;
 
 /** Returns the variables of the `.env` file in a folder. The process's environment is not used. */
-export function readDotEnv(project: ProjectFolder, folder: string, notes: Set<string>): Variables {
+export function readDotEnv(project: ProjectFolder, folder: string, notes: ImportNotes): Variables {
   const path = join(folder, '.env');
   return parseEnvFile((existsSync(path) && project.tryRead(path, notes)) || '');
 }
@@ -36,7 +36,7 @@ export function readDotEnv(project: ProjectFolder, folder: string, notes: Set<st
 export async function loadServices(
   project: ProjectFolder,
   paths: readonly string[],
-  notes: Set<string>,
+  notes: ImportNotes,
 ): Promise<readonly ComposeService[]> {
   const loader = new ServiceLoader((await import('yaml')).parseDocument);
   loader.loadProject(paths, { project, notes, folder: project.root, variables: new Map() }, 0);
@@ -71,7 +71,9 @@ class ServiceLoader {
         const service = this.#loadService(path, name, context, depth);
         this.services.set(name, mergeServices(this.services.get(name), service));
         if (this.services.size > maxServices)
-          throw new ComposeError(`The Compose project has more than ${maxServices} services.`);
+          throw new ComposeError((l10n) =>
+            l10n.t('The Compose project has more than {0} services.', maxServices),
+          );
       }
     }
   }
@@ -90,7 +92,9 @@ class ServiceLoader {
   #parse(path: string, { project }: ServiceContext, depth: number): Attributes {
     const name = project.relative(path);
     if (depth > maxReferenceDepth)
-      throw new ComposeError(`${name}: "include" or "extends" is circular or nested too deeply.`);
+      throw new ComposeError((l10n) =>
+        l10n.t('{0}: "include" or "extends" is circular or nested too deeply.', name),
+      );
     const cached = this.#documents.get(path);
     if (cached !== undefined) return cached;
     // Scalars stay strings, because configs such as 9223372036854775807 do not fit in a number.
@@ -98,13 +102,17 @@ class ServiceLoader {
     const document = this.#parseDocument(project.read(path), { ...options, uniqueKeys: false });
     const [error] = document.errors;
     if (error !== undefined)
-      throw new ComposeError(`${name}:${error.linePos?.[0].line ?? 1}: invalid YAML (${error.code}).`);
+      throw new ComposeError((l10n) =>
+        l10n.t('{0}:{1}: invalid YAML ({2}).', name, error.linePos?.[0].line ?? 1, error.code),
+      );
     try {
       const content = asAttributes(document.toJS({ maxAliasCount: 10_000 }));
       this.#documents.set(path, content);
       return content;
     } catch {
-      throw new ComposeError(`${name}: an alias has no anchor, or the aliases expand to too much data.`);
+      throw new ComposeError((l10n) =>
+        l10n.t('{0}: an alias has no anchor, or the aliases expand to too much data.', name),
+      );
     }
   }
 
@@ -112,7 +120,9 @@ class ServiceLoader {
     const text = typeof value === 'string' ? interpolate(value, (name) => variables.get(name)) : undefined;
     this.#expandedSize += 16 + (text?.length ?? 0);
     if (depth > maxYamlDepth || this.#expandedSize > maxExpandedSize)
-      throw new ComposeError('The Compose file is nested too deeply, or expands to more than 16 MiB.');
+      throw new ComposeError((l10n) =>
+        l10n.t('The Compose file is nested too deeply, or expands to more than 16 MiB.'),
+      );
     if (Array.isArray(value)) return value.map((item) => this.#expand(item, variables, depth + 1));
     if (!isObject(value)) return text;
     const entries = Object.entries(value);

@@ -1,15 +1,28 @@
 /**
  * Read access for the importer. It is limited in size and never leaves the project, not even through links.
  */
+
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
+import type { LocalizableText } from '../localizableText.ts';
 
 const maxFileBytes = 1024 * 1024;
 const maxTotalBytes = 32 * maxFileBytes;
 const maxReads = 1_000;
 
 /** The Compose file cannot be imported. Messages contain no file content, which could be a secret. */
-export class ComposeError extends Error {}
+export class ComposeError extends Error {
+  readonly text: LocalizableText;
+
+  constructor(text: LocalizableText, l10n: Localizer = englishLocalizer) {
+    super(text(l10n));
+    this.text = text;
+  }
+}
+
+/** The settings that were not imported or need a check. Equal texts are merged after their translation. */
+export type ImportNotes = Set<LocalizableText>;
 
 export class ProjectFolder {
   readonly root: string;
@@ -27,28 +40,36 @@ export class ProjectFolder {
 
   /** @throws {ComposeError} */
   read(path: string): string {
-    const fail = (reason: string) => new ComposeError(`${this.relative(path)} ${reason}.`);
+    const name = this.relative(path);
     const absolutePath = resolve(this.root, path);
-    if (++this.#reads > maxReads) throw fail(`exceeds the limit of ${maxReads} files`);
-    if (!existsSync(absolutePath)) throw fail('does not exist');
+    if (++this.#reads > maxReads)
+      throw new ComposeError((l10n) => l10n.t('{0} exceeds the limit of {1} files.', name, maxReads));
+    if (!existsSync(absolutePath)) throw new ComposeError((l10n) => l10n.t('{0} does not exist.', name));
     const inside = relative(realpathSync(this.root), realpathSync(absolutePath));
-    if (isAbsolute(inside) || inside.split(sep)[0] === '..') throw fail('is outside the project folder');
+    if (isAbsolute(inside) || inside.split(sep)[0] === '..')
+      throw new ComposeError((l10n) => l10n.t('{0} is outside the project folder.', name));
     const stats = statSync(absolutePath);
-    if (!stats.isFile()) throw fail('is not a file');
-    if (stats.size > maxFileBytes) throw fail('is larger than 1 MiB');
+    if (!stats.isFile()) throw new ComposeError((l10n) => l10n.t('{0} is not a file.', name));
+    if (stats.size > maxFileBytes)
+      throw new ComposeError((l10n) => l10n.t('{0} is larger than 1 MiB.', name));
     this.#totalBytes += stats.size;
-    if (this.#totalBytes > maxTotalBytes) throw fail('exceeds the limit of 32 MiB for all files');
+    if (this.#totalBytes > maxTotalBytes)
+      throw new ComposeError((l10n) => l10n.t('{0} exceeds the limit of 32 MiB for all files.', name));
     return readFileSync(absolutePath, 'utf8')
       .replace(/^\uFEFF/, '')
       .replaceAll('\r\n', '\n');
   }
 
   /** Reads a file that the import can do without. If that fails, the reason is added to `notes`. */
-  tryRead(path: string, notes: Set<string>): string | undefined {
+  tryRead(path: string, notes: ImportNotes): string | undefined {
     try {
       return this.read(path);
     } catch (error) {
-      notes.add(error instanceof ComposeError ? error.message : `${this.relative(path)} cannot be read.`);
+      notes.add(
+        error instanceof ComposeError
+          ? error.text
+          : (l10n) => l10n.t('{0} cannot be read.', this.relative(path)),
+      );
       return undefined;
     }
   }

@@ -1,7 +1,7 @@
 /** Recognises the brokers, controllers and schema registries among the services, and reads their settings. */
 import type { ComposeService } from './composeService.ts';
 import { type Command, createScriptBudget, listCommands } from './listCommands.ts';
-import type { ProjectFolder } from './projectFolder.ts';
+import type { ImportNotes, ProjectFolder } from './projectFolder.ts';
 
 export interface ClassifiedService extends ComposeService {
   /** `coordinator` is ZooKeeper or a dedicated KRaft controller. */
@@ -33,7 +33,7 @@ export function imageName({ image = '' }: ComposeService): string {
 export function classifyServices(
   services: readonly ComposeService[],
   project: ProjectFolder,
-  notes: Set<string>,
+  notes: ImportNotes,
 ): readonly ClassifiedService[] {
   const budget = createScriptBudget();
   return services.map((service) => {

@@ -27,7 +27,7 @@ export function parseEnvFile(text: string, outer: Variables = new Map()): Map<st
     const value = literal ?? interpolate(quoted ?? plain.replace(/\s#.*/, '').trim(), lookUp);
     length += value.length;
     if (length > text.length + maxValueLength)
-      throw new ComposeError('The variables of an env file expand by more than 256 KiB.');
+      throw new ComposeError((l10n) => l10n.t('The variables of an env file expand by more than 256 KiB.'));
     variables.set(name, hideSecret(name, value));
   }
   return variables;
@@ -51,7 +51,7 @@ export function interpolate(text: string, lookUp: (name: string) => string | und
       position = reference.lastIndex;
     }
     if (result.length > maxValueLength)
-      throw new ComposeError('A value with variables is larger than 256 KiB.');
+      throw new ComposeError((l10n) => l10n.t('A value with variables is larger than 256 KiB.'));
   }
   return result + text.slice(position);
 }
