@@ -3,6 +3,7 @@
  * the cluster.
  */
 import type { ErrorName } from '../protocol/errors.ts';
+import type { Api } from '../protocol/schema.ts';
 import type { GroupEvent } from './group/groupEvents.ts';
 
 /** A completed client request. */
@@ -35,7 +36,27 @@ export interface AppendedBatch {
   readonly clientId: string;
 }
 
+/** An open connection of a client. The object identifies it. */
+export interface ClientConnection {
+  /** The client ID of the last request, or an empty string if it had none. */
+  readonly clientId: string;
+}
+
+/** A client request that has been decoded, but not authorized or executed yet. */
+export interface ClientRequest {
+  /** The arrival time, in milliseconds since the epoch. */
+  readonly at: number;
+  readonly connection: ClientConnection;
+  readonly clientId: string;
+  readonly api: Api;
+  /** The decoded request of `api`. Its buffers are valid only during the callback. */
+  readonly body: unknown;
+}
+
 export interface ClusterObserver {
+  requestReceived?(request: ClientRequest): void;
+  /** Called once, whichever side has closed the connection. */
+  connectionClosed?(connection: ClientConnection): void;
   /** Not called for the duplicate of an idempotent producer's batch. */
   batchAppended?(batch: AppendedBatch): void;
   groupEvent?(event: GroupEvent): void;

@@ -127,6 +127,7 @@ export class Connection {
 
   /** Cancels all pending requests after the client has disconnected. */
   close(): void {
+    if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this);
     this.#closed = true;
     this.#responses.cancelAll();
     this.#backlog.length = 0;
@@ -189,6 +190,14 @@ export class Connection {
     const stopwatch = this.#startStopwatch();
     const request = api.request.read(header.apiVersion, reader);
     if (api === apiVersionsApi) this.#software = request as Decoded<typeof apiVersionsApi.request>;
+    const clientId = this.#clientId;
+    broker.observer.requestReceived?.({
+      at: broker.timers.now,
+      connection: this,
+      clientId,
+      api,
+      body: request,
+    });
     const recordTrace = this.#startTrace(header, api.name);
     const respond: Respond = (response) => {
       recordTrace?.(response);

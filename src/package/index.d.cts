@@ -115,6 +115,13 @@ export interface Fault {
   readonly broker?: number;
 }
 
+export interface WaitForGroupOptions {
+  /** With 0, also waits until the group has committed all messages. */
+  readonly lag?: 0;
+  /** Default: 30000. */
+  readonly timeoutMs?: number;
+}
+
 /** A running cluster. Brokers are numbered from 1. */
 export interface Cluster extends AsyncDisposable {
   /** The value for `bootstrap.servers`, such as `127.0.0.1:40001,127.0.0.1:40002`. */
@@ -150,6 +157,11 @@ export interface Cluster extends AsyncDisposable {
    * group sessions and transactions, and triggers retention and compaction. The brokers stay up.
    */
   advance(duration: string | number): Promise<void>;
+  /**
+   * Resolves when a consumer group has its partitions and has started fetching. It then receives the next
+   * message, even with `auto.offset.reset=latest`. At the timeout, the error describes the group's state.
+   */
+  waitForGroup(name: string, options?: WaitForGroupOptions): Promise<void>;
 }
 
 /**

@@ -5,14 +5,16 @@
 import type { Worker } from 'node:worker_threads';
 import { pollUntil } from '../base/retry.ts';
 import { ControlChannel } from '../host/controlChannel.ts';
+import { waitForGroup } from '../host/waitForGroup.ts';
 import type {
   ControlEvent,
   ControlRequest,
   FaultEffect,
+  GroupCondition,
   NodeStatus,
   ServerOptions,
 } from '../server/control.ts';
-import type { Cluster, Fault } from './index.d.cts';
+import type { Cluster, Fault, WaitForGroupOptions } from './index.d.cts';
 
 /**
  * The default delay of `slow`. It is long enough to be noticeable in every acknowledgement, but shorter than
@@ -138,6 +140,12 @@ export class RunningCluster implements Cluster {
 
   async advance(duration: string | number): Promise<void> {
     await this.#request({ type: 'advance', by: duration }, 'done');
+  }
+
+  async waitForGroup(name: string, options: WaitForGroupOptions = {}): Promise<void> {
+    const findObstacle = async (condition: GroupCondition): Promise<string | undefined> =>
+      (await this.#request({ type: 'checkGroup', condition }, 'groupChecked')).obstacle;
+    await this.#keepProcessAlive(() => waitForGroup(findObstacle, name, options));
   }
 
   #request<Type extends ControlEvent['type']>(

@@ -246,6 +246,13 @@ export interface MessagePosition {
   readonly offset: number;
 }
 
+/** A group meets the condition when it has its partitions and receives new messages from them. */
+export interface GroupCondition {
+  readonly groupId: string;
+  /** If true, the group must also have committed all messages. */
+  readonly isCaughtUp: boolean;
+}
+
 export type ControlRequest =
   | { readonly type: 'start'; readonly options: ServerOptions }
   /** With `save`, an in-memory cluster is written to its `memoryFile`. */
@@ -258,6 +265,7 @@ export type ControlRequest =
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
+  | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'status' };
 
 /**
@@ -276,6 +284,8 @@ export type ControlEvent =
   | { readonly type: 'done'; readonly id: number }
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly id: number; readonly clientIds: readonly (string | undefined)[] }
+  /** `obstacle` describes the state of a group that does not meet the condition. */
+  | { readonly type: 'groupChecked'; readonly id: number; readonly obstacle: string | undefined }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
       readonly type: 'log';

@@ -2,14 +2,14 @@
  * Connects the cluster logic, which does no I/O, to the outside world: loopback sockets, the clock,
  * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
-import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
+import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
-import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
+import { ClientSockets } from './clientSockets.ts';
 import { Clock } from './clock.ts';
 import { ClusterEventLog, findActiveController, formatStraysMessage } from './clusterEventLog.ts';
 import { newClusterId } from './clusterId.ts';
@@ -17,6 +17,7 @@ import type {
   BrokerAddress,
   ContainerPort,
   Fault,
+  GroupCondition,
   MemoryStatus,
   NodeStatus,
   RegistryStatus,
@@ -25,16 +26,9 @@ import type {
 import { createMissingTopics } from './createMissingTopics.ts';
 import { parseClockAdvance } from './duration.ts';
 import { validateDelay, validateFault } from './faultValidation.ts';
-import {
-  acceptClients,
-  closeListener,
-  hasCapacity,
-  listClientIds,
-  listen,
-  type NodeListener,
-  openListeners,
-  writeToSocket,
-} from './listener.ts';
+import { FetchIndex } from './fetchIndex.ts';
+import { findGroupObstacle } from './groupReadiness.ts';
+import { closeListener, listClientIds, listen, type NodeListener, openListeners } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
 import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
@@ -51,19 +45,24 @@ export class KafkaServer {
   readonly #eventLog: ClusterEventLog;
   readonly #persistence: Persistence | undefined;
   readonly #listeners: ReadonlyMap<number, NodeListener>;
+  readonly #sockets: ClientSockets;
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
+  readonly #fetches = new FetchIndex();
   readonly #observer: ClusterObserver = {
+    requestReceived: (request) => this.#fetches.addRequest(request),
+    connectionClosed: (connection) => this.#fetches.removeConnection(connection),
     batchAppended: (batch) => this.#host.onBatchAppended?.(batch),
-    groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
+    groupEvent: (event) => {
+      this.#fetches.addGroupEvent(event);
+      this.#host.event?.({ type: 'group', at: event.at, event });
+    },
     topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
     strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;
-  /** Connections are paused during startup, so that an early client finds the initial topics. */
-  #isStarting = true;
   #closed = false;
 
   private constructor(
@@ -79,11 +78,12 @@ export class KafkaServer {
     this.#persistence = persistence;
     const disks: InitialDisks | undefined = persistence ?? serverHost.disks;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
+    const configs = new BrokerConfigs(serverHost.configs);
     this.#cluster = new Cluster({
       endpoints: listeners.map(({ port }) => ({ host: serverHost.advertisedHost ?? loopbackHost, port })),
       ...createSaslOptions(serverHost.security?.sasl),
       authorizer: serverHost.security?.authorizer,
-      configs: new BrokerConfigs(serverHost.configs),
+      configs,
       now: this.#clock.now(),
       random: Math.random,
       processingClockMs: () => performance.now(),
@@ -95,8 +95,16 @@ export class KafkaServer {
       clusterId: disks?.clusterId ?? newClusterId(Math.random),
       ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
     });
+    this.#sockets = new ClientSockets({
+      cluster: this.#cluster,
+      persistence,
+      listeners,
+      maxIdleMs: configs.number('connections.max.idle.ms'),
+      run: (action) => this.#run(action),
+      log: (message) => serverHost.log(message),
+    });
     persistence?.setListener({
-      onDrain: () => this.#resumeAll(),
+      onDrain: () => this.#sockets.resumeAll(),
       onError: (error) => this.#fail(error),
     });
     this.#cluster.onNodeStopped = (nodeId) => this.#onNodeDown(nodeId);
@@ -124,7 +132,7 @@ export class KafkaServer {
       throw error;
     });
     const server = new KafkaServer(serverHost, listeners, persistence);
-    for (const listener of listeners) server.#serve(listener);
+    for (const listener of listeners) server.#sockets.serve(listener);
     await new Promise<void>((resolve) => {
       server.#onReady = resolve;
       server.#run(() => {
@@ -142,8 +150,7 @@ export class KafkaServer {
       await server.close();
       throw error;
     }
-    server.#isStarting = false;
-    server.#resumeAll();
+    server.#sockets.finishStartup();
     return server;
   }
 
@@ -185,6 +192,14 @@ export class KafkaServer {
     return getMemoryStatus(this.#cluster);
   }
 
+  /** Returns a description of the group's state, or undefined if the group meets the condition. */
+  findGroupObstacle(condition: GroupCondition): string | undefined {
+    return findGroupObstacle(
+      { inspector: new ClusterInspector(this.#cluster), fetches: this.#fetches },
+      condition,
+    );
+  }
+
   /** Turns the tracing of client requests on or off. */
   traceRequests(on: boolean): void {
     this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;
@@ -211,7 +226,7 @@ export class KafkaServer {
     if (getNodeState(this.#cluster, nodeId) === 'running') return;
     if (listener.servers.size === 0) {
       await listen(listener, this.#host);
-      this.#serve(listener);
+      this.#sockets.serve(listener);
     }
     this.#run(() => this.#cluster.startNode(nodeId));
   }
@@ -310,52 +325,6 @@ export class KafkaServer {
     return listener;
   }
 
-  #serve(listener: NodeListener): void {
-    const { nodeId } = listener;
-    const getThrottleMs = (client: ConnectedClient): number => this.#cluster.connectionWaitMs(nodeId, client);
-    acceptClients(listener, getThrottleMs, (socket, client) => {
-      if (getNodeState(this.#cluster, nodeId) === 'running') this.#accept(listener, socket, client);
-      else socket.destroy();
-    });
-  }
-
-  #accept(listener: NodeListener, socket: Socket, client: ConnectedClient): void {
-    const { nodeId } = listener;
-    socket.setNoDelay(true);
-    const idleMs = new BrokerConfigs(this.#host.configs).number('connections.max.idle.ms');
-    socket.setTimeout(idleMs, () => socket.destroy());
-    const afterWrite = (send: () => void): void => {
-      if (this.#persistence === undefined) send();
-      else this.#persistence.whenWritten(send);
-    };
-    const connection = this.#cluster.connect(
-      nodeId,
-      {
-        write: (parts) => afterWrite(() => writeToSocket(socket, parts)),
-        close: (reason) => {
-          const peer = client.port === undefined ? 'a container' : `${socket.remoteAddress}:${client.port}`;
-          this.#host.log(`broker ${nodeId} closed the connection of ${peer}: ${reason}`);
-          // Send earlier responses first, such as an authentication error.
-          afterWrite(() => socket.destroySoon());
-        },
-        drained: () => this.#resume(socket, connection),
-      },
-      client,
-    );
-    listener.sockets.set(socket, connection);
-    socket.on('data', (chunk) => {
-      this.#run(() => this.#cluster.receive(connection, chunk));
-      if (!this.#canRead(socket, connection)) socket.pause();
-    });
-    if (this.#isStarting) socket.pause();
-    socket.on('drain', () => this.#resume(socket, connection));
-    socket.on('error', () => socket.destroy());
-    socket.on('close', () => {
-      listener.sockets.delete(socket);
-      this.#run(() => this.#cluster.disconnect(nodeId, connection));
-    });
-  }
-
   /** Advances the cluster's clock, runs the action, and sets the alarm for the next deadline. */
   #run(action: () => void): void {
     if (this.#closed) return;
@@ -397,19 +366,5 @@ export class KafkaServer {
     this.#host.registry?.close();
     this.#alarm.stop();
     for (const nodeId of this.#listeners.keys()) closeListener(this.#getListener(nodeId));
-  }
-
-  #canRead(socket: Socket, connection: Connection): boolean {
-    const isPaused = this.#isStarting || this.#persistence?.shouldPause() === true;
-    return !isPaused && hasCapacity(socket, connection);
-  }
-
-  #resume(socket: Socket, connection: Connection): void {
-    if (socket.isPaused() && this.#canRead(socket, connection)) socket.resume();
-  }
-
-  #resumeAll(): void {
-    for (const { sockets } of this.#listeners.values())
-      for (const [socket, connection] of sockets) this.#resume(socket, connection);
   }
 }

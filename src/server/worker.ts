@@ -61,6 +61,8 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
         id,
         clientIds: message.positions.map((position) => publishers.find(position)),
       };
+    case 'checkGroup':
+      return { type: 'groupChecked', id, obstacle: requireServer().findGroupObstacle(message.condition) };
     case 'status': {
       const { nodes, isReady, readyNodeIds, memory, requests, clients } = requireServer();
       return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };

@@ -31,6 +31,7 @@ import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
 import type { GroupEvent } from './groupEvents.ts';
 import { deleteGroups, removeExpiredOffsetsAndGroups } from './groupRemoval.ts';
+import { type GroupSnapshot, snapshotGroups } from './groupSnapshot.ts';
 import { GroupTimers } from './groupTimers.ts';
 import { heartbeat } from './heartbeat.ts';
 import { joinGroup } from './joinGroup.ts';
@@ -270,6 +271,10 @@ export class GroupCoordinatorShard {
 
   listGroups(filter: ListGroupsFilter): messages.ListedGroup[] {
     return listGroups(this.#state, filter);
+  }
+
+  snapshotGroups(): readonly GroupSnapshot[] {
+    return snapshotGroups(this.#state);
   }
 
   /**

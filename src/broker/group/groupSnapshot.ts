@@ -1,0 +1,106 @@
+/** A read-only copy of a group's members and offsets, in the same shape for every group protocol. */
+import { type AnyGroup, allGroups } from './anyGroup.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import { readAssignment, readSubscription } from './consumer/consumerProtocol.ts';
+import { groupByNamedTopic } from './consumer/partitions.ts';
+import type { ShardState, TopicDirectory } from './shardState.ts';
+import { configureTopology } from './streams/configuredTopology.ts';
+import type { StreamsGroup } from './streams/streamsGroup.ts';
+import { groupBySubtopology } from './streams/tasks.ts';
+
+export interface NamedPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export interface MemberSnapshot {
+  readonly memberId: string;
+  readonly clientId: string;
+  /** The topics that the member subscribes to by name. A pattern is not included. */
+  readonly subscription: readonly string[];
+  readonly assignment: readonly NamedPartition[];
+}
+
+export interface GroupSnapshot {
+  readonly groupId: string;
+  readonly kind: AnyGroup['kind'];
+  readonly state: AnyGroup['state'];
+  readonly members: readonly MemberSnapshot[];
+  readonly offsets: readonly (NamedPartition & { readonly offset: number; readonly committedAt: number })[];
+}
+
+export function snapshotGroups(shard: ShardState): readonly GroupSnapshot[] {
+  return allGroups(shard).map((group) => ({
+    groupId: group.groupId,
+    kind: group.kind,
+    state: group.state,
+    members: snapshotMembers(group, shard.topics),
+    offsets: [...shard.offsets.getGroupOffsets(group.groupId)].flatMap(([topic, partitions]) =>
+      Array.from(partitions, ([partition, { offset, commitTimestamp }]) => ({
+        topic,
+        partition,
+        offset,
+        committedAt: commitTimestamp,
+      })),
+    ),
+  }));
+}
+
+function snapshotMembers(group: AnyGroup, topics: TopicDirectory): readonly MemberSnapshot[] {
+  switch (group.kind) {
+    case 'classic':
+      return snapshotClassicMembers(group, topics);
+    case 'consumer':
+      return Array.from(group.members.values(), ({ memberId, metadata, assigned }) => ({
+        memberId,
+        clientId: metadata.clientId,
+        subscription: metadata.subscribedTopicNames,
+        assignment: toNamedPartitions(assigned.keys(), topics),
+      }));
+    case 'share':
+      return Array.from(group.members.values(), ({ memberId, metadata, partitions }) => ({
+        memberId,
+        clientId: metadata.clientId,
+        subscription: metadata.subscribedTopicNames,
+        assignment: toNamedPartitions(partitions, topics),
+      }));
+    case 'streams':
+      return snapshotStreamsMembers(group, topics);
+  }
+}
+
+/** Other protocols, such as that of Kafka Connect, have no subscriptions or partitions. */
+function snapshotClassicMembers(group: ClassicGroup, topics: TopicDirectory): readonly MemberSnapshot[] {
+  const isConsumer = group.protocolType === 'consumer';
+  return Array.from(group.members.values(), ({ identity, terms, assignment }) => ({
+    memberId: identity.memberId,
+    clientId: identity.clientId,
+    subscription: isConsumer ? (readSubscription(terms.protocols)?.topics ?? []) : [],
+    assignment: isConsumer ? toNamedPartitions(readAssignment(assignment, topics) ?? [], topics) : [],
+  }));
+}
+
+/** An active task reads the partition with its number from each source topic of its subtopology. */
+function snapshotStreamsMembers(group: StreamsGroup, topics: TopicDirectory): readonly MemberSnapshot[] {
+  const subtopologies = group.topology && configureTopology(group.topology, topics).subtopologies;
+  const listSources = (subtopologyId: string): readonly string[] => {
+    const { sourceTopics = [], repartitionSourceTopics = [] } = subtopologies?.get(subtopologyId) ?? {};
+    return [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
+  };
+  return Array.from(group.members.values(), ({ memberId, metadata, assigned }) => ({
+    memberId,
+    clientId: metadata.clientId,
+    subscription: group.topology?.subtopologies.flatMap(({ sourceTopics }) => sourceTopics) ?? [],
+    assignment: groupBySubtopology(assigned.active.keys())
+      .flatMap(({ subtopologyId, partitions }) =>
+        listSources(subtopologyId).flatMap((topic) => partitions.map((partition) => ({ topic, partition }))),
+      )
+      .filter(({ topic, partition }) => topics.hasPartition(topic, partition)),
+  }));
+}
+
+function toNamedPartitions(keys: Iterable<string>, topics: TopicDirectory): readonly NamedPartition[] {
+  return groupByNamedTopic(keys, topics).flatMap(({ topicName, partitions }) =>
+    partitions.map((partition) => ({ topic: topicName, partition })),
+  );
+}

@@ -1,0 +1,98 @@
+/**
+ * Moves bytes between client sockets and the cluster's connections. It pauses a socket while the cluster or
+ * the disk cannot keep up, and holds a response back until the data that it confirms is written.
+ */
+import type { Socket } from 'node:net';
+import type { Cluster } from '../broker/cluster.ts';
+import type { ConnectedClient, Connection } from '../broker/connection.ts';
+import { acceptClients, hasCapacity, type NodeListener, writeToSocket } from './listener.ts';
+import type { Persistence } from './persistence.ts';
+import { getNodeState } from './status.ts';
+
+interface ClientSocketsHost {
+  readonly cluster: Cluster;
+  readonly persistence: Persistence | undefined;
+  readonly listeners: readonly NodeListener[];
+  /** Kafka's `connections.max.idle.ms`. */
+  readonly maxIdleMs: number;
+  /** Runs an action that changes the cluster. */
+  run(action: () => void): void;
+  log(message: string): void;
+}
+
+export class ClientSockets {
+  readonly #host: ClientSocketsHost;
+  /** Connections are paused during startup, so that an early client finds the initial topics. */
+  #isStarting = true;
+
+  constructor(host: ClientSocketsHost) {
+    this.#host = host;
+  }
+
+  /** Accepts the clients of a node's open ports. */
+  serve(listener: NodeListener): void {
+    const { cluster } = this.#host;
+    const { nodeId } = listener;
+    const getThrottleMs = (client: ConnectedClient): number => cluster.connectionWaitMs(nodeId, client);
+    acceptClients(listener, getThrottleMs, (socket, client) => {
+      if (getNodeState(cluster, nodeId) === 'running') this.#accept(listener, socket, client);
+      else socket.destroy();
+    });
+  }
+
+  finishStartup(): void {
+    this.#isStarting = false;
+    this.resumeAll();
+  }
+
+  resumeAll(): void {
+    for (const { sockets } of this.#host.listeners)
+      for (const [socket, connection] of sockets) this.#resume(socket, connection);
+  }
+
+  #accept(listener: NodeListener, socket: Socket, client: ConnectedClient): void {
+    const { cluster, persistence, maxIdleMs, run, log } = this.#host;
+    const { nodeId } = listener;
+    socket.setNoDelay(true);
+    socket.setTimeout(maxIdleMs, () => socket.destroy());
+    const afterWrite = (send: () => void): void => {
+      if (persistence === undefined) send();
+      else persistence.whenWritten(send);
+    };
+    const connection = cluster.connect(
+      nodeId,
+      {
+        write: (parts) => afterWrite(() => writeToSocket(socket, parts)),
+        close: (reason) => {
+          const peer = client.port === undefined ? 'a container' : `${socket.remoteAddress}:${client.port}`;
+          log(`broker ${nodeId} closed the connection of ${peer}: ${reason}`);
+          // Send earlier responses first, such as an authentication error.
+          afterWrite(() => socket.destroySoon());
+        },
+        drained: () => this.#resume(socket, connection),
+      },
+      client,
+    );
+    listener.sockets.set(socket, connection);
+    socket.on('data', (chunk) => {
+      run(() => cluster.receive(connection, chunk));
+      if (!this.#canRead(socket, connection)) socket.pause();
+    });
+    if (this.#isStarting) socket.pause();
+    socket.on('drain', () => this.#resume(socket, connection));
+    socket.on('error', () => socket.destroy());
+    socket.on('close', () => {
+      listener.sockets.delete(socket);
+      run(() => cluster.disconnect(nodeId, connection));
+    });
+  }
+
+  #canRead(socket: Socket, connection: Connection): boolean {
+    const isPaused = this.#isStarting || this.#host.persistence?.shouldPause() === true;
+    return !isPaused && hasCapacity(socket, connection);
+  }
+
+  #resume(socket: Socket, connection: Connection): void {
+    if (socket.isPaused() && this.#canRead(socket, connection)) socket.resume();
+  }
+}

@@ -1,0 +1,61 @@
+/** Tests `cluster.waitForGroup` with a real consumer. */
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { Kafka, logLevel } from 'kafkajs';
+import type { startCluster as StartCluster } from '../../src/package/index.d.cts';
+
+const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
+  join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs'),
+);
+
+describe('waitForGroup', () => {
+  it('waits until each group receives new messages, and then until they are committed', async () => {
+    const sasl = { mechanisms: ['PLAIN'], users: { alice: 'secret' } } as const;
+    await using cluster = await startCluster({ brokers: 1, topics: { orders: { partitions: 1 } }, sasl });
+    const login = { mechanism: 'plain', username: 'alice', password: 'secret' } as const;
+    const kafka = new Kafka({ brokers: cluster.brokers, sasl: login, logLevel: logLevel.NOTHING });
+    const producer = kafka.producer();
+    const consumers = ['billing', 'shipping'].map((groupId) =>
+      kafka.consumer({ groupId, maxWaitTimeInMs: 100 }),
+    );
+    const received: string[] = [];
+    try {
+      await producer.connect();
+      const running = [];
+      for (const [index, consumer] of consumers.entries()) {
+        await consumer.subscribe({ topic: 'orders', fromBeginning: false });
+        // Both consumers have the same client ID. The delay separates the second one's join from its fetch.
+        await cluster.fault({ api: 'ListOffsets', delayMs: 300, times: 1 });
+        const eachMessage = async (): Promise<void> => void received.push(String(index));
+        running.push(consumer.run({ eachMessage, autoCommit: true }));
+        await cluster.waitForGroup(index === 0 ? 'billing' : 'shipping');
+      }
+      await producer.send({ topic: 'orders', messages: [{ value: 'three apples' }] });
+      for (const name of ['billing', 'shipping'])
+        await cluster.waitForGroup(name, { lag: 0, timeoutMs: 10_000 });
+      assert.deepEqual(received.sort(), ['0', '1']);
+      await Promise.all(running);
+      consumers[0]?.pause([{ topic: 'orders' }]);
+      await cluster.fault({ api: 'OffsetCommit', error: 'COORDINATOR_LOAD_IN_PROGRESS' });
+      await producer.send({ topic: 'orders', messages: [{ value: 'two pears' }] });
+      await assert.rejects(
+        cluster.waitForGroup('billing', { lag: 0, timeoutMs: 1000 }),
+        /orders-0 \(lag 1\)/,
+      );
+      await cluster.heal();
+    } finally {
+      await Promise.all([producer, ...consumers].map((client) => client.disconnect()));
+    }
+  });
+
+  it('describes a group that does not exist, and rejects after the cluster has stopped', async () => {
+    await using cluster = await startCluster({ brokers: 1 });
+    await assert.rejects(
+      cluster.waitForGroup('billing', { timeoutMs: 100 }),
+      /"billing" was not ready within 100 ms\. It does not exist/,
+    );
+    await cluster.stop();
+    await assert.rejects(cluster.waitForGroup('billing'), /stopped|not running/);
+  });
+});
