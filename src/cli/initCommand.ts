@@ -1,6 +1,9 @@
 /** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
+import { clusterFilePath } from '../project/clusterFile.ts';
+import { overridePath } from '../project/compose/composeOverride.ts';
 import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../project/compose/importCompose.ts';
 import {
@@ -10,27 +13,35 @@ import {
   writeProjectFiles,
 } from '../project/compose/initProject.ts';
 import { ComposeError } from '../project/compose/projectFolder.ts';
+import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
 import { configRules } from '../server/configRules.ts';
 import { UsageError } from '../server/usageError.ts';
 import { writeStdout } from './output.ts';
 
-const options = { from: { type: 'string', multiple: true }, force: { type: 'boolean' } } as const;
+const options = {
+  from: { type: 'string', multiple: true },
+  force: { type: 'boolean' },
+  'override-only': { type: 'boolean' },
+} as const;
 
 export async function initCommand(args: readonly string[]): Promise<number> {
   try {
     await writeStdout(await initFolder(process.cwd(), args));
     return 0;
   } catch (error) {
-    throw error instanceof ComposeError ? new UsageError(error.message) : error;
+    throw error instanceof ComposeError || error instanceof ClusterFileError
+      ? new UsageError(error.message)
+      : error;
   }
 }
 
 /** Writes the files, and returns the output. */
 export async function initFolder(root: string, args: readonly string[]): Promise<string> {
-  const { from, force } = parse(args);
+  const { from, force, 'override-only': isOverrideOnly } = parse(args);
   const candidates = from === undefined ? await findComposeFiles(root) : [];
   const paths = from ?? candidates.slice(0, 1);
   const imported = paths.length === 0 ? undefined : await importCompose(root, paths, configRules);
+  if (isOverrideOnly) return await updateOverride(root, imported);
   const files = formatProjectFiles(imported);
   const [existing] = findExistingFiles(root, files);
   if (existing !== undefined && !force)
@@ -48,6 +59,17 @@ export async function initFolder(root: string, args: readonly string[]): Promise
     ...formatSection('Then start your services in another terminal:', imported ? [imported.command] : []),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+/** Writes the override for the existing cluster file, and returns the output. */
+async function updateOverride(root: string, imported: ComposeImport | undefined): Promise<string> {
+  if (imported === undefined)
+    throw new UsageError('found no Compose file with Kafka. Select one with --from FILE');
+  const { content } = await loadClusterFile(join(root, clusterFilePath));
+  if (content.containers === undefined)
+    throw new UsageError(`${clusterFilePath} has no "containers". Add it, or import it again with --force`);
+  writeProjectFiles(root, new Map([[overridePath, imported.formatOverrideFor(content)]]));
+  return `Wrote ${overridePath}.\n${formatSection('Start your services again:', [imported.command]).join('\n')}\n`;
 }
 
 function parse(args: readonly string[]) {

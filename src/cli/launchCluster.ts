@@ -10,6 +10,7 @@ import {
   loadClusterFile,
 } from '../project/loadClusterFile.ts';
 import { type ExplicitOptions, mergeServerOptions } from '../project/mergeServerOptions.ts';
+import { withStartupMarker } from '../project/startupMarker.ts';
 import type { ServerOptions } from '../server/control.ts';
 import { PortInUseError } from '../server/portInUse.ts';
 import type { KafkaServer } from '../server/server.ts';
@@ -19,6 +20,8 @@ import { validateBrokerConfig, validateTopicConfig } from '../server/validateCon
 import type { InitialSchema } from './initialSchemas.ts';
 import { printError } from './output.ts';
 import type { FileArguments } from './startArguments.ts';
+
+type Host = Parameters<typeof startCluster>[1];
 
 export interface LaunchPlan {
   readonly file: LoadedClusterFile | undefined;
@@ -69,10 +72,13 @@ export function mergeArguments(
 }
 
 /** Resolves when the topics, schemas, ACLs and seed messages are there. On failure, nothing stays open. */
-export async function launchCluster(
-  { file, options, schemas }: LaunchPlan,
-  host: Parameters<typeof startCluster>[1],
-): Promise<LaunchedCluster> {
+export function launchCluster(plan: LaunchPlan, host: Host): Promise<LaunchedCluster> {
+  return withStartupMarker({ ...plan, log: (message) => host.log(message) }, () =>
+    startAndPrepare(plan, host),
+  );
+}
+
+async function startAndPrepare({ file, options, schemas }: LaunchPlan, host: Host): Promise<LaunchedCluster> {
   const access = file === undefined ? { options, security: {} } : addInternalUser(options);
   const server = await startCluster(access.options, host);
   const { url: registryUrl, takenPort } = server.schemaRegistry ?? {};

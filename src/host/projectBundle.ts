@@ -9,6 +9,7 @@ import { checkFileConfigs } from '../project/checkFileConfigs.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
 
+export { checkClusterFile } from '../project/checkClusterFile.ts';
 export { findComposeFiles } from '../project/compose/findComposeFiles.ts';
 export { importCompose } from '../project/compose/importCompose.ts';
 export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';

@@ -9,6 +9,7 @@ import { join, posix } from 'node:path';
 import type { ContainerListenerOptions, ContainerPort } from '../server/control.ts';
 import { type ClusterFile, type ClusterFileContainers, clusterFilePath } from './clusterFile.ts';
 import { defaultBrokerCount, defaultPort } from './mergeServerOptions.ts';
+import { startupMarkerName } from './startupMarker.ts';
 
 const loopbackPortOffset = 10_000;
 /** Linux assigns the ports from 32768 to outgoing connections, so a fixed port must stay below them. */
@@ -26,6 +27,8 @@ export interface Forwarder {
   readonly entrypoint: readonly string[];
   /** The arguments of `entrypoint`. */
   readonly command: readonly string[];
+  /** The parts of `command` that forward one port through one route. */
+  readonly forwardings: readonly string[];
   /** The commands find the sockets relative to this folder. */
   readonly workingDir: string;
   /**
@@ -35,7 +38,7 @@ export interface Forwarder {
   readonly mount: { readonly source: string; readonly target: string };
   /** Compose's `security_opt`. SELinux does not let a labelled container connect to a socket of the host. */
   readonly securityOptions: readonly string[];
-  /** Compose's `healthcheck`. It passes while the forwarder listens and Eddy is reachable. */
+  /** Compose's `healthcheck`. It passes while the forwarder listens and Eddy is ready. */
   readonly healthCheck: {
     readonly test: readonly string[];
     readonly interval: string;
@@ -122,11 +125,13 @@ function createForwarder(host: string, ports: readonly ContainerPort[]): Forward
     image: 'docker.io/alpine/socat:1.8.0.3',
     entrypoint: ['/bin/sh', '-c'],
     command: [forwardingScript(ports)],
+    forwardings: routes.flatMap((route) => ports.map((port) => forward(port, route))),
     workingDir: mountTarget,
     mount: { source: projectFolder, target: mountTarget },
     securityOptions: ['label=disable'],
     healthCheck: {
-      test: ['CMD-SHELL', `${isListening} && ${isReachable}`],
+      // The marker is checked last, because Eddy writes it before it opens the ports.
+      test: ['CMD-SHELL', `${isListening} && ${isReachable} && test ! -e ${startupMarkerName}`],
       interval: '2s',
       timeout: '10s',
       retries: 60,
@@ -141,9 +146,7 @@ function createForwarder(host: string, ports: readonly ContainerPort[]): Forward
 function forwardingScript(ports: readonly ContainerPort[]): string {
   const forwardIfReachable = (route: Route): string[] => [
     `  if ${probe(ports.map(route))}; then`,
-    ...ports.map(
-      (port) => `    socat TCP4-LISTEN:${port.port},fork,reuseaddr,nodelay,backlog=128 ${route(port)} &`,
-    ),
+    ...ports.map((port) => `    ${forward(port, route)} &`),
     '    echo "Forwarding to Eddy."',
     '    wait',
     '    exit 1',
@@ -158,6 +161,10 @@ function forwardingScript(ports: readonly ContainerPort[]): string {
     '  sleep 1',
     'done',
   ].join('\n');
+}
+
+function forward(port: ContainerPort, route: Route): string {
+  return `socat TCP4-LISTEN:${port.port},fork,reuseaddr,nodelay,backlog=128 ${route(port)}`;
 }
 
 /** Returns a command that succeeds if any address accepts a connection. Some brokers may be down. */

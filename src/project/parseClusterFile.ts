@@ -1,6 +1,6 @@
 /**
  * Parses and validates the text of `.eddy/cluster.json`, without reading any file.
- * `media/cluster.schema.json` defines the same rules for the editor.
+ * `media/cluster.schema.json` defines the same rules for completion and for other editors.
  */
 import { LineIndex } from '../base/lineIndex.ts';
 import { englishLocalizer, type Localizer } from '../base/localizer.ts';

@@ -10,6 +10,7 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import type { ServerOptions } from '../server/control.ts';
 import type { ClusterFile } from './clusterFile.ts';
+import { checkOverride } from './compose/checkOverride.ts';
 import type { ClusterAccess } from './internalUser.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import { provisionCluster } from './provisionCluster.ts';
@@ -19,7 +20,7 @@ const markerName = '.seeded';
 export interface StartedCluster extends ClusterAccess {
   readonly bootstrapServers: readonly string[];
   readonly registryUrl: string | undefined;
-  /** Receives the differences from the file that a stored cluster keeps. */
+  /** Receives the differences from the file that a stored cluster or the Compose override has. */
   log(message: string): void;
 }
 
@@ -39,6 +40,8 @@ export async function prepareCluster(file: LoadedClusterFile, cluster: StartedCl
       { service, registry, seeds: marker?.isSeeded !== true },
     );
     for (const note of notes) cluster.log(note);
+    const warning = options.containers && (await checkOverride(file));
+    if (warning !== undefined) cluster.log(warning);
     // The marker is written last. The brokers have stored every message that they have acknowledged.
     if (marker?.isSeeded === false) await writeFile(marker.path, marker.text);
   } finally {

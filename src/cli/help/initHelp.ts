@@ -10,6 +10,7 @@ containers to Eddy. Your Compose file is not changed, and nothing is executed.
 
   --from FILE               Compose file to import; can be repeated; default: the first one with Kafka
   --force                   replace existing files
+  --override-only           write only the override, after you changed brokers, port or containers
 
 Exit codes: 0 success, 2 invalid arguments, an existing file, or a Compose file that cannot be imported.`,
   examples: ['--from docker/compose.yaml', '--from compose.yaml --from compose.kafka.yaml --force'],

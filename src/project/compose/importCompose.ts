@@ -28,6 +28,8 @@ export interface ComposeImport {
   readonly notImported: readonly string[];
   /** The text of `.eddy/compose.override.yaml`. */
   readonly override: string;
+  /** Returns the text of the override for a cluster file that was edited after the import. */
+  formatOverrideFor(content: ClusterFile): string;
   /** The command that starts the project with the override, from the project's root. */
   readonly command: string;
 }
@@ -101,15 +103,17 @@ async function convertProject(
       );
   }
   const command = `docker compose ${[...files, overridePath].map((file) => `-f ${quote(file)}`).join(' ')} up`;
-  const override = formatOverride({
-    forwarders: assignForwarders(content, [broker, ...otherBrokers], registry),
-    disabled: findUnusedCoordinators(services, notes),
-    services,
-    rootPath: posix.relative(`/${project.relative(dirname(absolutePaths[0] ?? ''))}`, '/'),
-    command,
-  });
+  const disabled = findUnusedCoordinators(services, notes);
+  const formatOverrideFor = (file: ClusterFile) =>
+    formatOverride({
+      forwarders: assignForwarders(file, [broker, ...otherBrokers], registry),
+      disabled,
+      services,
+      rootPath: posix.relative(`/${project.relative(dirname(absolutePaths[0] ?? ''))}`, '/'),
+      command,
+    });
   const notImported = [...new Set([...notes].map((note) => removeControlCharacters(note(l10n))))];
-  return { files, content, notImported, override, command };
+  return { files, content, notImported, override: formatOverrideFor(content), formatOverrideFor, command };
 }
 
 const removeControlCharacters = (text: string) => text.replace(/[\p{Cc}\uFFFD]/gu, '*');
@@ -156,15 +160,17 @@ function assignForwarders(
   registry: ServiceAddresses | undefined,
 ): ReadonlyMap<string, Forwarder> {
   const forwarders = new Map<string, Forwarder>();
-  const main = containerForwarders(content);
-  for (const { service, host, port } of registry === undefined ? brokers : [...brokers, registry]) {
+  const [brokerForwarder, registryForwarder] = containerForwarders(content);
+  for (const [index, { service, host, port }] of brokers.entries()) {
     // Clients use the other brokers' names only to bootstrap, so those forward to the first broker.
-    const [forwarder] = [
-      ...main.filter((candidate) => candidate.host === host),
-      ...containerForwarders({ ...content, brokers: 1, containers: { host, port } }),
-    ];
+    const [forwarder] =
+      index === 0
+        ? [brokerForwarder]
+        : containerForwarders({ ...content, brokers: 1, containers: { host, port } });
     if (forwarder !== undefined) forwarders.set(service, forwarder);
   }
+  if (registry !== undefined && registryForwarder !== undefined && !forwarders.has(registry.service))
+    forwarders.set(registry.service, registryForwarder);
   return forwarders;
 }
 
