@@ -1,8 +1,11 @@
 /** Tests which Compose file `eddy init` selects, and which files it writes. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { initFolder } from '../../../src/cli/initCommand.ts';
+import { checkOverride } from '../../../src/project/compose/checkOverride.ts';
+import { writeProjectFiles } from '../../../src/project/compose/initProject.ts';
+import { loadClusterFile } from '../../../src/project/loadClusterFile.ts';
 import { parseClusterFile } from '../../../src/project/parseClusterFile.ts';
 import { oneBroker, useTemporaryProjects } from '../project/compose/temporaryProject.ts';
 
@@ -47,6 +50,38 @@ describe('eddy init', () => {
     assert.equal(readContent(root)?.brokers, 5);
     await initFolder(root, ['--from', 'a.yaml', '--force']);
     assert.equal(readContent(root)?.brokers, 1);
+  });
+
+  for (const change of [{ brokers: 3 }, { port: 9192 }, { containers: { host: 'broker', port: 29092 } }]) {
+    it(`repairs the override after the change ${JSON.stringify(change)}, and keeps the cluster file`, async () => {
+      const root = createProject({ 'compose.yaml': oneBroker });
+      const path = join(root, '.eddy/cluster.json');
+      const check = async () => await checkOverride(await loadClusterFile(path));
+      await initFolder(root, []);
+      assert.equal(await check(), undefined);
+      const edited = { ...readContent(root), ...change };
+      writeFileSync(path, JSON.stringify(edited));
+      assert.match((await check()) ?? '', /does not match.*eddy init --override-only/);
+      await initFolder(root, ['--override-only']);
+      assert.deepEqual([await check(), readContent(root)], [undefined, edited]);
+    });
+  }
+
+  it('rejects --override-only without a Compose file or without containers', async () => {
+    await assert.rejects(initFolder(createProject({}), ['--override-only']), /no Compose file/);
+    const root = createProject({ 'compose.yaml': oneBroker, '.eddy/cluster.json': '{}' });
+    await assert.rejects(initFolder(root, ['--override-only']), /has no "containers"/);
+  });
+
+  it('writes into new subfolders, but not into a linked one', () => {
+    const root = createProject({ '../other/file': '' });
+    writeProjectFiles(root, new Map([['.eddy/a/b/c.proto', 'text']]));
+    assert.equal(readFileSync(join(root, '.eddy/a/b/c.proto'), 'utf8'), 'text');
+    symlinkSync(join(root, '../other'), join(root, '.eddy/link'), 'junction');
+    assert.throws(
+      () => writeProjectFiles(root, new Map([['.eddy/link/b/c.proto', '']])),
+      /link is a symbolic link/,
+    );
   });
 
   it('does not write through a symbolic link', async () => {
