@@ -30,7 +30,14 @@ export function createBlockDecoder(
   const choices = consumerSchemaChoices(plan, context);
   const override = (field: RecordField): SchemaChoice | undefined =>
     field === 'key' || field === 'value' ? choices[field] : undefined;
-  return createTopicDecoder(plan.topic.text, { registry, teamChoices, l10n, override, skipsLarge });
+  return createTopicDecoder(plan.topic.text, {
+    registry,
+    teamChoices,
+    l10n,
+    override,
+    skipsLarge,
+    decodesKnownHeaders: true,
+  });
 }
 
 function consumerSchemaChoices(

@@ -17,12 +17,22 @@ export interface TopicDecoderOptions {
   readonly override?: (field: RecordField) => SchemaChoice | undefined;
   /** If true, the format of a field without a choice is detected. */
   readonly detects?: boolean;
+  /** If true, well-known headers are decoded even without detection. */
+  readonly decodesKnownHeaders?: boolean;
   /** Skips large payloads, to keep lists fast and small. */
   readonly skipsLarge?: boolean;
 }
 
 export function createTopicDecoder(topic: string, options: TopicDecoderOptions): RecordDecoder {
-  const { registry, teamChoices, l10n, override, detects, skipsLarge = false } = options;
+  const {
+    registry,
+    teamChoices,
+    l10n,
+    override,
+    detects,
+    skipsLarge = false,
+    decodesKnownHeaders = false,
+  } = options;
   const choose = (field: RecordField): SchemaChoice | undefined => {
     const choice = override?.(field) ?? findTopicChoice(teamChoices, topic, field);
     const isOpen = (choice?.file ?? choice?.subject ?? choice?.frame ?? choice?.format) === undefined;
@@ -32,6 +42,7 @@ export function createTopicDecoder(topic: string, options: TopicDecoderOptions):
     registry,
     l10n,
     skipsLarge,
+    decodesKnownHeaders,
     choices: { key: choose('key'), value: choose('value') },
     headerFormats: (name) => choose(`header:${name}`)?.format,
     protoFolders: teamChoices,

@@ -16,9 +16,12 @@ const maxHeaderBytes = 8 * 1024;
 
 export class HeaderDecoder {
   readonly #formats: HeaderFormats;
+  readonly #decodesKnown: boolean;
   readonly #fields = new Map<string, FieldFormat>();
 
-  constructor(formats: HeaderFormats) {
+  /** @param decodesKnown if true, a well-known header is decoded even if it has no format */
+  constructor(formats: HeaderFormats, decodesKnown = false) {
+    this.#decodesKnown = decodesKnown;
     this.#formats = formats;
   }
 
@@ -42,8 +45,9 @@ export class HeaderDecoder {
   decode({ headers }: ReceivedRecord): DecodedHeaders | undefined {
     return decodeHeaders(headers, (name, value) => {
       const field = value.length <= maxHeaderBytes ? this.#getField(name) : undefined;
-      const knownText = field?.detects ? decodeKnownHeader(name, value) : undefined;
       const format = field?.formatOf(value)?.format;
+      const usesName = field?.detects || (this.#decodesKnown && format === undefined);
+      const knownText = usesName ? decodeKnownHeader(name, value) : undefined;
       if (knownText !== undefined || format === undefined || !isPlainFormat(format)) return knownText;
       const result = decodeToJson(value, format);
       return 'value' in result ? decodedText({ json: result.value, format: format.name }) : undefined;

@@ -13,6 +13,8 @@ import { PayloadDecoder } from './payloadDecoder.ts';
 export interface DecoderOptions extends SchemaDecoderOptions {
   /** If undefined, headers are not decoded. */
   readonly headerFormats?: HeaderFormats | undefined;
+  /** If true, well-known headers are decoded even if `headerFormats` has no format for them. */
+  readonly decodesKnownHeaders?: boolean;
   /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;
 }
@@ -33,7 +35,8 @@ export class RecordDecoder {
   constructor(options: DecoderOptions) {
     this.#options = options;
     this.#schemas = new SchemaDecoder(options);
-    this.#headers = options.headerFormats && new HeaderDecoder(options.headerFormats);
+    this.#headers =
+      options.headerFormats && new HeaderDecoder(options.headerFormats, options.decodesKnownHeaders);
   }
 
   /**

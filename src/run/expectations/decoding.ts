@@ -8,7 +8,6 @@ import type { Localizer } from '../../base/localizer.ts';
 import { type DataFormat, decodeWithFormat } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import { decodeToJson } from '../../messages/formats/decodeToJson.ts';
-import { decodeHeaders } from '../../messages/formats/headers.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { createBlockDecoder } from '../consumerChoices.ts';
@@ -21,13 +20,7 @@ export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWat
   return async (records) =>
     (await decoder.decode(records))
       .map((record) => applyFormat(record, 'key', plan.keyFormat, l10n))
-      .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n))
-      .map(decodeKnownHeaders);
-}
-
-function decodeKnownHeaders(record: StoredRecord): StoredRecord {
-  const headers = record.decoded?.headers ?? decodeHeaders(record.headers);
-  return headers === undefined ? record : { ...record, decoded: { ...record.decoded, headers } };
+      .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n));
 }
 
 function applyFormat(
