@@ -4,12 +4,14 @@
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { decodeText } from '../../base/decodeText.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import type { LocalizableText } from '../localizableText.ts';
 
 const maxFileBytes = 1024 * 1024;
 const maxTotalBytes = 32 * maxFileBytes;
-const maxReads = 1_000;
+/** Each of 500 services can have a Dockerfile, several env files and scripts. */
+const maxReads = 10_000;
 
 /** The Compose file cannot be imported. Messages contain no file content, which could be a secret. */
 export class ComposeError extends Error {
@@ -55,9 +57,10 @@ export class ProjectFolder {
     this.#totalBytes += stats.size;
     if (this.#totalBytes > maxTotalBytes)
       throw new ComposeError((l10n) => l10n.t('{0} exceeds the limit of 32 MiB for all files.', name));
-    return readFileSync(absolutePath, 'utf8')
-      .replace(/^\uFEFF/, '')
-      .replaceAll('\r\n', '\n');
+    const decoded = decodeText(readFileSync(absolutePath));
+    if (decoded === undefined)
+      throw new ComposeError((l10n) => l10n.t('{0} is not a text file. Save it as text in UTF-8.', name));
+    return decoded.text.replaceAll('\r\n', '\n');
   }
 
   /** Reads a file that the import can do without. If that fails, the reason is added to `notes`. */

@@ -216,6 +216,18 @@ services:
     assert.deepEqual(files, ['compose.yaml', 'compose.kafka.yaml']);
   });
 
+  it('reads a file whose lines end with a carriage return', async () => {
+    assert.equal((await importText(oneBroker.replaceAll('\n', '\r'))).content.brokers, 1);
+  });
+
+  it('reads the env files of 500 services', async () => {
+    const services = Array.from(
+      { length: 499 },
+      (_, index) => `  s${index}: { build: ., env_file: [a, a] }\n`,
+    );
+    assert.deepEqual((await importText(oneBroker + services.join(''), { a: 'A=b' })).notImported, []);
+  });
+
   const manyBrokers = Array.from({ length: 9 }, (_, index) => `  b${index}: { image: apache/kafka }\n`).join(
     '',
   );
