@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { errorMessage } from '../../../src/base/errors.ts';
 import { type ClusterFile, clusterFilePath } from '../../../src/project/clusterFile.ts';
 import { containerForwarders, type Forwarder } from '../../../src/project/containerAccess.ts';
+import { startupMarkerName } from '../../../src/project/startupMarker.ts';
 import { eventually } from '../../conformance/support.ts';
 import { run, splitLines } from '../clients/command.ts';
 import { type BackgroundProcess, NetworkNamespace } from './networkNamespace.ts';
@@ -110,6 +111,17 @@ describe('clients in containers', function () {
       [...new Set(hosts)].filter((host) => host !== '[::1]'),
       ['127.0.0.1'],
     );
+  });
+
+  it('is unhealthy while the startup marker exists', async () => {
+    const marker = inRoot(`.eddy/${startupMarkerName}`);
+    await writeFile(marker, '');
+    try {
+      for (const forwarder of forwarders)
+        await assert.rejects(checkHealth(container, forwarder, inRoot('.eddy')));
+    } finally {
+      await rm(marker);
+    }
   });
 
   it('reaches every broker and the registry through the sockets', async () => {
