@@ -29,6 +29,7 @@ import { GroupCoordinator } from './groupCoordinator.ts';
 import { createPeerContext } from './handlers/peerContext.ts';
 import { allHandlers } from './handlers/table.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
+import type { MessageReset } from './messageReset.ts';
 import type { Peers, Reply } from './peers.ts';
 import { ProducerIdManager } from './producerIdManager.ts';
 import { Purgatory } from './purgatory.ts';
@@ -58,6 +59,8 @@ export interface BrokerOptions {
   readonly peers: Peers;
   /** Shared by all nodes in the process. */
   readonly memoryLimit: MemoryLimit;
+  /** Shared by all nodes in the process. */
+  readonly messageReset: MessageReset;
   readonly createTopicPolicy: CreateTopicPolicy;
   /** If omitted, all operations are allowed. */
   readonly authorizer?: AuthorizerOptions | undefined;
@@ -90,6 +93,7 @@ export class Broker {
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
+  readonly messageReset: MessageReset;
   readonly observer: ClusterObserver;
   readonly quorum: QuorumNode;
   readonly controllerChannel: ControllerChannel;
@@ -124,6 +128,7 @@ export class Broker {
     this.quotaManager = new ClientQuotaManager(this.image.quotas, configs);
     this.mutationQuotas = new MutationQuotas(this.image.quotas, configs);
     this.memoryLimit = memoryLimit;
+    this.messageReset = options.messageReset;
     this.observer = options.observer;
     this.timers = new Timers(now);
     this.purgatory = new Purgatory(this.timers);

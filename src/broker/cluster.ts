@@ -13,6 +13,7 @@ import { Disk } from './disk.ts';
 import { clientHandlers } from './handlers/table.ts';
 import { LogMemory } from './log/logMemory.ts';
 import { MemoryLimit } from './memoryLimit.ts';
+import { MessageReset } from './messageReset.ts';
 import { type Peers, passThroughSerializer, type Reply } from './peers.ts';
 import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
@@ -60,6 +61,7 @@ export class Cluster {
   readonly clusterId: string;
   /** Exposed for the host's status report. */
   readonly memoryLimit: MemoryLimit;
+  readonly #messageReset = new MessageReset();
   readonly #options: ClusterOptions;
   readonly #nodes: ReadonlyMap<number, Node>;
   /**
@@ -214,6 +216,7 @@ export class Cluster {
       disk: node.disk,
       peers: this.#createPeers(node),
       memoryLimit: this.memoryLimit,
+      messageReset: this.#messageReset,
       createTopicPolicy: this.#options.createTopicPolicy ?? (() => undefined),
       authorizer: this.#options.authorizer,
       scramHashes: this.#options.scramHashes,
@@ -248,6 +251,12 @@ export class Cluster {
     const node = this.#node(id);
     if (node.broker === undefined) return;
     this.#takeDown(node, 'killed');
+    this.#runUntilIdle();
+  }
+
+  /** Removes the messages of all topics except Kafka's internal topics and `retainedTopics`. */
+  resetMessages(retainedTopics: readonly string[] = []): void {
+    this.#messageReset.run([...this.#nodes.values()], retainedTopics);
     this.#runUntilIdle();
   }
 

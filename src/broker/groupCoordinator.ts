@@ -12,11 +12,14 @@ import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts';
 import { GroupCoordinatorShard } from './group/shard.ts';
 import type { TopicDirectory } from './group/shardState.ts';
+import type { MessageReset } from './messageReset.ts';
+import { partitionKey } from './partitionKey.ts';
 import type { ShareStateLifecycle } from './share/shareStateClient.ts';
 
 export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
   readonly observer: ClusterObserver;
+  readonly messageReset: MessageReset;
   readonly autoTopics: Pick<AutoTopicCreation, 'createWithSettings'>;
 }
 
@@ -29,7 +32,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
         new GroupCoordinatorShard({
           configs: readGroupConfigs(host.configs, host.image),
           timers: host.timers,
-          topics: createTopicDirectory(host.image),
+          topics: createTopicDirectory(host),
           append,
           shareStates,
           newMemberId: (prefix) => `${prefix}-${newUuid()}`,
@@ -46,13 +49,15 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
   }
 }
 
-function createTopicDirectory(image: MetadataImage): TopicDirectory {
+function createTopicDirectory({ image, messageReset }: GroupCoordinatorHost): TopicDirectory {
   return {
     topicName: (topicId) => image.topicsById.get(topicId)?.name,
     topicId: (name) => image.topicsByName.get(name)?.id,
     hasPartition: (name, partition) => image.topicsByName.get(name)?.partitions[partition] !== undefined,
     names: () => image.topicsByName.keys(),
     partitionCount: (name) => image.topicsByName.get(name)?.partitions.length ?? 0,
+    resetOffset: (name, partition) =>
+      messageReset.getOffset(partitionKey(image.topicsByName.get(name)?.id ?? '', partition)),
   };
 }
 

@@ -6,6 +6,7 @@
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
+import { encodeBatch } from '../../protocol/records.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { brokerEndpoints } from '../handlers/brokerList.ts';
@@ -15,6 +16,7 @@ import {
   type LeaderLookup,
   leaderHint,
 } from '../handlers/leaderPartition.ts';
+import type { LogReadResult } from '../log/log.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { ClientPermissions } from '../security/permissions.ts';
 import type { FetchedPartition, FetchRequest, FetchSession, PartitionRequest } from './fetchSession.ts';
@@ -83,17 +85,19 @@ export class FetchRead {
     for (const fetched of this.#session.dirtyPartitions) {
       const { request } = fetched;
       const { partition } = this.#findPartition(fetched);
-      if (partition === undefined || isOutOfRange(partition, request)) return true;
+      if (partition === undefined) return true;
+      const fetchOffset = this.#fetchOffset(partition, request);
+      if (isOutOfRange(partition, fetchOffset)) return true;
       if (this.#isFollower && partition.awaitsFirstFetch(this.#session.replicaId)) this.#acknowledge(fetched);
       if (findDivergingEpoch(partition, request) !== undefined) return true;
       if (this.#isFollower && hasFollowerUpdate(partition, fetched)) return true;
       const bound = this.#upperBound(partition);
-      if (request.fetchOffset >= bound) {
-        if (this.#isFull || !hasUnsentOffsets(partition, fetched))
+      if (fetchOffset >= bound) {
+        if (fetchOffset === request.fetchOffset && (this.#isFull || !hasUnsentOffsets(partition, fetched)))
           this.#session.markIdle(fetched, partition.key);
         continue;
       }
-      bytes += partition.log.read(request.fetchOffset, request.partitionMaxBytes, bound, true).bytes;
+      bytes += partition.log.read(fetchOffset, request.partitionMaxBytes, bound, true).bytes;
       if (bytes >= minBytes && bytes > 0) return true;
     }
     return bytes >= minBytes;
@@ -161,6 +165,12 @@ export class FetchRead {
     partition.recordFollowerFetch(replicaId, replicaEpoch, fetchOffset, logStartOffset);
   }
 
+  /** Returns the offset to read from. A consumer skips the offsets that a reset has removed. */
+  #fetchOffset({ key }: Partition, { fetchOffset }: PartitionRequest): number {
+    if (this.#isFollower || fetchOffset < 0) return fetchOffset;
+    return Math.max(fetchOffset, this.#broker.messageReset.getOffset(key));
+  }
+
   #upperBound(partition: Partition): number {
     if (this.#isFollower) return partition.log.logEndOffset;
     return this.#request.isolationLevel === 1 ? partition.lastStableOffset : partition.highWatermark;
@@ -171,7 +181,7 @@ export class FetchRead {
     maxBytes: number,
     minOneBatch: boolean,
   ): { readonly response: PartitionResponse; readonly bytes: number } {
-    const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = fetched.request;
+    const { partition: partitionIndex, partitionMaxBytes } = fetched.request;
     const { partition, error } = this.#findPartition(fetched);
     if (partition === undefined) return { response: this.#errorResponse(fetched, error), bytes: 0 };
     const { log } = partition;
@@ -189,14 +199,17 @@ export class FetchRead {
         bytes: 0,
       };
     }
-    if (isOutOfRange(partition, fetched.request)) {
+    const fetchOffset = this.#fetchOffset(partition, fetched.request);
+    if (isOutOfRange(partition, fetchOffset)) {
       const failed = this.#errorResponse(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
       // Followers get the leader's offsets with the error, so that they can reset their log. Consumers must
       // request the offsets with ListOffsets. In Kafka, followers must do that too.
       return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
     }
     const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
-    const read = log.read(fetchOffset, limit, this.#upperBound(partition), minOneBatch);
+    const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), minOneBatch);
+    const isSkipping = logRead.bytes === 0 && fetchOffset > fetched.request.fetchOffset;
+    const read = isSkipping ? readEmptyBatchBefore(fetchOffset) : logRead;
     const readsCommitted = this.#request.isolationLevel === 1;
     const abortedTransactions = readsCommitted
       ? log.producers.abortedTransactions(fetchOffset, read.nextOffset)
@@ -223,7 +236,16 @@ export class FetchRead {
 
 const noRecords: readonly Buffer[] = [];
 
-function isOutOfRange({ log }: Partition, { fetchOffset }: PartitionRequest): boolean {
+/**
+ * Returns a batch without records, like the ones that compaction leaves. It moves a consumer to `offset`, so
+ * that a consumer which reads up to the end offset does not wait forever.
+ */
+function readEmptyBatchBefore(offset: number): LogReadResult {
+  const batch = encodeBatch({ records: [], baseOffset: offset - 1 });
+  return { records: [batch], bytes: batch.length, nextOffset: offset };
+}
+
+function isOutOfRange({ log }: Partition, fetchOffset: number): boolean {
   return fetchOffset < log.logStartOffset || fetchOffset > log.logEndOffset;
 }
 

@@ -11,6 +11,7 @@ import { decodeConsumerGroupRecord } from './consumer/records.ts';
 import { startConsumerGroups } from './consumer/timeouts.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
 import { replayGroupRecord } from './modernGroup.ts';
+import { skipResetMessages } from './offsetReset.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import { prepareRebalance } from './rebalance.ts';
 import { decodeClassicGroupRecord, type GroupMetadata } from './records.ts';
@@ -69,7 +70,7 @@ export function applyOffset(
   }
   if (findGroup(shard, groupId) === undefined)
     shard.groups.set(groupId, newClassicGroup(groupId, shard.timers.now));
-  shard.offsets.set(groupId, topic, partition, offset);
+  shard.offsets.set(groupId, topic, partition, skipResetMessages(shard, topic, partition, offset));
 }
 
 /** Applies the offsets of a committed transaction, or discards those of an aborted one. */

@@ -9,6 +9,7 @@ import { toCoordinatorError } from './errorResponses.ts';
 import { applyOffset } from './loading.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse, Respond } from './messageTypes.ts';
 import { type CommitValidator, createCommitValidator } from './offsetChecks.ts';
+import { skipResetMessages } from './offsetReset.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import { offsetCommitRecord } from './records.ts';
 import { rescheduleHeartbeat } from './session.ts';
@@ -124,14 +125,14 @@ function collectCommits(
       .map(({ requested }) => ({
         topic: name,
         partition: requested.partitionIndex,
-        offset: {
+        offset: skipResetMessages(shard, name, requested.partitionIndex, {
           offset: requested.committedOffset,
           leaderEpoch: requested.committedLeaderEpoch,
           metadata: requested.committedMetadata ?? '',
           commitTimestamp: now,
           expireTimestamp: retentionTimeMs === -1 ? -1 : now + retentionTimeMs,
           topicId,
-        },
+        }),
       })),
   );
 }

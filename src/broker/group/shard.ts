@@ -41,6 +41,7 @@ import type * as messages from './messageTypes.ts';
 import { commitOffsets } from './offsetCommit.ts';
 import { deleteOffsets, deleteOffsetsOfTopic } from './offsetDelete.ts';
 import { fetchOffsets, type OffsetFetchOptions } from './offsetFetch.ts';
+import { advanceCommittedOffsets } from './offsetReset.ts';
 import { OffsetStore } from './offsetStore.ts';
 import { expireSession } from './sessionExpiry.ts';
 import type { CreateTopics, RequestContext, ShardState, TopicDirectory } from './shardState.ts';
@@ -300,6 +301,10 @@ export class GroupCoordinatorShard {
   onTopicDeleted(name: string, topicId: string): void {
     deleteOffsetsOfTopic(this.#state, name, topicId);
     removeTopicFromShareGroups(this.#state, topicId);
+  }
+
+  onMessagesReset(): void {
+    advanceCommittedOffsets(this.#state);
   }
 
   #scheduleExpiration(): void {

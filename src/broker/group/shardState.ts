@@ -24,6 +24,8 @@ export interface TopicDirectory {
   hasPartition(name: string, partition: number): boolean;
   names(): Iterable<string>;
   partitionCount(name: string): number;
+  /** Returns the first offset after the partition's last reset (see `messageReset.ts`), or 0. */
+  resetOffset(name: string, partition: number): number;
 }
 
 export type CreateTopics = (

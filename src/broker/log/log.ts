@@ -31,7 +31,7 @@ import { Segment } from './segment.ts';
 import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
 
-interface LogReadResult {
+export interface LogReadResult {
   /** Views of the log's memory, with adjacent batches merged. They stay valid after any change to the log. */
   readonly records: readonly Buffer[];
   readonly bytes: number;

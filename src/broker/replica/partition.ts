@@ -311,6 +311,13 @@ export class Partition {
     if (this.log.logStartOffset !== previousLogStart) this.#host.onChange(this);
   }
 
+  /** Continues at the end of the log after a reset has emptied all replicas, in any role. */
+  onEmptied(): void {
+    if (this.role === 'leader') this.log.epochs.assign(this.leaderEpoch, this.log.logEndOffset);
+    this.#moveHighWatermark(this.log.logEndOffset);
+    this.#host.onChange(this);
+  }
+
   #startLeading(): void {
     this.#epochStartOffset = this.log.logEndOffset;
     this.log.epochs.assign(this.leaderEpoch, this.#epochStartOffset);

@@ -64,7 +64,7 @@ function catchUp(log: Log, bestLog: Log): void {
  * same offset are identical up to that offset. Logs that have diverged are repaired later by normal
  * replication.
  */
-function isPrefixOf({ epochs, logStartOffset, logEndOffset }: Log, bestLog: Log): boolean {
+export function isPrefixOf({ epochs, logStartOffset, logEndOffset }: Log, bestLog: Log): boolean {
   const last = logEndOffset - 1;
   return last < logStartOffset || epochs.epochForOffset(last) === bestLog.epochs.epochForOffset(last);
 }

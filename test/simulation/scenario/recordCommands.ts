@@ -105,11 +105,18 @@ const log: RunCommand = ({ cluster }, { words }) => {
   return nodeIds.map((nodeId) => `${nodeId}: ${describeLog(cluster, nodeId, topic, partition)}`);
 };
 
+/** `reset` removes the messages of all user topics. */
+const reset: RunCommand = ({ cluster }) => {
+  cluster.cluster.resetMessages();
+  return [];
+};
+
 export const recordCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['produce', produce],
   ['send', send],
   ['fetch', fetch],
   ['log', log],
+  ['reset', reset],
 ]);
 
 function describeLog(cluster: Scenario['cluster'], nodeId: number, topic: string, partition: number): string {

@@ -75,6 +75,7 @@ export const directory: TopicDirectory = {
   hasPartition: (name, partition) => topicIds.has(name) && partition >= 0 && partition < 3,
   names: () => topicIds.keys(),
   partitionCount: (name) => (topicIds.has(name) ? 3 : 0),
+  resetOffset: () => 0,
 };
 
 export interface HarnessOptions {

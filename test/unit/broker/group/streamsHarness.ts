@@ -29,6 +29,7 @@ export class FakeTopics {
       hasPartition: (name, partition) => partition >= 0 && partition < (counts.get(name) ?? 0),
       names: () => counts.keys(),
       partitionCount: (name) => counts.get(name) ?? 0,
+      resetOffset: () => 0,
     };
   }
 
