@@ -8,6 +8,7 @@ import { validateBrokerConfig, validateTopicConfig } from '../server/validateCon
 
 export { addInternalUser } from '../project/internalUser.ts';
 export { prepareCluster } from '../project/prepareCluster.ts';
+export { resetCluster } from '../project/resetCluster.ts';
 
 /** @throws {ClusterFileError} */
 export async function loadCheckedFile(path: string): Promise<LoadedClusterFile> {

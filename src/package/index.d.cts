@@ -158,6 +158,18 @@ export interface Cluster extends AsyncDisposable {
    */
   advance(duration: string | number): Promise<void>;
   /**
+   * Removes the messages of all topics, and publishes the seed messages of `file` again. Topics, configs,
+   * schemas and ACLs stay, and connected clients keep working. Offsets continue instead of restarting at 0.
+   */
+  reset(): Promise<void>;
+  /** Saves the topics, messages, offsets and schemas to a file. The cluster keeps running. */
+  saveSnapshot(path: string): Promise<void>;
+  /**
+   * Replaces all data with a snapshot, and restarts the brokers on their ports. Create new clients afterwards.
+   * If the file is damaged or has another broker count, it rejects and the cluster is unchanged.
+   */
+  restoreSnapshot(path: string): Promise<void>;
+  /**
    * Resolves when a consumer group has its partitions and has started fetching. It then receives the next
    * message, even with `auto.offset.reset=latest`. At the timeout, the error describes the group's state.
    */

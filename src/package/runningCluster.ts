@@ -2,6 +2,7 @@
  * Implements the package's `Cluster`. The brokers run in a worker thread, so they respond even while a test
  * blocks. The thread keeps the process alive only while a call is pending.
  */
+import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { pollUntil } from '../base/retry.ts';
 import { ControlChannel } from '../host/controlChannel.ts';
@@ -28,6 +29,9 @@ const defaultDelayMs = 200;
 const minBrokerTimeoutMs = 10_000;
 const pollIntervalMs = 20;
 
+/** Runs `removeMessages`, and publishes the seed messages if there are any. */
+type Reset = (removeMessages: () => Promise<void>) => Promise<void>;
+
 export class RunningCluster implements Cluster {
   readonly #worker: Worker;
   readonly #channel: ControlChannel;
@@ -36,6 +40,7 @@ export class RunningCluster implements Cluster {
   #isStopped = false;
   #brokerTimeoutMs = minBrokerTimeoutMs;
   #schemaRegistryUrl: string | undefined;
+  #reset: Reset = (removeMessages) => removeMessages();
   brokers: string[] = [];
 
   constructor(worker: Worker, log: (line: string) => void) {
@@ -69,6 +74,10 @@ export class RunningCluster implements Cluster {
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  seedAfterReset(reset: Reset): void {
+    this.#reset = reset;
   }
 
   get bootstrapServers(): string {
@@ -142,6 +151,20 @@ export class RunningCluster implements Cluster {
     await this.#request({ type: 'advance', by: duration }, 'done');
   }
 
+  async reset(): Promise<void> {
+    await this.#reset(async () => {
+      await this.#request({ type: 'reset' }, 'done');
+    });
+  }
+
+  async saveSnapshot(path: string): Promise<void> {
+    await this.#request({ type: 'saveSnapshot', path: resolveSnapshotPath(path) }, 'done');
+  }
+
+  async restoreSnapshot(path: string): Promise<void> {
+    await this.#request({ type: 'restoreSnapshot', path: resolveSnapshotPath(path) }, 'done');
+  }
+
   async waitForGroup(name: string, options: WaitForGroupOptions = {}): Promise<void> {
     const findObstacle = async (condition: GroupCondition): Promise<string | undefined> =>
       (await this.#request({ type: 'checkGroup', condition }, 'groupChecked')).obstacle;
@@ -165,6 +188,11 @@ export class RunningCluster implements Cluster {
       if (this.#pendingCount === 0) this.#worker.unref();
     }
   }
+}
+
+function resolveSnapshotPath(path: string): string {
+  if (typeof path === 'string' && path !== '') return resolve(path);
+  throw new RangeError('A snapshot needs the path of a file, such as "snapshots/paid-orders".');
 }
 
 /** The cluster cannot become ready without a majority, or while a running broker is isolated. */

@@ -14,7 +14,9 @@ export const startCluster: typeof StartCluster = async (options = {}) => {
   if (options.file === undefined) return await openCluster(parseClusterOptions(options), options);
   if (typeof options.file !== 'string')
     throw new RangeError('file must be a path, such as ".eddy/cluster.json".');
-  const { addInternalUser, loadCheckedFile, prepareCluster } = await import('./clientBundle.ts');
+  const { addInternalUser, loadCheckedFile, prepareCluster, resetCluster } = await import(
+    './clientBundle.ts'
+  );
   const file = await loadCheckedFile(options.file);
   const access = addInternalUser(parseClusterOptions(options, file.content));
   const cluster = await openCluster(access.options, options);
@@ -22,7 +24,9 @@ export const startCluster: typeof StartCluster = async (options = {}) => {
     const registryUrl =
       access.options.schemaRegistryPort === undefined ? undefined : cluster.schemaRegistryUrl;
     const log = (message: string): void => options.log?.(message);
-    await prepareCluster(file, { ...access, bootstrapServers: cluster.brokers, registryUrl, log });
+    const started = { ...access, bootstrapServers: cluster.brokers, registryUrl, log };
+    await prepareCluster(file, started);
+    cluster.seedAfterReset((removeMessages) => resetCluster(file, started, removeMessages));
     return cluster;
   } catch (error) {
     await cluster.stop();

@@ -262,6 +262,15 @@ export type ControlRequest =
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
   /** Moves the cluster's clock forward by a duration such as `7d`, or by milliseconds. */
   | { readonly type: 'advance'; readonly by: string | number }
+  /** Removes the messages of all user topics, and moves committed offsets past them. It does not seed. */
+  | { readonly type: 'reset' }
+  /** Writes the running cluster to a file. The folder is created, and an existing file is replaced. */
+  | { readonly type: 'saveSnapshot'; readonly path: string }
+  /**
+   * Restarts all brokers and the registry from a snapshot, on the same ports and without faults. If the
+   * snapshot is rejected, the cluster is unchanged.
+   */
+  | { readonly type: 'restoreSnapshot'; readonly path: string }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }

@@ -6,6 +6,7 @@
  * first. If time or disk space runs out, the remaining messages are not saved, and the file only stores their
  * number.
  */
+import { createHash } from 'node:crypto';
 import {
   closeSync,
   fstatSync,
@@ -31,6 +32,8 @@ export interface WriteBudget {
   /** A `performance.now()` value. */
   readonly deadline: number;
   readonly bytes: number;
+  /** If true, there is time to compute a checksum for every file. */
+  readonly hasChecksums?: boolean;
 }
 
 export interface MemoryFileContents {
@@ -54,6 +57,7 @@ interface FileTableEntry {
   readonly position: number;
   readonly size: number;
   readonly modified: number;
+  readonly sha256?: string;
 }
 
 /** A log segment, and the nodes whose replicas share its buffers in memory. */
@@ -97,7 +101,7 @@ export function writeMemoryFile(
   }
 }
 
-/** Returns undefined if the file is incomplete. */
+/** Returns undefined if the file is incomplete, or a checksum does not match. */
 export function readMemoryFile(path: string): MemoryFileContents | undefined {
   const file = openSync(path, 'r');
   try {
@@ -105,12 +109,14 @@ export function readMemoryFile(path: string): MemoryFileContents | undefined {
     const footer = readFully(file, Math.max(0, size - footerBytes), Math.min(size, footerBytes));
     if (footer.length < footerBytes || !footer.subarray(8).equals(magic)) return undefined;
     const tableSize = footer.readUInt32BE(0);
-    const table = readFully(file, Math.max(0, size - footerBytes - tableSize), tableSize);
+    if (tableSize > size - footerBytes) return undefined;
+    const table = readFully(file, size - footerBytes - tableSize, tableSize);
     if (crc32c(table) !== footer.readUInt32BE(4)) return undefined;
     const { missing, entries }: FileTable = JSON.parse(table.toString('utf8'));
     const nodes = new Map<number, Map<string, StoredFile>>();
     for (const entry of entries) {
       const storedFile = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
+      if (entry.sha256 !== undefined && entry.sha256 !== computeSha256([storedFile.bytes])) return undefined;
       for (const node of entry.nodes)
         nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
     }
@@ -138,7 +144,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
       if (deadline !== undefined && performance.now() >= deadline) return false;
       size += writeFully(file, part, position + size);
     }
-    entries.push({ ...entry, position, size });
+    entries.push({ ...entry, position, size, ...(budget.hasChecksums && { sha256: computeSha256(parts) }) });
     position += size;
     return true;
   };
@@ -237,6 +243,10 @@ function countMissingMessages(
     counts.set(exported.topic, (counts.get(exported.topic) ?? 0) + count);
   }
   return counts;
+}
+
+function computeSha256(parts: readonly Buffer[]): string {
+  return parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('base64');
 }
 
 /** Writes all bytes. A single system call may write only some. */

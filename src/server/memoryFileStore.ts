@@ -17,7 +17,7 @@ import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
-import { readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
+import { type MemoryFileContents, readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
 
 /**
  * The time allowed for writing messages. VS Code gives extensions 5 seconds to deactivate, and the file's
@@ -100,13 +100,25 @@ export class MemoryFileStore {
   }
 
   #save(cluster: ClosedCluster, deadline: number): void {
-    const { clusterId, nodeIds } = cluster;
-    const exportNode = (nodeId: number): ExportedDisk =>
-      exportDisk(cluster.disk(nodeId), { clusterId, nodeId, directoryId: randomUuid(Math.random) }, nodeIds);
-    const nodes = new Map(nodeIds.map((nodeId) => [nodeId, exportNode(nodeId)]));
     const { bavail, bsize } = statfsSync(dirname(this.#file));
-    writeMemoryFile(this.#file, nodes, { deadline, bytes: bavail * bsize - reservedDiskBytes });
+    writeMemoryFile(this.#file, exportCluster(cluster), {
+      deadline,
+      bytes: bavail * bsize - reservedDiskBytes,
+    });
   }
+}
+
+/** @param brokerEpochs the epochs of the brokers that are still running, by node ID */
+export function exportCluster(
+  cluster: ClosedCluster,
+  brokerEpochs?: ReadonlyMap<number, number>,
+): ReadonlyMap<number, ExportedDisk> {
+  const { clusterId, nodeIds } = cluster;
+  const exportNode = (nodeId: number): ExportedDisk => {
+    const properties = { clusterId, nodeId, directoryId: randomUuid(Math.random) };
+    return exportDisk(cluster.disk(nodeId), properties, nodeIds, brokerEpochs?.get(nodeId));
+  };
+  return new Map(nodeIds.map((nodeId) => [nodeId, exportNode(nodeId)]));
 }
 
 /** Returns undefined if the file is missing or unusable. */
@@ -118,38 +130,47 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
     const [savedBrokerCount, currentBrokerCount] = [fileContents.nodes.size, nodeIds.length];
     if (savedBrokerCount !== currentBrokerCount)
       throw new RecoveryError(`The broker count changed from ${savedBrokerCount} to ${currentBrokerCount}.`);
-    const memory = new LogMemory();
-    const clusterIds = Array.from(fileContents.nodes, ([nodeId, files]) =>
-      readStoredClusterId(nodeId, nodeIds, files),
-    );
-    const clusterId = clusterIds.find((id) => id !== undefined) ?? newClusterId(Math.random);
-    const recoveryOptions = nodeIds.map((nodeId) => ({
-      nodeId,
-      clusterId,
-      directoryId: randomUuid(Math.random),
-      voters: nodeIds,
-      path: undefined,
-      files: fileContents.nodes.get(nodeId) ?? new Map(),
-      storage: discardingStorage,
-      options: { compression: codecs, memory, random: Math.random },
-      report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
-    }));
-    const disks = recoverDisks(recoveryOptions);
-    for (const [topic, messageCount] of fileContents.missing)
-      log(
-        `${topic}: the oldest ${messageCount === 1 ? 'message was' : `${messageCount} messages were`} not saved because of the time or size limit`,
-        'lost',
-      );
-    return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
+    return recoverMemoryFile(fileContents, nodeIds, log);
   } catch (error) {
     log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }
 }
 
+/** @throws RecoveryError if the files do not belong to these nodes */
+export function recoverMemoryFile(
+  fileContents: MemoryFileContents,
+  nodeIds: readonly number[],
+  log: LogFunction,
+): InitialDisks {
+  const memory = new LogMemory();
+  const clusterIds = Array.from(fileContents.nodes, ([nodeId, files]) =>
+    readStoredClusterId(nodeId, nodeIds, files),
+  );
+  const clusterId = clusterIds.find((id) => id !== undefined) ?? newClusterId(Math.random);
+  const recoveryOptions = nodeIds.map((nodeId) => ({
+    nodeId,
+    clusterId,
+    directoryId: randomUuid(Math.random),
+    voters: nodeIds,
+    path: undefined,
+    files: fileContents.nodes.get(nodeId) ?? new Map(),
+    storage: discardingStorage,
+    options: { compression: codecs, memory, random: Math.random },
+    report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
+  }));
+  const disks = recoverDisks(recoveryOptions);
+  for (const [topic, messageCount] of fileContents.missing)
+    log(
+      `${topic}: the oldest ${messageCount === 1 ? 'message was' : `${messageCount} messages were`} not saved because of the time or size limit`,
+      'lost',
+    );
+  return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
+}
+
 /**
  * A storage that ignores all writes. Recovery writes to this storage when it repairs a log. Those repairs do
- * not need to be saved, because the memory file is never read again.
+ * not need to be saved, because the logs then exist only in memory.
  */
 const discardingStorage: Storage = {
   append: () => {},

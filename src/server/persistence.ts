@@ -18,6 +18,7 @@ import { nodeDirectoryName, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
+import { completeRestore } from './stagedRestore.ts';
 import { StorageError } from './storageError.ts';
 
 /** Clients are paused while more than this many bytes are waiting to be written. */
@@ -62,6 +63,7 @@ export class Persistence {
     let lock: DirectoryLock | undefined;
     try {
       lock = await DirectoryLock.acquire(directory);
+      await completeRestore(directory);
       const files = await readNodeFiles(directory, nodeIds);
       const queue = new StorageQueue();
       const memory = new LogMemory();

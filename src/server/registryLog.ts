@@ -17,8 +17,8 @@ import { RegistryApiError } from '../registry/registryApiError.ts';
 import { RegistryStore } from '../registry/registryStore.ts';
 import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
+import { schemasTopic } from './schemasTopic.ts';
 
-const schemasTopic = '_schemas';
 /**
  * The timeout of a registry request. It is long enough for several leader elections, and shorter than the
  * timeouts of clients.

@@ -34,7 +34,9 @@ import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
 import { Persistence } from './persistence.ts';
 import { createSaslOptions } from './saslOptions.ts';
+import { schemasTopic } from './schemasTopic.ts';
 import type { ServerHost } from './serverHost.ts';
+import { writeSnapshot } from './snapshotFile.ts';
 import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
 
 export class KafkaServer {
@@ -152,6 +154,10 @@ export class KafkaServer {
     }
     server.#sockets.finishStartup();
     return server;
+  }
+
+  get clusterId(): string {
+    return this.#cluster.clusterId;
   }
 
   get schemaRegistry(): RegistryStatus | undefined {
@@ -297,6 +303,19 @@ export class KafkaServer {
       // The alarm was set before the clock moved.
       this.#alarm.stop();
     });
+  }
+
+  /** Removes the messages of all user topics, and waits until the removal is persisted. */
+  async resetMessages(): Promise<void> {
+    this.#run(() => this.#cluster.resetMessages([schemasTopic]));
+    await this.#persistence?.written();
+  }
+
+  /** @throws RangeError if the file cannot be written */
+  saveSnapshot(path: string): void {
+    writeSnapshot(path, this.#cluster);
+    // The snapshot has updated the checkpoints of a stored cluster.
+    this.#persistence?.startWriting();
   }
 
   healAll(): void {

@@ -7,19 +7,23 @@ import { parentPort } from 'node:worker_threads';
 import { errorStack } from '../base/errors.ts';
 import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from './control.ts';
 import { EventBatcher } from './eventBatcher.ts';
-import { MemoryFileStore } from './memoryFileStore.ts';
+import { type InitialDisks, MemoryFileStore } from './memoryFileStore.ts';
 import { NamingGuard } from './namingGuard.ts';
 import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
+import { prepareRestore } from './prepareRestore.ts';
 import { PublisherIndex } from './publisherIndex.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
 
+const notRunningReason = 'The cluster is not running.';
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'activity', events, requests }));
-const namingGuard = new NamingGuard((message) => postEvent({ type: 'log', message }));
-const publishers = new PublisherIndex();
+const namingGuard = new NamingGuard(log);
+let publishers = new PublisherIndex();
 let server: KafkaServer | undefined;
+let startOptions: ServerOptions | undefined;
+let isTracing = false;
 /** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
 /** Serializes requests, so that a stop waits for the preceding start. */
@@ -37,6 +41,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     case 'start': {
       if (server !== undefined) return badRequest(id, 'The cluster is already running.');
       server = await start(message.options);
+      startOptions = message.options;
       const { listening: brokers, schemaRegistry } = server;
       return { type: 'listening', id, brokers, schemaRegistry, isRestored: memoryStore?.disks !== undefined };
     }
@@ -54,6 +59,16 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       return { type: 'done', id };
     case 'traceRequests':
       requireServer().traceRequests(message.on);
+      isTracing = message.on;
+      return { type: 'done', id };
+    case 'reset':
+      await requireServer().resetMessages();
+      return { type: 'done', id };
+    case 'saveSnapshot':
+      requireServer().saveSnapshot(message.path);
+      return { type: 'done', id };
+    case 'restoreSnapshot':
+      await restoreSnapshot(message.path);
       return { type: 'done', id };
     case 'findPublishers':
       return {
@@ -84,27 +99,13 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
 
 async function start(options: ServerOptions): Promise<KafkaServer> {
   namingGuard.enforce(options.naming);
-  const log = (text: string, loss?: StorageLoss): void =>
-    postEvent({ type: 'log', message: text, ...(loss && { loss }) });
   const nodeIds = options.ports.map((_, index) => index + 1);
   memoryStore =
     options.memoryFile === undefined
       ? undefined
       : await MemoryFileStore.open(options.memoryFile, nodeIds, log);
   try {
-    const startedServer = await startCluster(options, {
-      disks: memoryStore?.disks,
-      createTopicPolicy: (name) => namingGuard.validate(name),
-      onFailure: (error) => {
-        void memoryStore?.close();
-        postEvent(toFailedEvent(undefined, error));
-      },
-      log,
-      event: (event) => batcher.addEvent(event),
-      onBatchAppended: (batch) => publishers.add(batch),
-      onRequestCompleted: (trace) => batcher.addRequest(trace),
-      memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
-    });
+    const startedServer = await startServer(options, memoryStore?.disks);
     memoryStore?.deleteFile();
     return startedServer;
   } catch (error) {
@@ -113,8 +114,46 @@ async function start(options: ServerOptions): Promise<KafkaServer> {
   }
 }
 
+async function restoreSnapshot(path: string): Promise<void> {
+  if (server === undefined || startOptions === undefined) throw new RangeError(notRunningReason);
+  const { options, disks } = await prepareRestore(path, server, startOptions, log);
+  try {
+    await server.close();
+    publishers = new PublisherIndex();
+    server = await startServer(options, disks);
+    server.traceRequests(isTracing);
+  } catch (error) {
+    server = undefined;
+    reportFailure(error);
+    throw error;
+  }
+}
+
+function startServer(options: ServerOptions, disks: InitialDisks | undefined): Promise<KafkaServer> {
+  return startCluster(options, {
+    disks,
+    createTopicPolicy: (name) => namingGuard.validate(name),
+    onFailure: reportFailure,
+    log,
+    event: (event) => batcher.addEvent(event),
+    onBatchAppended: (batch) => publishers.add(batch),
+    onRequestCompleted: (trace) => batcher.addRequest(trace),
+    memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
+  });
+}
+
+/** Notifies the host that the cluster has stopped. */
+function reportFailure(error: unknown): void {
+  void memoryStore?.close();
+  postEvent(toFailedEvent(undefined, error));
+}
+
+function log(message: string, loss?: StorageLoss): void {
+  postEvent({ type: 'log', message, ...(loss && { loss }) });
+}
+
 function requireServer(): KafkaServer {
-  if (server === undefined) throw new RangeError('The cluster is not running.');
+  if (server === undefined) throw new RangeError(notRunningReason);
   return server;
 }
 

@@ -28,7 +28,13 @@ export interface ExportedDisk {
   readonly logs: readonly ExportedLog[];
 }
 
-export function exportDisk(disk: Disk, properties: MetaProperties, voters: readonly number[]): ExportedDisk {
+/** @param cleanShutdownEpoch the broker epoch, if the broker is still running */
+export function exportDisk(
+  disk: Disk,
+  properties: MetaProperties,
+  voters: readonly number[],
+  cleanShutdownEpoch = disk.cleanShutdownEpoch,
+): ExportedDisk {
   const smallFiles = new Map<string, Buffer>();
   const storage = createCollectingStorage(smallFiles);
   formatDirectory(storage, properties);
@@ -49,7 +55,7 @@ export function exportDisk(disk: Disk, properties: MetaProperties, voters: reado
   directory.saveHighWatermarks(
     nonEmpty.map(({ topic, partition, highWatermark }) => ({ topic, partition, offset: highWatermark })),
   );
-  if (disk.cleanShutdownEpoch !== undefined) directory.saveCleanShutdown(disk.cleanShutdownEpoch);
+  if (cleanShutdownEpoch !== undefined) directory.saveCleanShutdown(cleanShutdownEpoch);
   return { smallFiles, logs };
 }
 
