@@ -7,6 +7,7 @@ import { offsetCommitRecord } from '../../../src/broker/group/records.ts';
 import { GroupCoordinator } from '../../../src/broker/groupCoordinator.ts';
 import { Log } from '../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
+import { MessageReset } from '../../../src/broker/messageReset.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import { Partition } from '../../../src/broker/replica/partition.ts';
 import { Timers } from '../../../src/broker/timers.ts';
@@ -56,6 +57,7 @@ class CoordinatorNode {
       timers: this.timers,
       purgatory: this.purgatory,
       observer: {},
+      messageReset: new MessageReset(),
       autoTopics: { createWithSettings: () => new Map() },
     };
     this.groups = new GroupCoordinator(host, noShareStates, () => 'uuid');
