@@ -5,6 +5,7 @@
  * Code that needs the Kafka client, such as `prepareCluster`, is not part of it, because the bundle would
  * contain a second copy of the client. For `instanceof`, use the error classes that this file exports.
  */
+import type { Localizer } from '../base/localizer.ts';
 import { checkFileConfigs } from '../project/checkFileConfigs.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
@@ -13,6 +14,7 @@ export { checkClusterFile } from '../project/checkClusterFile.ts';
 export { findComposeFiles } from '../project/compose/findComposeFiles.ts';
 export { importCompose } from '../project/compose/importCompose.ts';
 export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
+export { listServicePorts } from '../project/compose/listServicePorts.ts';
 export { ComposeError } from '../project/compose/projectFolder.ts';
 export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
@@ -23,8 +25,8 @@ export { configRules } from '../server/configRules.ts';
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
 
 /** @throws {ClusterFileError} */
-export async function loadCheckedFile(path: string): Promise<LoadedClusterFile> {
-  const file = await loadClusterFile(path);
-  await checkFileConfigs(file, configChecks);
+export async function loadCheckedFile(path: string, l10n: Localizer): Promise<LoadedClusterFile> {
+  const file = await loadClusterFile(path, l10n);
+  await checkFileConfigs(file, configChecks, l10n);
   return file;
 }

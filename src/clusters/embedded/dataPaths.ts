@@ -12,6 +12,8 @@ export interface ClusterDataPaths {
   readonly dataDirectory: string;
   /** The file to which an in-memory cluster is saved. The file is in a separate directory. */
   readonly memoryFile: string;
+  /** The directory of the named snapshots. */
+  readonly snapshotDirectory: string;
 }
 
 /** @param storage the extension's workspace storage folder */
@@ -19,6 +21,7 @@ export function resolveDataPaths(storage: string): ClusterDataPaths {
   return {
     dataDirectory: resolveDirectory(storage, 'cluster'),
     memoryFile: join(resolveDirectory(storage, 'memory'), 'saved'),
+    snapshotDirectory: resolveDirectory(storage, 'snapshots'),
   };
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type {
+  ControlRequest,
   MemoryStatus,
   MessagePosition,
   NodeRequest,
@@ -39,6 +40,8 @@ type StartResult =
   | { readonly kind: 'running'; readonly isRestored?: boolean }
   | { readonly kind: 'portInUse'; readonly port: number }
   | { readonly kind: 'failed'; readonly reason: string };
+
+type DataRequest = Extract<ControlRequest, { readonly type: 'reset' | 'saveSnapshot' | 'restoreSnapshot' }>;
 
 export class EmbeddedCluster {
   readonly #createWorker: () => WorkerLike;
@@ -123,6 +126,15 @@ export class EmbeddedCluster {
 
   /** @throws {Error} if the worker rejects the request */
   async changeNode(request: NodeRequest): Promise<void> {
+    await this.#channel?.request(request, 'done');
+    await this.refreshNodes();
+  }
+
+  /**
+   * Resets the cluster, or saves or restores a snapshot.
+   * @throws {Error} if the worker rejects the request
+   */
+  async manageData(request: DataRequest): Promise<void> {
     await this.#channel?.request(request, 'done');
     await this.refreshNodes();
   }

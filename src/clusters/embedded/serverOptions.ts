@@ -47,11 +47,20 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
 
 /**
  * Returns copies of the options with alternative ports, in the order in which to try them. Conventional Kafka
- * ports come first. The last copy uses any free ports.
+ * ports come first, unless the listener for containers needs them. The last copy uses any free ports.
  */
 export function withFallbackPorts(options: ServerOptions): readonly ServerOptions[] {
-  const portLists = fallbackFirstPorts.map((firstPort) => options.ports.map((_, index) => firstPort + index));
+  const portLists = fallbackFirstPorts
+    .map((firstPort) => options.ports.map((_, index) => firstPort + index))
+    .filter((ports) => !ports.some((port) => isContainerPort(options, port)));
   return [...portLists, options.ports.map(() => 0)].map((ports) => ({ ...options, ports }));
+}
+
+/** Returns true if the Compose override forwards to this port. No other port can replace it. */
+export function isContainerPort({ containers }: ServerOptions, port: number): boolean {
+  return [containers?.schemaRegistry, ...(containers?.brokers ?? [])].some(
+    (entry) => entry?.loopbackPort === port,
+  );
 }
 
 const fallbackFirstPorts = [19_092, 29_092, 39_092];

@@ -42,3 +42,16 @@ export function notifyRestored(log: vscode.LogOutputChannel): void {
   log.info('restored the topics, messages and offsets from when the cluster was stopped');
   vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
 }
+
+/** @param path the file that assigns `port` to a service */
+export async function notifyRegistryMoved(path: string, port: number, newPort: number): Promise<void> {
+  const openSettings = vscode.l10n.t('Open Settings');
+  const message = vscode.l10n.t(
+    'The schema registry uses port {0}, because a service in {1} uses port {2}.',
+    String(newPort),
+    vscode.workspace.asRelativePath(path),
+    String(port),
+  );
+  if ((await vscode.window.showInformationMessage(message, openSettings)) === openSettings)
+    await runCommand('eddy.cluster.openSettings');
+}

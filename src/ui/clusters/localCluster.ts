@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
+import type { ClusterSecurity } from '../../client/model.ts';
 import {
   type AttachedCluster,
   AttachedClusterMonitor,
@@ -24,31 +24,26 @@ import { findRegistry } from '../../clusters/embedded/probe.ts';
 import { withFallbackPorts } from '../../clusters/embedded/serverOptions.ts';
 import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
+import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
+import { withStartupMarker } from '../../project/startupMarker.ts';
 import type { NodeRequest, ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRestored, notifyStartFailed, offerRestart } from './clusterNotifications.ts';
-import { createConnection } from './createConnection.ts';
+import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
+import { createConnection, localProfile } from './createConnection.ts';
 import { resolvePortConflict } from './portConflict.ts';
-import { readServerOptions } from './settings.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
-export interface LocalClusterDependencies {
+export interface LocalClusterDependencies extends ClusterProjectDependencies {
   /** The bundle that runs the brokers. */
   readonly workerFile: string;
   readonly storagePaths: ClusterDataPaths;
-  readonly workspaceState: vscode.Memento;
-  readonly log: vscode.LogOutputChannel;
-  /**
-   * Builds the security configuration from the current settings.
-   * @throws {Error} If the keys cannot be created or read.
-   */
-  readSecurity(): Promise<EmbeddedSecurity>;
 }
 
 export class LocalCluster implements vscode.Disposable {
   readonly storagePaths: ClusterDataPaths;
+  readonly project: ClusterProject;
   readonly #log: vscode.LogOutputChannel;
-  readonly #readSecurity: () => Promise<EmbeddedSecurity>;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
   readonly #memoryTracker: MemoryClusterTracker;
@@ -58,6 +53,8 @@ export class LocalCluster implements vscode.Disposable {
   #options: ServerOptions | undefined;
   #naming: NamingPolicy | undefined;
   #security = noSecurity;
+  /** The credentials for a cluster that another window or process runs. */
+  #attachClient: ClusterSecurity = {};
   #attachment: AttachedClusterMonitor | undefined;
   #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
   #pendingStart: Promise<void> | undefined;
@@ -66,10 +63,13 @@ export class LocalCluster implements vscode.Disposable {
   readonly onDidChangeConnection = this.#connectionChanged.event;
   readonly onDidChangeStatus = this.#statusChanged.event;
 
-  constructor({ workerFile, storagePaths, workspaceState, log, readSecurity }: LocalClusterDependencies) {
+  constructor(dependencies: LocalClusterDependencies) {
+    const { workerFile, storagePaths, workspaceState, log } = dependencies;
     this.storagePaths = storagePaths;
     this.#log = log;
-    this.#readSecurity = readSecurity;
+    this.project = new ClusterProject(dependencies, storagePaths.dataDirectory, () =>
+      this.#statusChanged.fire(),
+    );
     this.#memoryTracker = new MemoryClusterTracker(storagePaths.memoryFile, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
     this.#embedded = new EmbeddedCluster(
@@ -112,7 +112,19 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
   get autoCreatesTopics(): boolean | undefined {
-    return this.status.kind === 'running' ? this.#options?.autoCreateTopics : undefined;
+    if (this.status.kind !== 'running') return undefined;
+    const config = this.#options?.configs?.['auto.create.topics.enable'];
+    return config === undefined ? this.#options?.autoCreateTopics : config.trim().toLowerCase() === 'true';
+  }
+
+  /** The workspace's cluster file. Undefined unless a cluster runs here or is attached. */
+  get projectFile(): LoadedClusterFile | undefined {
+    return this.connection && this.project.file;
+  }
+
+  /** Resolves when the current start has ended. Undefined if there is none. */
+  get pendingStart(): Promise<void> | undefined {
+    return this.#pendingStart;
   }
 
   /** Whether the data of the embedded cluster survives a stop. */
@@ -126,29 +138,22 @@ export class LocalCluster implements vscode.Disposable {
     return this.isPersistent ? this.storagePaths.dataDirectory : dirname(this.storagePaths.memoryFile);
   }
 
-  /**
-   * The security configuration of the last start. Connections to an attached cluster use the same
-   * credentials.
-   */
+  /** The security configuration of the last start. */
   get security(): EmbeddedSecurity {
     return this.#security;
   }
 
   /**
-   * Starts the embedded cluster, and prompts the user if a port is in use. Never rejects.
-   * @param previousOptions The options of an earlier run to reuse. By default, the options come from the
-   * settings.
+   * Starts the embedded cluster with the settings and the cluster file, and prompts the user if a port is in
+   * use. Resolves when the file's content is there. Never rejects.
+   * @param previousOptions The options of an earlier run, whose brokers, ports and storage are reused.
    */
   start(previousOptions?: ServerOptions): Promise<void> {
     if (this.#attachment?.isAlive === true || this.#embedded.state.kind === 'running') {
-      return Promise.resolve();
+      return this.#pendingStart ?? Promise.resolve();
     }
     this.#detach();
-    const naming = this.#naming === undefined ? {} : { naming: this.#naming };
-    const configuredOptions = readServerOptions(this.storagePaths.dataDirectory);
-    const { schemaRegistryPort } = configuredOptions;
-    const options = { ...(previousOptions ?? configuredOptions), ...naming, schemaRegistryPort };
-    this.#pendingStart ??= this.#startOrAttach(options).finally(() => {
+    this.#pendingStart ??= this.#startOrAttach(previousOptions).finally(() => {
       this.#pendingStart = undefined;
     });
     return this.#pendingStart;
@@ -158,20 +163,38 @@ export class LocalCluster implements vscode.Disposable {
   async stop(): Promise<void> {
     if (this.#attachment === undefined) await this.#memoryTracker.markEnded();
     this.#detach();
+    this.project.cancel();
     await this.#embedded.stop();
     this.#update();
   }
 
-  /**
-   * Restarts with the current settings for security and the schema registry. The data and the broker ports do
-   * not change.
-   */
-  async restartWithData(): Promise<void> {
+  /** Restarts with the current cluster file, and the current settings for security and the registry. */
+  async restartWithData({ keepsPorts = true } = {}): Promise<void> {
     const { state } = this.#embedded;
     if (state.kind !== 'running' || this.#options === undefined) return;
     const options = { ...this.#options, ports: state.nodes.map(({ port }) => port) };
+    await this.#pendingStart;
     await this.#embedded.stop(true);
-    await this.start(options);
+    await this.start(keepsPorts ? options : undefined);
+  }
+
+  /** Removes all messages, and runs the seed files again. Clients stay connected. */
+  async reset(): Promise<void> {
+    const connection = await this.#requireEmbedded();
+    const { resetCluster } = await import('../../clusters/embedded/resetCluster.ts');
+    await resetCluster(this.project.file, connection, () => this.#embedded.manageData({ type: 'reset' }));
+  }
+
+  async saveSnapshot(path: string): Promise<void> {
+    await this.#requireEmbedded();
+    await this.#embedded.manageData({ type: 'saveSnapshot', path });
+  }
+
+  /** Replaces the cluster's data. The connection is replaced too, because it caches metadata and schemas. */
+  async restoreSnapshot(path: string): Promise<void> {
+    await this.#requireEmbedded();
+    await this.#embedded.manageData({ type: 'restoreSnapshot', path });
+    this.#update({ reconnects: true });
   }
 
   /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
@@ -220,15 +243,17 @@ export class LocalCluster implements vscode.Disposable {
    * Starts the cluster. If another window already runs this workspace's cluster, attaches to it instead,
    * because a workspace has only one data directory.
    */
-  async #startOrAttach(requestedOptions: ServerOptions): Promise<void> {
+  async #startOrAttach(previousOptions: ServerOptions | undefined): Promise<void> {
     const { memoryFile } = this.storagePaths;
-    const reportFailure = ({ message }: Error): void => void notifyStartFailed(message, this.#log);
-    const security = await this.#readSecurity().catch(reportFailure);
-    if (security === undefined) return;
-    this.#security = security;
-    const securedOptions = { ...requestedOptions, security: security.listener };
-    const options =
-      requestedOptions.storage === undefined ? { ...securedOptions, memoryFile } : securedOptions;
+    const plan = await this.project.readStartPlan(previousOptions);
+    if (plan === undefined) return;
+    this.#security = plan.security;
+    this.#attachClient = plan.attachClient;
+    const options = {
+      ...plan.options,
+      ...(this.#naming && { naming: this.#naming }),
+      ...(plan.options.storage === undefined && { memoryFile }),
+    };
     const progressOptions = { location: { viewId: 'eddy.explorer' } };
     const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
       await removeExpiredMemoryFiles(memoryFile);
@@ -236,22 +261,19 @@ export class LocalCluster implements vscode.Disposable {
     });
     if (bootstrapServers.length === 0) return await this.#startWith(options);
     const owner = vscode.l10n.t('another window or process running Eddy');
-    const schemaRegistry = await findRegistry(bootstrapServers, security.internalClient);
+    const schemaRegistry = await findRegistry(bootstrapServers, plan.attachClient);
     this.#attach({ bootstrapServers, owner, schemaRegistry });
   }
 
   /** @param fallbacks Options to try in order if a port is in use, before the user is prompted. */
   async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
-    const startMs = performance.now();
-    this.#options = options;
-    const result = await this.#embedded.start(options);
+    const log = (message: string): void => this.#log.warn(message);
+    const result = await withStartupMarker({ file: this.project.file, options, log }, () =>
+      this.#launch(options),
+    );
     switch (result.kind) {
-      case 'running': {
-        const elapsedMs = Math.round(performance.now() - startMs);
-        this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
-        void this.#storageWarnings.notify();
-        return await this.#rememberRun(options, result.isRestored === true);
-      }
+      case 'running':
+        return;
       case 'failed':
         this.#log.error(`cluster did not start: ${result.reason}`);
         if (this.#embedded.state.kind === 'failed') void notifyStartFailed(result.reason, this.#log);
@@ -266,6 +288,19 @@ export class LocalCluster implements vscode.Disposable {
     }
   }
 
+  async #launch(options: ServerOptions): ReturnType<EmbeddedCluster['start']> {
+    const startMs = performance.now();
+    this.#options = options;
+    const result = await this.#embedded.start(options);
+    if (result.kind !== 'running') return result;
+    const elapsedMs = Math.round(performance.now() - startMs);
+    this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
+    void this.#storageWarnings.notify();
+    await this.#rememberRun(options, result.isRestored === true);
+    await this.project.prepare(options, this.connection?.service.profile, result.isRestored !== true);
+    return result;
+  }
+
   /** Stores the options of an in-memory cluster, so that it resumes after Reload Window. */
   async #rememberRun(options: ServerOptions, isRestored: boolean): Promise<void> {
     const { state } = this.#embedded;
@@ -273,6 +308,13 @@ export class LocalCluster implements vscode.Disposable {
       return await this.#memoryTracker.markEnded();
     await this.#memoryTracker.markRunning({ ...options, ports: state.nodes.map(({ port }) => port) });
     if (isRestored) notifyRestored(this.#log);
+  }
+
+  /** Waits for the seed files of a pending start. */
+  async #requireEmbedded(): Promise<ClusterConnection> {
+    if (this.status.kind === 'running') await this.#pendingStart;
+    if (this.status.kind === 'running' && this.connection !== undefined) return this.connection;
+    throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
   }
 
   async #restoreStrayLogs(): Promise<void> {
@@ -283,9 +325,10 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   async #resolvePortConflict(port: number, options: ServerOptions): Promise<void> {
-    const resolution = await resolvePortConflict(port, this.#security.internalClient);
+    const resolution = await resolvePortConflict(port, options, this.#attachClient);
     switch (resolution.kind) {
       case 'attach':
+        this.#attachClient = resolution.security;
         return this.#attach(resolution);
       case 'otherPorts': {
         const [first, ...rest] = withFallbackPorts(options);
@@ -313,11 +356,15 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** Opens or closes the connection to match the status, and notifies the listeners. */
-  #update(): void {
+  #update({ reconnects = false } = {}): void {
     const status = this.status;
-    const profile = localProfile(status, this.#security.internalClient);
+    const profile = localProfile(
+      status,
+      status.kind === 'running' ? this.#security.internalClient : this.#attachClient,
+    );
     const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
-    if (key !== (this.#connection?.key ?? '')) {
+    if (status.kind !== 'running') this.project.cancel();
+    if (reconnects || key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();
       const hasMajority = status.kind === 'running' ? () => this.#hasMajority : undefined;
       this.#connection = profile && { key, value: createConnection(profile, hasMajority) };
@@ -340,17 +387,4 @@ export class LocalCluster implements vscode.Disposable {
     const { state } = this.#embedded;
     return state.kind !== 'running' || hasRunningMajority(state.nodes);
   }
-}
-
-function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {
-  if (status.kind !== 'running' && status.kind !== 'attached') return undefined;
-  const isEmbedded = status.kind === 'running';
-  const url = status.schemaRegistry?.url;
-  return {
-    id: isEmbedded ? 'embedded' : 'attached',
-    name: isEmbedded ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
-    bootstrapServers: status.bootstrapServers,
-    security,
-    ...(url !== undefined && { schemaRegistry: { url } }),
-  };
 }

@@ -9,22 +9,37 @@ import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 import type { AttachedCluster } from '../../clusters/embedded/attachedClusterMonitor.ts';
 import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
 import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
+import { isContainerPort } from '../../clusters/embedded/serverOptions.ts';
+import type { ServerOptions } from '../../server/control.ts';
 import { clusterSection } from './settings.ts';
 
 export type PortConflictResolution =
-  | ({ readonly kind: 'attach' } & AttachedCluster)
+  | ({ readonly kind: 'attach'; readonly security: ClusterSecurity } & AttachedCluster)
   | { readonly kind: 'otherPorts' }
   | { readonly kind: 'nothing' };
 
-/** @param security The credentials that this window uses to connect to an Eddy cluster. */
+/** @param eddySecurity The credentials that this window uses to connect to an Eddy cluster. */
 export async function resolvePortConflict(
-  port: number,
-  security: ClusterSecurity,
+  takenPort: number,
+  options: ServerOptions,
+  eddySecurity: ClusterSecurity,
 ): Promise<PortConflictResolution> {
-  const [holder, cluster] = await Promise.all([
+  // If `eddy broker` runs the same project, it holds the first broker's port too.
+  const isForContainers = isContainerPort(options, takenPort);
+  const port = (isForContainers && options.ports[0]) || takenPort;
+  const [holder, { cluster, security }] = await Promise.all([
     findPortHolder(port),
-    probeCluster(`127.0.0.1:${port}`, security),
+    probe(port, eddySecurity),
   ]);
+  if (isForContainers && cluster === undefined) {
+    const message = vscode.l10n.t(
+      'Eddy needs port {0} for containers, but it is in use by {1}. Stop that process, or change "port" in the cluster file and generate the Compose override again.',
+      String(takenPort),
+      ownerText(await findPortHolder(takenPort), undefined),
+    );
+    void vscode.window.showErrorMessage(message);
+    return { kind: 'nothing' };
+  }
   const owner = ownerText(holder, cluster);
   const attachResolution =
     cluster === undefined
@@ -33,6 +48,7 @@ export async function resolvePortConflict(
           kind: 'attach',
           bootstrapServers: brokerAddresses(cluster.info),
           owner,
+          security,
         } satisfies PortConflictResolution);
   if (attachResolution !== undefined && isThisMachine(cluster?.machine))
     return { ...attachResolution, schemaRegistry: cluster?.schemaRegistry };
@@ -42,10 +58,11 @@ export async function resolvePortConflict(
   const inUseMessage = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
   const kafkaNote =
     attachResolution === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
-  const choices =
-    attachResolution === undefined
-      ? [otherPortsLabel, settingsLabel]
-      : [attachLabel, otherPortsLabel, settingsLabel];
+  const choices = [
+    ...(attachResolution === undefined ? [] : [attachLabel]),
+    ...(isForContainers ? [] : [otherPortsLabel]),
+    settingsLabel,
+  ];
   const choice = await vscode.window.showWarningMessage(inUseMessage + kafkaNote, ...choices);
   if (choice === settingsLabel) {
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`);
@@ -54,6 +71,14 @@ export async function resolvePortConflict(
     return attachResolution;
   }
   return { kind: choice === otherPortsLabel ? 'otherPorts' : 'nothing' };
+}
+
+/** Another Kafka does not know Eddy's users, but a development broker usually requires no login. */
+async function probe(port: number, security: ClusterSecurity) {
+  const address = `127.0.0.1:${port}`;
+  const cluster = await probeCluster(address, security);
+  if (cluster !== undefined || Object.keys(security).length === 0) return { cluster, security };
+  return { cluster: await probeCluster(address), security: {} };
 }
 
 function ownerText(holder: PortHolder | undefined, cluster: ProbedCluster | undefined): string {

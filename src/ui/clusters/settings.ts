@@ -1,7 +1,6 @@
-/** Reads the `eddy.cluster.*` settings and converts them to options for the embedded cluster. */
+/** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
-import { type ClusterSettings, toServerOptions } from '../../clusters/embedded/serverOptions.ts';
-import type { ServerOptions } from '../../server/control.ts';
+import type { ClusterSettings } from '../../clusters/embedded/serverOptions.ts';
 
 export const clusterSection = 'eddy.cluster';
 
@@ -27,7 +26,14 @@ export function startsOnOpen(): boolean {
   );
 }
 
-/** @param dataDirectory The directory for the data of a persistent cluster. */
-export function readServerOptions(dataDirectory: string): ServerOptions {
-  return toServerOptions(readClusterSettings(), dataDirectory);
+/** Returns the settings that have a value in any settings file, even if it equals the default. */
+export function listExplicitSettings(): ReadonlySet<keyof ClusterSettings> {
+  const section = vscode.workspace.getConfiguration(clusterSection);
+  const names = Object.keys(readClusterSettings()) as (keyof ClusterSettings)[];
+  return new Set(
+    names.filter((name) => {
+      const values = section.inspect(name === 'schemaRegistryPort' ? 'schemaRegistry.port' : name);
+      return (values?.workspaceValue ?? values?.globalValue) !== undefined;
+    }),
+  );
 }

@@ -1,0 +1,151 @@
+/** Tests how the settings and the cluster file are combined for a start in the editor. */
+import assert from 'node:assert/strict';
+import { noSecurity } from '../../../../src/clusters/embedded/embeddedSecurity.ts';
+import {
+  type ClusterSettings,
+  isContainerPort,
+  toServerOptions,
+  withFallbackPorts,
+} from '../../../../src/clusters/embedded/serverOptions.ts';
+import {
+  findRestartReason,
+  planStart,
+  type StartSources,
+  usesDefaultRegistryPort,
+} from '../../../../src/clusters/embedded/startPlan.ts';
+import type { ClusterFile } from '../../../../src/project/clusterFile.ts';
+import { containerListenerOptions } from '../../../../src/project/containerAccess.ts';
+import { mergeServerOptions } from '../../../../src/project/mergeServerOptions.ts';
+
+const defaults: ClusterSettings = {
+  brokers: 3,
+  port: 9092,
+  schemaRegistryPort: 8081,
+  autoCreateTopics: true,
+  defaultPartitions: 3,
+  defaultReplicationFactor: 3,
+  memoryLimit: 1024,
+  persistence: 'memory',
+  flush: 'os',
+};
+const containers = { host: 'kafka', port: 29_092 };
+
+function sources(content: ClusterFile | undefined, explicit: Partial<ClusterSettings> = {}): StartSources {
+  return {
+    file: content && { path: '/shop/.eddy/cluster.json', root: '/shop', content },
+    settings: { ...defaults, ...explicit },
+    explicitSettings: new Set(Object.keys(explicit) as (keyof ClusterSettings)[]),
+    security: noSecurity,
+    dataDirectory: '/data',
+  };
+}
+
+describe('planStart', () => {
+  const file: ClusterFile = {
+    brokers: 2,
+    port: 9192,
+    configs: { 'num.partitions': 1 },
+    topics: { orders: { replicationFactor: 2 } },
+    schemas: { 'orders-value': 'order.avsc' },
+    containers,
+  };
+
+  it('uses only the settings without a file', () => {
+    const expected = { ...toServerOptions(defaults, '/data'), security: {} };
+    assert.deepEqual(planStart(sources(undefined)).options, expected);
+  });
+
+  it('gives the options of eddy broker if no setting is set', () => {
+    const expected = { ...mergeServerOptions(file, {}), containers: containerListenerOptions(file, '/shop') };
+    assert.deepEqual(planStart(sources(file)).options, expected);
+  });
+
+  it('lets explicit settings override the file, even if they equal the defaults', () => {
+    const explicit = { brokers: 1, port: 9092, defaultPartitions: 3, schemaRegistryPort: 0 };
+    const { options } = planStart(sources(file, explicit));
+    assert.deepEqual(options.ports, [9092]);
+    assert.deepEqual(options.topics, [{ name: 'orders', partitions: 3, replicationFactor: 1, configs: {} }]);
+    assert.equal(options.schemaRegistryPort, undefined);
+    assert.equal(options.containers?.brokers.length, 1);
+  });
+
+  it("limits the settings' replication factor by the file's number of brokers", () => {
+    const { options } = planStart(sources({ brokers: 5 }, { defaultReplicationFactor: 7 }));
+    assert.equal(options.defaultReplicationFactor, 5);
+  });
+
+  it('keeps the brokers, ports and storage of the previous run', () => {
+    const previous = planStart(sources(file, { persistence: 'workspace' })).options;
+    const { options } = planStart(sources({ brokers: 5, port: 1234, configs: { a: 1 } }), previous);
+    assert.deepEqual([options.ports, options.storage], [[9192, 9193], previous.storage]);
+    assert.deepEqual(options.configs, { a: '1' });
+  });
+
+  it('drops the values of a file that the previous run had', () => {
+    const { options } = planStart(sources(undefined), planStart(sources(file)).options);
+    assert.deepEqual([options.configs, options.containers, options.topics], [undefined, undefined, []]);
+  });
+
+  it("connects as an internal super user, and attaches as the file's super user", () => {
+    const acls = [{ user: 'app', operations: ['Read'], topic: 'orders' }];
+    const plan = planStart(sources({ users: { app: 'a', admin: 'b' }, superUsers: ['admin'], acls }));
+    const { sasl } = plan.security.internalClient;
+    assert.ok(sasl !== undefined && 'password' in sasl);
+    assert.deepEqual(plan.options.security?.sasl?.users.at(-1), {
+      name: sasl.username,
+      password: sasl.password,
+    });
+    assert.ok(plan.options.security?.authorizer?.superUsers.includes(`User:${sasl.username}`));
+    assert.deepEqual(plan.attachClient.sasl, {
+      mechanism: 'SCRAM-SHA-512',
+      username: 'admin',
+      password: 'b',
+    });
+    assert.equal(plan.security.settings.protocol, 'SASL_PLAINTEXT');
+    assert.deepEqual(plan.security.settings.users, ['app', 'admin']);
+    assert.equal(plan.security.keys.passwords.get('app'), 'a');
+  });
+
+  it('never offers the ports of the container listener as other ports', () => {
+    const { options } = planStart(sources({ brokers: 1, containers }));
+    assert.deepEqual([isContainerPort(options, 19_092), isContainerPort(options, 9092)], [true, false]);
+    assert.deepEqual(
+      withFallbackPorts(options).map(({ ports }) => ports),
+      [[29_092], [39_092], [0]],
+    );
+  });
+});
+
+describe('usesDefaultRegistryPort', () => {
+  it('is false if the user or the file has set the port', () => {
+    assert.equal(usesDefaultRegistryPort(sources({ schemaRegistry: true })), true);
+    assert.equal(usesDefaultRegistryPort(sources({ schemaRegistry: { port: 8081 } })), false);
+    assert.equal(usesDefaultRegistryPort(sources(undefined, { schemaRegistryPort: 8081 })), false);
+  });
+});
+
+describe('findRestartReason', () => {
+  const cases: readonly (readonly [ClusterFile, string | undefined])[] = [
+    [{ topics: { orders: {} }, seed: ['a.kafka'], terminalVariables: true }, undefined],
+    [{ brokers: 1 }, 'brokers'],
+    [{ port: 9192 }, 'ports'],
+    [{ configs: { 'num.partitions': 1 } }, 'options'],
+    [{ users: { app: 'a' } }, 'options'],
+    [{ containers }, 'options'],
+    [{ schemas: { 'orders-value': 'order.avsc' } }, 'options'],
+  ];
+  for (const [content, reason] of cases) {
+    it(`returns ${reason} for ${Object.keys(content).join(', ')}`, () => {
+      assert.equal(findRestartReason(sources({}), sources(content).file), reason);
+    });
+  }
+
+  it('ignores a key that a setting overrides', () => {
+    assert.equal(findRestartReason(sources({}, { brokers: 3 }), sources({ brokers: 1 }).file), undefined);
+  });
+
+  it('keeps a running registry unless the file disables it', () => {
+    assert.equal(findRestartReason(sources(undefined), sources({}).file), undefined);
+    assert.equal(findRestartReason(sources(undefined), sources({ schemaRegistry: false }).file), 'options');
+  });
+});
