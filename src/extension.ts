@@ -46,6 +46,7 @@ import { registerNaming } from './ui/naming/register.ts';
 import { namingSection } from './ui/naming/settings.ts';
 import { TopicNaming } from './ui/naming/topicNaming.ts';
 import { WorkspaceNames } from './ui/naming/workspaceNames.ts';
+import { registerProject } from './ui/project/register.ts';
 import { registerSchemaFiles } from './ui/schemaFiles/register.ts';
 import { registerSubjectCommands } from './ui/schemas/subjectCommands.ts';
 import { KeyStore } from './ui/security/keyStore.ts';
@@ -114,6 +115,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
   const onClusterChanged = () => void topicsChanged();
   return {
     ...registerClusterCommands(context, clusters, log),
+    ...registerProject(context, clusters, explorer, log),
     ...remoteCommands(clusters, remotes, log),
     ...registerActivities(context, activities),
     ...registerSecurity(context, clusters, keys),

@@ -28,12 +28,13 @@ type RowTarget = 'row' | 'topics' | 'broker' | 'user' | 'clusterId' | 'savedClus
 
 /** A command appears once for each group, for example `inline@1` and `1_topic@2`. */
 export interface MenuItem {
-  readonly menu: 'editor/title' | 'editor/context' | 'view/title' | 'view/item/context' | SubmenuId;
+  readonly menu: BuiltInMenuId | SubmenuId;
   readonly when?: string;
   readonly groups: readonly string[];
 }
 
-type SubmenuId = 'eddy.topic.copyAs';
+type BuiltInMenuId = 'editor/title' | 'editor/context' | 'explorer/context' | 'view/title' | 'view/item/context';
+type SubmenuId = 'eddy.topic.copyAs' | 'eddy.cluster.data';
 
 export type SubmenuTable = Record<SubmenuId, { readonly label: string; readonly menus: readonly MenuItem[] }>;
 

@@ -20,6 +20,8 @@ export type CommandId = keyof typeof commandTable;
 const running = `${state} == running`;
 const embedded = `${running} && !eddy.cluster.remote`;
 const hasFolder = 'workspaceFolderCount > 0 && !virtualWorkspace';
+const hasProject = `${hasFolder} && isWorkspaceTrusted`;
+const composeFile = 'resourceFilename =~ /compose.*[.]ya?ml$/';
 const kafkaFile = 'resourceLangId == kafka';
 const schemaFile = 'resourceScheme != eddy-schema && resourceFilename =~ /[.](avsc|proto|schema[.]json)$/';
 const registryOrSchemaFile = `${hasRegistry} || ${schemaFile}`;
@@ -36,6 +38,8 @@ const anySchema = /^(subject|version)/;
 // Row menus list frequent actions first. Destructive actions come last, in a group that starts with `9_`.
 export const submenuTable = {
   'eddy.topic.copyAs': { label: 'Copy As', menus: [rowItem(userTopic, '2_copy@2')] },
+  'eddy.cluster.data': {
+ label: 'Reset and Snapshots', menus: [toolbarItem('explorer', '1_cluster@5', embedded), rowItem(/^cluster\.running/, '4_project@1')] },
 } satisfies SubmenuTable;
 
 // biome-ignore format: with one line per property, the table would be three times as long
@@ -89,6 +93,18 @@ export const commandTable = {
   'eddy.cluster.deleteData': { title: 'Delete Stored Data…',
     enablement: `${state} != running && ${state} != starting`,
     menus: [toolbarItem('explorer', '9_data@1', `${state} =~ /^(stopped|failed|gone)$/`)] },
+
+  'eddy.project.importCompose': { title: 'Import from Docker Compose…', palette: hasProject,
+    menus: [menu('explorer/context', `${composeFile} && ${hasProject}`, 'eddy@1')] },
+  'eddy.project.saveCluster': { title: 'Save Cluster as Project File', target: 'cluster',
+    palette: `${connected} && ${hasProject}`,
+    menus: [onlyIf(hasProject, rowItem(/^cluster\.(running|attached|remote)/, '4_project@2'))] },
+  'eddy.cluster.saveSnapshot': { title: 'Save Snapshot…', palette: embedded,
+    menus: [submenuItem('eddy.cluster.data', '1_snapshot@1')] },
+  'eddy.cluster.restoreSnapshot': { title: 'Restore Snapshot…', refreshes: true, palette: embedded,
+    menus: [submenuItem('eddy.cluster.data', '1_snapshot@2')] },
+  'eddy.cluster.reset': { title: 'Reset Cluster', refreshes: true, palette: embedded,
+    menus: [submenuItem('eddy.cluster.data', '9_reset@1')] },
 
   'eddy.broker.kill': { title: 'Kill Broker', icon: 'zap', target: 'broker', refreshes: true, palette: false,
     menus: [rowItem(runningBroker, '9_broker@2')] },

@@ -1,0 +1,80 @@
+/** The commands that reset the embedded cluster, and save and restore its snapshots. */
+import * as vscode from 'vscode';
+import type { Clusters } from '../clusters/clusters.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { confirm } from './confirm.ts';
+import { pickSnapshot } from './pickSnapshot.ts';
+import { findSnapshot, type SnapshotStore } from './snapshotStore.ts';
+
+const statusMessageMs = 5_000;
+
+export function clusterDataCommands(clusters: Clusters, store: SnapshotStore) {
+  const embeddedOnly = (run: (clusters: Clusters, store: SnapshotStore) => Promise<void>) => async () => {
+    if (clusters.embedded !== undefined) return await run(clusters, store);
+    void vscode.window.showWarningMessage(
+      vscode.l10n.t('This command needs the embedded cluster of this window. Start it and select it first.'),
+    );
+  };
+  return {
+    'eddy.cluster.reset': embeddedOnly(reset),
+    'eddy.cluster.saveSnapshot': embeddedOnly(saveSnapshot),
+    'eddy.cluster.restoreSnapshot': embeddedOnly(restoreSnapshot),
+  } satisfies Handlers;
+}
+
+async function reset({ local }: Clusters): Promise<void> {
+  const sentences = [
+    vscode.l10n.t('All messages are deleted permanently. Topics, schemas, and client connections remain.'),
+  ];
+  if (local.projectFile?.content.seed?.length)
+    sentences.push(vscode.l10n.t('The seed messages are published again.'));
+  const question = vscode.l10n.t('Reset the embedded cluster?');
+  if (!(await confirm(question, sentences.join(' '), vscode.l10n.t('Reset')))) return;
+  await withViewProgress(() => local.reset());
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Reset the cluster'), statusMessageMs);
+}
+
+async function saveSnapshot({ local }: Clusters, store: SnapshotStore): Promise<void> {
+  const snapshots = await store.list();
+  const name = await vscode.window.showInputBox({
+    title: vscode.l10n.t('Save Snapshot'),
+    prompt: vscode.l10n.t('Snapshot name'),
+    validateInput: (text) => store.validateName(text, snapshots),
+  });
+  if (name === undefined) return;
+  const existing = findSnapshot(snapshots, name);
+  if (existing !== undefined) {
+    const question = vscode.l10n.t('Replace snapshot "{0}"?', existing.name);
+    const detail = vscode.l10n.t('Its saved data is replaced with the current data of the cluster.');
+    if (!(await confirm(question, detail, vscode.l10n.t('Replace')))) return;
+  }
+  await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path)));
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), statusMessageMs);
+}
+
+async function restoreSnapshot({ local }: Clusters, store: SnapshotStore): Promise<void> {
+  if ((await store.list()).length === 0) return void offerFirstSnapshot();
+  const snapshot = await pickSnapshot(store);
+  if (snapshot === undefined) return;
+  const question = vscode.l10n.t('Restore snapshot "{0}"?', snapshot.name);
+  const detail = vscode.l10n.t(
+    'The current topics, messages, offsets, and schemas are replaced. To keep them, save a snapshot first.',
+  );
+  if (!(await confirm(question, detail, vscode.l10n.t('Restore')))) return;
+  await withViewProgress(() => local.restoreSnapshot(snapshot.path));
+  void vscode.window.showInformationMessage(
+    vscode.l10n.t(
+      'Restored snapshot "{0}". Restart connected applications, because their offsets and schema IDs belong to the replaced data.',
+      snapshot.name,
+    ),
+  );
+}
+
+async function offerFirstSnapshot(): Promise<void> {
+  const save = vscode.l10n.t('Save Snapshot…');
+  const message = vscode.l10n.t('This workspace has no snapshots.');
+  if ((await vscode.window.showInformationMessage(message, save)) === save)
+    await runCommand('eddy.cluster.saveSnapshot');
+}

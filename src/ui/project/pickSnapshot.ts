@@ -1,0 +1,47 @@
+/** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
+import * as vscode from 'vscode';
+import { confirm } from './confirm.ts';
+import { formatSize, type SnapshotStore, type StoredSnapshot } from './snapshotStore.ts';
+
+interface SnapshotItem extends vscode.QuickPickItem {
+  readonly snapshot: StoredSnapshot;
+}
+
+interface SnapshotChoice {
+  readonly action: 'restore' | 'delete';
+  readonly snapshot: StoredSnapshot;
+}
+
+/** Returns undefined if the user cancels, or deletes the last snapshot. */
+export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot | undefined> {
+  const snapshots = await store.list();
+  const choice = snapshots.length === 0 ? undefined : await showSnapshots(snapshots);
+  if (choice?.action !== 'delete') return choice?.snapshot;
+  const question = vscode.l10n.t('Delete snapshot "{0}"?', choice.snapshot.name);
+  const detail = vscode.l10n.t('The snapshot is deleted permanently. The cluster does not change.');
+  if (await confirm(question, detail, vscode.l10n.t('Delete'))) await store.delete(choice.snapshot);
+  return await pickSnapshot(store);
+}
+
+function showSnapshots(snapshots: readonly StoredSnapshot[]): Promise<SnapshotChoice | undefined> {
+  const dates = new Intl.DateTimeFormat(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
+  const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: vscode.l10n.t('Delete Snapshot') }];
+  const picker = vscode.window.createQuickPick<SnapshotItem>();
+  picker.title = vscode.l10n.t('Restore Snapshot');
+  picker.placeholder = vscode.l10n.t('Select a snapshot');
+  picker.items = snapshots.map((snapshot) => ({
+    label: snapshot.name,
+    description: `${dates.format(snapshot.savedAtMs)} · ${formatSize(snapshot.sizeBytes)}`,
+    buttons,
+    snapshot,
+  }));
+  return new Promise<SnapshotChoice | undefined>((resolve) => {
+    picker.onDidAccept(() => {
+      const [item] = picker.selectedItems;
+      if (item !== undefined) resolve({ action: 'restore', snapshot: item.snapshot });
+    });
+    picker.onDidTriggerItemButton(({ item }) => resolve({ action: 'delete', snapshot: item.snapshot }));
+    picker.onDidHide(() => resolve(undefined));
+    picker.show();
+  }).finally(() => picker.dispose());
+}

@@ -1,0 +1,33 @@
+/** Registers the commands for a project's cluster: import, save, reset and snapshots. */
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import * as vscode from 'vscode';
+import { listCandidateDirectories } from '../../clusters/embedded/dataPaths.ts';
+import type { Clusters } from '../clusters/clusters.ts';
+import type { VisibleView } from '../clusters/startOnOpen.ts';
+import type { Handlers } from '../commands/register.ts';
+import { clusterDataCommands } from './clusterDataCommands.ts';
+import { importFromCompose } from './importFromCompose.ts';
+import { saveClusterAsFile } from './saveClusterAsFile.ts';
+import { SnapshotStore } from './snapshotStore.ts';
+import { trackProjectSource } from './trackProjectSource.ts';
+
+export function registerProject(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: Clusters,
+  view: VisibleView,
+  log: vscode.LogOutputChannel,
+) {
+  subscriptions.push(trackProjectSource(view, log));
+  const snapshots = new SnapshotStore(findSnapshotDirectory(clusters), vscode.l10n);
+  return {
+    'eddy.project.importCompose': (resource) => importFromCompose(clusters, resource),
+    'eddy.project.saveCluster': saveClusterAsFile,
+    ...clusterDataCommands(clusters, snapshots),
+  } satisfies Handlers;
+}
+
+function findSnapshotDirectory({ local }: Clusters): string {
+  const candidates = listCandidateDirectories(join(dirname(local.storagePaths.dataDirectory), 'snapshots'));
+  return candidates.find((candidate) => existsSync(candidate)) ?? candidates[0];
+}
