@@ -33,7 +33,12 @@ export interface MenuItem {
   readonly groups: readonly string[];
 }
 
-type BuiltInMenuId = 'editor/title' | 'editor/context' | 'explorer/context' | 'view/title' | 'view/item/context';
+type BuiltInMenuId =
+  | 'editor/title'
+  | 'editor/context'
+  | 'explorer/context'
+  | 'view/title'
+  | 'view/item/context';
 type SubmenuId = 'eddy.topic.copyAs' | 'eddy.cluster.data';
 
 export type SubmenuTable = Record<SubmenuId, { readonly label: string; readonly menus: readonly MenuItem[] }>;

@@ -39,7 +39,9 @@ const anySchema = /^(subject|version)/;
 export const submenuTable = {
   'eddy.topic.copyAs': { label: 'Copy As', menus: [rowItem(userTopic, '2_copy@2')] },
   'eddy.cluster.data': {
- label: 'Reset and Snapshots', menus: [toolbarItem('explorer', '1_cluster@5', embedded), rowItem(/^cluster\.running/, '4_project@1')] },
+    label: 'Reset and Snapshots',
+    menus: [toolbarItem('explorer', '1_cluster@5', embedded), rowItem(/^cluster\.running/, '4_project@1')],
+  },
 } satisfies SubmenuTable;
 
 // biome-ignore format: with one line per property, the table would be three times as long

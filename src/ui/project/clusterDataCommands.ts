@@ -33,7 +33,7 @@ async function reset({ local }: Clusters): Promise<void> {
   const question = vscode.l10n.t('Reset the embedded cluster?');
   if (!(await confirm(question, sentences.join(' '), vscode.l10n.t('Reset')))) return;
   await withViewProgress(() => local.reset());
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Reset the cluster'), statusMessageMs);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('The cluster was reset'), statusMessageMs);
 }
 
 async function saveSnapshot({ local }: Clusters, store: SnapshotStore): Promise<void> {

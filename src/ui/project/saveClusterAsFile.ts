@@ -49,7 +49,10 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {
   const [merge, replace] = [vscode.l10n.t('Merge'), vscode.l10n.t('Replace')];
   const canMerge = paths.includes(clusterFilePath);
-  const listed = [...paths.toSorted().slice(0, maxListedFiles), ...(paths.length > maxListedFiles ? ['…'] : [])];
+  const listed = [
+    ...paths.toSorted().slice(0, maxListedFiles),
+    ...(paths.length > maxListedFiles ? ['…'] : []),
+  ];
   const lines = [vscode.l10n.t('These files already exist: {0}', listed.join(', '))];
   if (canMerge)
     lines.push(

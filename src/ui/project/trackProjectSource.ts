@@ -21,7 +21,8 @@ export function trackProjectSource(view: VisibleView, log: vscode.LogOutputChann
     const hasClusterFile = findClusterFileFolder() !== undefined;
     const hasCompose = !hasClusterFile && view.isVisible && (await hasComposeFile(log));
     const source = hasClusterFile ? 'clusterFile' : hasCompose && 'composeFile';
-    if (id === latestUpdate) await vscode.commands.executeCommand('setContext', 'eddy.project.source', source);
+    if (id === latestUpdate)
+      await vscode.commands.executeCommand('setContext', 'eddy.project.source', source);
   };
   const scheduleUpdate = (): void => {
     clearTimeout(timer);
