@@ -46,6 +46,7 @@ import { registerNaming } from './ui/naming/register.ts';
 import { namingSection } from './ui/naming/settings.ts';
 import { TopicNaming } from './ui/naming/topicNaming.ts';
 import { WorkspaceNames } from './ui/naming/workspaceNames.ts';
+import { registerClusterFileDiagnostics } from './ui/project/clusterFileDiagnostics.ts';
 import { registerProject } from './ui/project/register.ts';
 import { registerSchemaFiles } from './ui/schemaFiles/register.ts';
 import { registerSubjectCommands } from './ui/schemas/subjectCommands.ts';
@@ -63,6 +64,7 @@ export function activate(context: vscode.ExtensionContext): void {
     enforceNaming(local, conventions),
     trackContextKeys(clusters, services.remotes, activities),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
+    registerClusterFileDiagnostics(),
     startOnOpen(explorer, () => local.start()),
   );
   context.subscriptions.push(...registerCommands(services, registerFeatures(context, services)));

@@ -1,6 +1,8 @@
 /**
- * Tests the UI for controller failure, loss of the majority, preferred leader election and re-created topics.
+ * Tests the UI for controller failure, loss of the majority, preferred leader election, re-created topics,
+ * reset and snapshots.
  */
+import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
@@ -9,9 +11,11 @@ import { assertAccessible } from './accessibility.ts';
 import {
   captureTestEnd,
   dashboardFrame,
+  fillInputBox,
   killBroker,
   openEddy,
   openWorkbench,
+  pickItem,
   runCommand,
   runContextMenuItem,
   screenshotDir,
@@ -123,5 +127,23 @@ describe('leader elections and re-created topics', function () {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
     await dashboard.getByText(`${topic} created again by client shop-1`).waitFor();
+  });
+
+  it('saves a snapshot, resets the cluster and restores the snapshot', async () => {
+    const countMessages = async () =>
+      (await client.offsets([topic])).reduce((sum, { low, high }) => sum + Number(high - low), 0);
+    const confirm = (name: string) => page.getByRole('dialog').getByRole('button', { name }).click();
+    await runCommand(page, 'Eddy: Save Snapshot');
+    await fillInputBox(page, 'Snapshot name', 'one order');
+    await page.locator('.statusbar-item', { hasText: 'Saved snapshot' }).waitFor();
+    await runCommand(page, 'Eddy: Reset Cluster');
+    await confirm('Reset');
+    await page.locator('.statusbar-item', { hasText: 'The cluster was reset' }).waitFor();
+    assert.equal(await countMessages(), 0);
+    await runCommand(page, 'Eddy: Restore Snapshot');
+    await pickItem(page, 'Select a snapshot', 'one order');
+    await confirm('Restore');
+    await page.locator('.notification-toast', { hasText: 'Restart connected applications' }).waitFor();
+    assert.equal(await countMessages(), 1);
   });
 });

@@ -135,7 +135,7 @@ describe('the schema of .eddy/naming.json', () => {
       { fileMatch: '.eddy/naming.json', url: './media/naming.schema.json' },
       { fileMatch: '.eddy/environments.json', url: './media/environments.schema.json' },
       { fileMatch: '.eddy/schemas.json', url: './media/schemas.schema.json' },
-      { fileMatch: '.eddy/cluster.json', url: './media/cluster.schema.json' },
+      { fileMatch: '.eddy/cluster.json', url: './media/cluster.editor.schema.json' },
     ]);
   });
 });
