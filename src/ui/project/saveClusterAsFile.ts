@@ -22,7 +22,7 @@ export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
   const choice = existing.length === 0 ? 'replace' : await promptForExistingFiles(existing);
   if (choice === undefined) return;
   if (choice === 'merge') {
-    const { content } = await project.loadCheckedFile(join(root, clusterFilePath));
+    const { content } = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
     description = mergeDescription(content, description);
   }
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
