@@ -1,8 +1,5 @@
 /** Registers the commands for a project's cluster: import, save, reset and snapshots. */
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
-import { listCandidateDirectories } from '../../clusters/embedded/dataPaths.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -19,15 +16,10 @@ export function registerProject(
   log: vscode.LogOutputChannel,
 ) {
   subscriptions.push(trackProjectSource(view, log));
-  const snapshots = new SnapshotStore(findSnapshotDirectory(clusters), vscode.l10n);
+  const snapshots = new SnapshotStore(clusters.local.storagePaths.snapshotDirectory, vscode.l10n);
   return {
     'eddy.project.importCompose': (resource) => importFromCompose(clusters, resource),
     'eddy.project.saveCluster': saveClusterAsFile,
     ...clusterDataCommands(clusters, snapshots),
   } satisfies Handlers;
-}
-
-function findSnapshotDirectory({ local }: Clusters): string {
-  const candidates = listCandidateDirectories(join(dirname(local.storagePaths.dataDirectory), 'snapshots'));
-  return candidates.find((candidate) => existsSync(candidate)) ?? candidates[0];
 }
