@@ -18,6 +18,7 @@ import {
 } from '../../clusters/embedded/startPlan.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import type { ServerOptions } from '../../server/control.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { notifyRegistryMoved, notifyStartFailed } from './clusterNotifications.ts';
 import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError } from './projectFile.ts';
 import { listExplicitSettings, readClusterSettings } from './settings.ts';
@@ -129,6 +130,8 @@ export class ClusterProject {
         );
       });
     await Promise.race([preparation, once(signal, 'abort')]);
+    // The side bar has read the ACLs and schemas before they were created.
+    if (!signal.aborted) void runCommand('eddy.refresh');
   }
 
   /** Call this before the cluster stops. Otherwise `prepare` would wait until its requests time out. */

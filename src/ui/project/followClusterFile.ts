@@ -103,6 +103,7 @@ class ClusterFileFollower implements vscode.Disposable {
     for (const change of changes) this.#log.info(`applied ${clusterFilePath}: ${change}`);
     for (const note of notes) this.#log.warn(note);
     if (changes.length + notes.length === 0) return;
+    void runCommand('eddy.refresh');
     showStatus(
       notes.length === 0
         ? vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, changes.length)
