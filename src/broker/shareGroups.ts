@@ -5,6 +5,7 @@
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
+import type { MessageReset } from './messageReset.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';
@@ -14,6 +15,7 @@ import { ShareCoordinator } from './shareCoordinator.ts';
 
 interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
   readonly configs: BrokerConfigs;
+  readonly messageReset: MessageReset;
 }
 
 export class ShareGroups {
@@ -28,7 +30,7 @@ export class ShareGroups {
     this.states = new ShareStateClient(host, peers);
     this.coordinator = new ShareCoordinator(host);
     this.partitions = new SharePartitionManager(host, this.states);
-    this.offsets = new ShareOffsets(host.image, this.states, peers);
+    this.offsets = new ShareOffsets(host.image, this.states, peers, host.messageReset);
   }
 
   /** Called after a local replica has changed its role or was removed. */

@@ -7,6 +7,8 @@ import type { describeShareGroupOffsetsApi } from '../../protocol/messages/descr
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
+import type { MessageReset } from '../messageReset.ts';
+import { partitionKey } from '../partitionKey.ts';
 import type { Peers } from '../peers.ts';
 import type { ShareStateClient } from './shareStateClient.ts';
 import type { SharePartitionId } from './state/records.ts';
@@ -21,11 +23,13 @@ export class ShareOffsets {
   readonly #image: MetadataImage;
   readonly #states: ShareStateClient;
   readonly #peers: Peers;
+  readonly #messageReset: MessageReset;
 
-  constructor(image: MetadataImage, states: ShareStateClient, peers: Peers) {
+  constructor(image: MetadataImage, states: ShareStateClient, peers: Peers, messageReset: MessageReset) {
     this.#image = image;
     this.#states = states;
     this.#peers = peers;
+    this.#messageReset = messageReset;
   }
 
   describe(id: SharePartitionId, done: (offset: DescribedShareOffset) => void): void {
@@ -47,9 +51,12 @@ export class ShareOffsets {
         done(described);
         return;
       }
+      // The stored state includes the records that a reset has removed until the group's next
+      // acknowledgement.
+      const resetOffset = this.#messageReset.getOffset(partitionKey(id.topicId, partitionIndex));
+      const completeCount = startOffset < resetOffset ? resetOffset : startOffset + deliveryCompleteCount;
       this.#latestOffset(id, (offset, errorCode) => {
-        if (errorCode === errorCodes.NONE)
-          done({ ...described, lag: offset - startOffset - deliveryCompleteCount });
+        if (errorCode === errorCodes.NONE) done({ ...described, lag: offset - completeCount });
         else fail(errorCode);
       });
     });
