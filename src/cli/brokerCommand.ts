@@ -5,13 +5,14 @@ import { parseArgs } from 'node:util';
 import { errorMessage, errorStack } from '../base/errors.ts';
 import { defaultConvention } from '../naming/convention.ts';
 import { containerListenerOptions } from '../project/containerAccess.ts';
+import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
 import type { ExplicitOptions } from '../project/mergeServerOptions.ts';
 import type { FlushPolicy, StorageLoss } from '../server/control.ts';
 import { runControlCommand } from '../server/controlCommands.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
-import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
+import { type LaunchedCluster, launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import {
   parseIntegerOption,
@@ -43,7 +44,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   };
   const namingGuard = new NamingGuard(log);
   if (values['enforce-naming']) namingGuard.enforce({ convention: defaultConvention });
-  const { server, bootstrapServers, registryUrl } = await launchCluster(
+  const cluster = await launchCluster(
     { file, options: { ...options, containers }, schemas },
     {
       createTopicPolicy: (name) => namingGuard.validate(name),
@@ -55,6 +56,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       memoryChanged: () => {},
     },
   );
+  const { server, bootstrapServers, registryUrl } = cluster;
   process.stdout.write(`ready ${bootstrapServers.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   const [route] = server.containerPorts;
@@ -80,11 +82,16 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       stop();
       return;
     }
-    runControlCommand(server, line).then(
+    runControlCommand(server, line, file && (() => resetAndSeed(file, cluster))).then(
       (response) => process.stdout.write(response),
       (error: unknown) => process.stderr.write(`eddy: ${errorMessage(error)}\n`),
     );
   });
+}
+
+async function resetAndSeed(file: LoadedClusterFile, cluster: LaunchedCluster): Promise<void> {
+  const { resetCluster } = await import('../project/resetCluster.ts');
+  await resetCluster(file, cluster, () => cluster.server.resetMessages());
 }
 
 /** Returns only the message for a storage error. Other errors are bugs, so their stack is included. */

@@ -21,6 +21,7 @@ export const controlCommandHelp = `  kill N       stop broker N without a clean 
                drop-response (process the request, drop the response) or delay=MS. Default: until heal
   heal [N]     undo isolate, slow and fault on broker N, or on all brokers
   advance TIME move the clock forward, for example by 7d or 45s, to expire sessions, transactions and messages
+  reset        remove the messages of all topics, and run the cluster file's seed files again
   status       show the port and state of each broker, and memory use in bytes
   quit         stop the cluster, like Ctrl+C
 `;
@@ -38,6 +39,7 @@ type ControllableServer = Pick<
   | 'healNode'
   | 'healAll'
   | 'advance'
+  | 'resetMessages'
 >;
 
 /** The commands for one broker, with the maximum number of arguments after the broker ID. */
@@ -54,9 +56,14 @@ type BrokerCommand = keyof typeof brokerCommandArgCounts;
 
 /**
  * Runs one command line and returns the text to print.
+ * @param reset replaces the removal of the messages if the cluster must also be seeded
  * @throws UsageError if the line is invalid; the message describes the expected input
  */
-export async function runControlCommand(server: ControllableServer, line: string): Promise<string> {
+export async function runControlCommand(
+  server: ControllableServer,
+  line: string,
+  reset = (): Promise<void> => server.resetMessages(),
+): Promise<string> {
   const [command = '', ...args] = line.trim().split(/\s+/);
   if (command === '') return '';
   if (args.length === 0 && command === 'status') return formatStatus(server);
@@ -64,6 +71,10 @@ export async function runControlCommand(server: ControllableServer, line: string
   if (args.length === 0 && command === 'heal') {
     server.healAll();
     return 'healed all\n';
+  }
+  if (args.length === 0 && command === 'reset') {
+    await reset();
+    return 'reset\n';
   }
   if (args.length === 1 && command === 'advance') {
     server.advance(args[0] ?? '');

@@ -38,11 +38,13 @@ describe('runControlCommand', () => {
       healNode: (id) => void calls.push(`heal ${id}`),
       healAll: () => void calls.push('heal all'),
       advance: (by) => void calls.push(`advance ${by}`),
+      resetMessages: async () => void calls.push('reset'),
     };
   });
 
   for (const [line, expectedCall, output] of [
     ['kill 1', 'kill 1', 'killed 1\n'],
+    ['reset', 'reset', 'reset\n'],
     ['stop 2', 'stop 2', 'stopped 2\n'],
     ['start 3', 'start 3', 'started 3\n'],
     ['isolate 1', 'isolate 1', 'isolated 1\n'],
