@@ -1,5 +1,5 @@
 /**
- * `npm run test:interop`: checks Eddy's message declarations against Kafka's and runs the examples. Then it
+ * `npm run test:interop`: checks Eddy's message declarations against Kafka's and runs the examples. It also
  * runs the conformance tests and third-party clients against Apache Kafka 4.4, those clients against Eddy,
  * and Eddy's client against older and secured Kafka clusters. Apache Kafka is the reference, so a test that
  * fails against it is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
@@ -8,6 +8,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInstalled } from './clients/command.ts';
+import { resolveJars } from './mavenJars.ts';
 
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
@@ -31,67 +32,86 @@ const externalClusterTests = [
 /** These tests wait for session timeouts, so they run only against the oldest coordinator. */
 const practiceConsumers = 'test/conformance/eddy/practiceConsumer.test.ts';
 
-interface TestCounts {
+interface StepResult {
   readonly passed: number;
   readonly failed: number;
+  readonly output: string;
 }
 
-await requireCommands();
-const outcomes = [
-  await runStep('Eddy’s messages against the definitions of Kafka 4.4', checkProtocol),
-  await runStep('SARIF and JUnit output against third-party tools', () =>
-    runTests(eddyCluster(), linter, runner),
-  ),
-  await runStep('Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)),
-  await runStep('Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)),
-  await runStep('Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)),
-  await runStep('Apache Kafka 4.4: conformance tests and clients', () =>
-    runTests('apache-kafka', conformance, clients, explorer),
-  ),
-  await runStep(`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)),
-  await runStep('Clients in a separate network namespace', () => runTests(eddyCluster(), containers)),
-  await runStep('Apache Kafka 2.8 with ZooKeeper: the explorer', () =>
-    runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
-  ),
-  await runStep('Apache Kafka 3.9 with a dedicated controller: the explorer', () =>
-    runTests('apache-kafka-3.9', ...externalClusterTests),
-  ),
-  await runStep('Apache Kafka 4.4 with authentication and ACLs: the explorer', () =>
-    runTests(eddyCluster(), logins),
-  ),
+/** Each step is a title and a function that runs it. */
+type Step = readonly [title: string, run: () => Promise<StepResult>];
+
+/**
+ * Most steps wait for timeouts of the protocol, so two queues run at the same time. The client tests record
+ * their results in one file, and must stay in one queue.
+ */
+const queues: readonly (readonly Step[])[] = [
+  [
+    ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', conformance, explorer)],
+    [
+      'Apache Kafka 2.8 with ZooKeeper: the explorer',
+      () => runTests('apache-kafka-2.8', ...externalClusterTests, practiceConsumers),
+    ],
+    [
+      'Apache Kafka 3.9 with a dedicated controller: the explorer',
+      () => runTests('apache-kafka-3.9', ...externalClusterTests),
+    ],
+    ['Apache Kafka 4.4 with authentication and ACLs: the explorer', () => runTests(eddyCluster(), logins)],
+  ],
+  [
+    ['Eddy’s messages against the definitions of Kafka 4.4', checkProtocol],
+    ['SARIF and JUnit output against third-party tools', () => runTests(eddyCluster(), linter, runner)],
+    ['Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)],
+    ['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)],
+    ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],
+    [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
+    ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
+    ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
+  ],
 ];
+
+await requireCommands();
+// The first queue then needs no Maven, whose local repository is not safe for concurrent downloads.
+for (const folder of ['apache-kafka', 'apache-kafka-2.8', 'apache-kafka-3.9'])
+  await resolveJars(join(import.meta.dirname, folder, 'pom.xml'));
+const outcomes = (await Promise.all(queues.map(runSteps))).flat();
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-async function runStep(title: string, run: () => Promise<TestCounts>): Promise<TestCounts> {
-  const startMs = Date.now();
-  console.log(`\n=== ${title}`);
-  const outcome = await run();
-  console.log(
-    `=== ${outcome.passed} passed, ${outcome.failed} failed in ${Math.round((Date.now() - startMs) / 1000)} s`,
-  );
-  return outcome;
+/** Prints the output of each step when it has ended, so that the queues do not mix their lines. */
+async function runSteps(steps: readonly Step[]): Promise<readonly StepResult[]> {
+  const results: StepResult[] = [];
+  for (const [title, run] of steps) {
+    const startMs = Date.now();
+    const result = await run();
+    const seconds = Math.round((Date.now() - startMs) / 1000);
+    console.log(
+      `\n=== ${title}\n${result.output}=== ${result.passed} passed, ${result.failed} failed in ${seconds} s`,
+    );
+    results.push(result);
+  }
+  return results;
 }
 
-async function checkProtocol(): Promise<TestCounts> {
-  const { code } = await runNode(['test/interop/checkProtocol.ts']);
-  return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
+async function checkProtocol(): Promise<StepResult> {
+  const { code, output } = await runNode(['test/interop/checkProtocol.ts']);
+  return code === 0 ? { passed: 1, failed: 0, output } : { passed: 0, failed: 1, output };
 }
 
 /**
  * Runs Mocha with two retries, because timing depends on third-party clients and on three JVMs on a small
  * machine. A non-zero exit code counts as a failure even if the summary reports none.
  */
-async function runTests(cluster: string, ...files: readonly string[]): Promise<TestCounts> {
+async function runTests(cluster: string, ...files: readonly string[]): Promise<StepResult> {
   const { code, output } = await runNode([mocha, '--exit', '--retries', '2', ...files], {
     EDDY_CLUSTER: cluster,
     EDDY_BOOTSTRAP: '',
   });
   const passed = Number(/^ {2}(\d+) passing/m.exec(output)?.[1] ?? 0);
   const failed = Number(/^ {2}(\d+) failing/m.exec(output)?.[1] ?? 0);
-  return { passed, failed: code === 0 ? failed : Math.max(failed, 1) };
+  return { passed, failed: code === 0 ? failed : Math.max(failed, 1), output };
 }
 
 /** Selects the built bundle if it exists, and the sources otherwise. */
@@ -99,7 +119,7 @@ function eddyCluster(): 'dist' | 'eddy' {
   return existsSync(join(root, 'dist/cli.cjs')) ? 'dist' : 'eddy';
 }
 
-/** Runs Node.js, and both forwards and returns its output. */
+/** Runs Node.js, and returns its output. */
 async function runNode(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},
@@ -107,13 +127,13 @@ async function runNode(
   const child = spawn(process.execPath, [...args], {
     cwd: root,
     env: { ...process.env, ...environment },
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
-  child.stdout.on('data', (chunk: Buffer) => {
-    output += chunk;
-    process.stdout.write(chunk);
-  });
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => {
+      output += text;
+    });
   const code = await new Promise<number | null>((resolve, reject) => {
     child.once('error', reject);
     child.once('close', resolve);
