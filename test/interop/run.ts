@@ -62,7 +62,6 @@ const queues: readonly (readonly Step[])[] = [
     ['Eddy’s messages against the definitions of Kafka 4.4', checkProtocol],
     ['SARIF and JUnit output against third-party tools', () => runTests(eddyCluster(), linter, runner)],
     ['Schemas against third-party libraries', () => runTests(eddyCluster(), schemas)],
-    ['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)],
     ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],
     [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
     ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
@@ -74,7 +73,11 @@ await requireCommands();
 // The first queue then needs no Maven, whose local repository is not safe for concurrent downloads.
 for (const folder of ['apache-kafka', 'apache-kafka-2.8', 'apache-kafka-3.9'])
   await resolveJars(join(import.meta.dirname, folder, 'pom.xml'));
-const outcomes = (await Promise.all(queues.map(runSteps))).flat();
+const outcomes = [
+  // The examples install and build Eddy, which needs both cores.
+  ...(await runSteps([['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)]])),
+  ...(await Promise.all(queues.map(runSteps))).flat(),
+];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
 console.log(`\n${passed} passed, ${failed} failed`);
