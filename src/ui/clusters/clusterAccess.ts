@@ -36,6 +36,8 @@ export interface ClusterAccess {
     readonly selected: string;
     readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
+  /** The values to suggest for a new topic: those of the cluster file, or else those of the settings. */
+  readonly topicDefaults: { readonly partitions: number; readonly replicationFactor: number };
   /** The embedded cluster, if it is running and selected. */
   readonly embedded: EmbeddedClusterControl | undefined;
   /**

@@ -14,6 +14,7 @@ import type { BorrowedService, ClusterAccess, ClusterConnection } from './cluste
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
+import { readClusterSettings } from './settings.ts';
 
 const selectedKey = 'eddy.cluster.selected';
 const embeddedId = 'embedded';
@@ -82,6 +83,15 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   /** Kafka's `auto.create.topics.enable` of the selected cluster. Known only for the embedded one. */
   get autoCreatesTopics(): boolean | undefined {
     return this.remote === undefined ? this.local.autoCreatesTopics : undefined;
+  }
+
+  get topicDefaults(): ClusterAccess['topicDefaults'] {
+    const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
+    const configs = this.remote === undefined ? this.local.brokerConfigs : undefined;
+    return {
+      partitions: Number(configs?.['num.partitions'] ?? defaultPartitions),
+      replicationFactor: Number(configs?.['default.replication.factor'] ?? defaultReplicationFactor),
+    };
   }
 
   get choices(): ClusterAccess['choices'] {

@@ -110,6 +110,11 @@ export class LocalCluster implements vscode.Disposable {
     };
   }
 
+  /** The broker configs from the cluster file. Undefined unless the cluster runs in this window. */
+  get brokerConfigs(): ServerOptions['configs'] {
+    return this.status.kind === 'running' ? this.#options?.configs : undefined;
+  }
+
   /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
   get autoCreatesTopics(): boolean | undefined {
     if (this.status.kind !== 'running') return undefined;

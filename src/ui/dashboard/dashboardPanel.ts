@@ -25,7 +25,6 @@ import { localizeProblem } from '../../run/formatRecord.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { Target } from '../../sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { readClusterSettings } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showsUtc } from '../common/timeZone.ts';
@@ -227,8 +226,8 @@ function createSession(
     savePageState: async (page) => await workspaceState.update(pageStateKey, page),
     rules: dependencies.nameRules,
     topicDefaults: () => {
-      const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
-      return { partitions: defaultPartitions, replicas: defaultReplicationFactor };
+      const { partitions, replicationFactor } = dependencies.clusters.topicDefaults;
+      return { partitions, replicas: replicationFactor };
     },
     clusters: () => dependencies.clusters.choices,
     selectCluster: (id) => dependencies.clusters.select(id),

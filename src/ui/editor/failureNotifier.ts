@@ -10,7 +10,6 @@ import { type ClusterFailure, describeKafkaError } from '../../connection/failur
 import type { KafkaFileBlock, KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import { localizeProblem } from '../../run/formatRecord.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { readClusterSettings } from '../clusters/settings.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
@@ -101,9 +100,9 @@ export class FailureNotifier {
     }
     try {
       const { brokers } = await connection.service.metadata();
-      const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
-      const replicationFactor = Math.max(1, Math.min(defaultReplicationFactor, brokers.length));
-      await connection.service.createTopic({ name, partitions: defaultPartitions, replicationFactor });
+      const defaults = this.#clusters.topicDefaults;
+      const replicationFactor = Math.max(1, Math.min(defaults.replicationFactor, brokers.length));
+      await connection.service.createTopic({ name, partitions: defaults.partitions, replicationFactor });
       await this.#topics.refresh(true);
       return true;
     } catch (error) {

@@ -8,7 +8,6 @@ import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/
 import { toKafkaError } from '../../client/errors.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { readClusterSettings } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -77,16 +76,15 @@ async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): P
 
 /** Returns the name of the new topic, or undefined if the user cancels. */
 async function createTopic(
-  { explorer, nameRules }: TopicCommandDependencies,
+  { clusters, explorer, nameRules }: TopicCommandDependencies,
   { service, l10n }: TargetOf<'cluster'>,
   name: string,
 ): Promise<string | undefined> {
   const cluster = await service.metadata();
-  const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
   const topic = await promptForTopic({
     rules: { ...nameRules(), existing: cluster.topics.map(({ name }) => name) },
     brokers: cluster.brokers.length,
-    defaults: { partitions: defaultPartitions, replicationFactor: defaultReplicationFactor },
+    defaults: clusters.topicDefaults,
     l10n,
     name,
     validateOnCluster: (topic) =>
