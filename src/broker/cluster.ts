@@ -195,9 +195,9 @@ export class Cluster {
     this.#runUntilIdle();
   }
 
-  /** Cleans up after the client has closed its connection. */
-  disconnect(nodeId: number, connection: Connection): void {
-    connection.close();
+  /** Cleans up after a connection has closed. */
+  disconnect(nodeId: number, connection: Connection, isClosedByClient = true): void {
+    connection.close(isClosedByClient);
     this.#node(nodeId).connections.delete(connection);
     this.#runUntilIdle();
   }

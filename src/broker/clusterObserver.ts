@@ -40,6 +40,8 @@ export interface AppendedBatch {
 export interface ClientConnection {
   /** The client ID of the last request, or an empty string if it had none. */
   readonly clientId: string;
+  /** The client library, as reported in ApiVersions (KIP-511). Empty strings if it is unknown. */
+  readonly software: { readonly name: string; readonly version: string };
 }
 
 /** A client request that has been decoded, but not authorized or executed yet. */
@@ -53,8 +55,11 @@ export interface ClientRequest {
   readonly body: unknown;
 }
 
+/** Receives the response before it is encoded. Not called if there is none, as with `acks=0`. */
+export type ResponseListener = (response: object) => void;
+
 export interface ClusterObserver {
-  requestReceived?(request: ClientRequest): void;
+  requestReceived?(request: ClientRequest): ResponseListener | undefined;
   /** Called once, whichever side has closed the connection. */
   connectionClosed?(connection: ClientConnection): void;
   /** Not called for the duplicate of an idempotent producer's batch. */

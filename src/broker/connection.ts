@@ -5,7 +5,7 @@
  * round then serves all of them, and the client still sees appends and responses in request order.
  */
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
-import { errorByCode, errorCodes } from '../protocol/errors.ts';
+import { errorCodes } from '../protocol/errors.ts';
 import {
   decodeRequestHeader,
   encodeResponseFrame,
@@ -20,6 +20,7 @@ import { type AdvertisedEndpoints, withAdvertisedEndpoints } from './advertisedE
 import type { Broker } from './broker.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
+import { observeRequest } from './observeRequest.ts';
 import type { FaultEffect } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
@@ -78,10 +79,9 @@ export class Connection {
   #backlogBytes = 0;
   #isProcessing = false;
   #clientId = '';
-  /** The client library, as reported in the ApiVersions request (KIP-511). */
-  #software = { clientSoftwareName: '', clientSoftwareVersion: '' };
+  #software = { name: '', version: '' };
   #closed = false;
-  readonly #closeListeners = new Set<() => void>();
+  readonly #closeListeners = new Set<(isClosedByClient: boolean) => void>();
   /** No request starts before this time, because the client has exceeded its quota. */
   #mutedUntilMs = 0;
 
@@ -106,6 +106,11 @@ export class Connection {
     return this.#clientId;
   }
 
+  /** The client library, as reported in the ApiVersions request (KIP-511). */
+  get software(): { readonly name: string; readonly version: string } {
+    return this.#software;
+  }
+
   /**
    * Processes the next bytes from the client, in chunks of any size. Malformed input closes the connection.
    * @param chunk the received bytes. The connection does not modify them. The caller must not reuse the
@@ -125,14 +130,14 @@ export class Connection {
     this.#processBacklog();
   }
 
-  /** Cancels all pending requests after the client has disconnected. */
-  close(): void {
+  /** Cancels all pending requests after the connection has closed. */
+  close(isClosedByClient = false): void {
     if (!this.#closed) this.#host.broker.observer.connectionClosed?.(this);
     this.#closed = true;
     this.#responses.cancelAll();
     this.#backlog.length = 0;
     this.#backlogBytes = 0;
-    for (const listener of [...this.#closeListeners]) listener();
+    for (const listener of [...this.#closeListeners]) listener(isClosedByClient);
     this.#closeListeners.clear();
   }
 
@@ -189,18 +194,19 @@ export class Connection {
     }
     const stopwatch = this.#startStopwatch();
     const request = api.request.read(header.apiVersion, reader);
-    if (api === apiVersionsApi) this.#software = request as Decoded<typeof apiVersionsApi.request>;
-    const clientId = this.#clientId;
-    broker.observer.requestReceived?.({
-      at: broker.timers.now,
+    if (api === apiVersionsApi) {
+      const { clientSoftwareName, clientSoftwareVersion } = request as Decoded<typeof apiVersionsApi.request>;
+      this.#software = { name: clientSoftwareName, version: clientSoftwareVersion };
+    }
+    const notifyObserver = observeRequest(broker, {
       connection: this,
-      clientId,
+      client: this.#client,
+      header,
       api,
-      body: request,
+      request,
     });
-    const recordTrace = this.#startTrace(header, api.name);
     const respond: Respond = (response) => {
-      recordTrace?.(response);
+      notifyObserver(response);
       if (this.#closed) return;
       const { apiVersion, correlationId } = header;
       const handlerThrottleMs = getThrottleTimeMs(response);
@@ -277,25 +283,6 @@ export class Connection {
     this.#sendResponse(slot, [length, result.authBytes]);
   }
 
-  /** Returns a callback that reports the response to the observer, or undefined if tracing is off. */
-  #startTrace(header: RequestHeader, api: string): Respond | undefined {
-    const { broker } = this.#host;
-    const report = broker.observer.requestCompleted;
-    if (report === undefined) return undefined;
-    const receivedAtMs = broker.timers.now;
-    return (response) =>
-      report({
-        at: receivedAtMs,
-        nodeId: broker.nodeId,
-        api,
-        version: header.apiVersion,
-        clientId: header.clientId ?? '',
-        clientHost: this.#client.host,
-        waitedMs: broker.timers.now - receivedAtMs,
-        error: errorByCode(findFirstErrorCode(response)).name,
-      });
-  }
-
   /**
    * Rejects a request with an unsupported version. For ApiVersions, it sends a version 0 response, so that
    * any client can read the supported versions (KIP-511). For other APIs, it throws.
@@ -345,8 +332,8 @@ export class Connection {
     const { host, port } = this.#client;
     return {
       client_id: clientId ?? '',
-      client_software_name: this.#software.clientSoftwareName || 'unknown',
-      client_software_version: this.#software.clientSoftwareVersion || 'unknown',
+      client_software_name: this.#software.name || 'unknown',
+      client_software_version: this.#software.version || 'unknown',
       client_source_address: host.replace('/', ''),
       client_source_port: port?.toString(),
     };
@@ -407,15 +394,4 @@ function getThrottleTimeMs(response: Parameters<Respond>[0]): number {
 
 function isProduce(frame: Buffer): boolean {
   return frame.length >= 2 && frame.readInt16BE(0) === produceApi.key;
-}
-
-/** Returns the first error code at any level of a response. */
-function findFirstErrorCode(response: unknown): number {
-  if (typeof response !== 'object' || response === null || ArrayBuffer.isView(response))
-    return errorCodes.NONE;
-  for (const [name, value] of Object.entries(response)) {
-    const code = name === 'errorCode' && typeof value === 'number' ? value : findFirstErrorCode(value);
-    if (code !== errorCodes.NONE) return code;
-  }
-  return errorCodes.NONE;
 }

@@ -9,6 +9,7 @@ import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { Fault } from '../broker/requestFaults.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
+import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { NamingPolicy } from '../naming/policy.ts';
 
 export type { RequestTrace } from '../broker/clusterObserver.ts';
@@ -127,6 +128,8 @@ export interface ServerOptions {
   readonly naming?: NamingPolicy;
   /** Kafka's broker configs. They override the options above. */
   readonly configs?: Readonly<Record<string, string>>;
+  /** The IDs of the diagnosis rules that do not run. */
+  readonly disabledRules?: readonly string[] | undefined;
   /** The topics to create at startup. */
   readonly topics: readonly InitialTopic[];
 }
@@ -275,6 +278,7 @@ export type ControlRequest =
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
+  | { readonly type: 'diagnose' }
   | { readonly type: 'status' };
 
 /**
@@ -295,6 +299,7 @@ export type ControlEvent =
   | { readonly type: 'publishers'; readonly id: number; readonly clientIds: readonly (string | undefined)[] }
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly id: number; readonly obstacle: string | undefined }
+  | { readonly type: 'diagnosis'; readonly id: number; readonly report: DiagnosisReport }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
       readonly type: 'log';

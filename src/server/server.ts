@@ -17,7 +17,6 @@ import type {
   BrokerAddress,
   ContainerPort,
   Fault,
-  GroupCondition,
   MemoryStatus,
   NodeStatus,
   RegistryStatus,
@@ -26,20 +25,20 @@ import type {
 import { createMissingTopics } from './createMissingTopics.ts';
 import { parseClockAdvance } from './duration.ts';
 import { validateDelay, validateFault } from './faultValidation.ts';
-import { FetchIndex } from './fetchIndex.ts';
-import { findGroupObstacle } from './groupReadiness.ts';
 import { closeListener, listClientIds, listen, type NodeListener, openListeners } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
 import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
+import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { Persistence } from './persistence.ts';
 import { createSaslOptions } from './saslOptions.ts';
 import { schemasTopic } from './schemasTopic.ts';
 import type { ServerHost } from './serverHost.ts';
 import { writeSnapshot } from './snapshotFile.ts';
-import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
+import { getMemoryStatus, getNodeState, getNodeStatuses, isDisturbed, readyNodeIds } from './status.ts';
 
 export class KafkaServer {
+  readonly monitor: ClusterMonitor;
   readonly #host: ServerHost;
   readonly #clock = new Clock();
   readonly #network = new FaultInjectingNetwork(this.#clock.now());
@@ -51,16 +50,18 @@ export class KafkaServer {
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
-  readonly #fetches = new FetchIndex();
   readonly #observer: ClusterObserver = {
-    requestReceived: (request) => this.#fetches.addRequest(request),
-    connectionClosed: (connection) => this.#fetches.removeConnection(connection),
-    batchAppended: (batch) => this.#host.onBatchAppended?.(batch),
+    requestReceived: (request) => this.monitor.onRequest(request),
+    connectionClosed: (connection) => this.monitor.onConnectionClosed(connection),
+    batchAppended: (batch) => this.monitor.onBatchAppended(batch),
     groupEvent: (event) => {
-      this.#fetches.addGroupEvent(event);
+      this.monitor.onGroupEvent(event);
       this.#host.event?.({ type: 'group', at: event.at, event });
     },
-    topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
+    topicAutoCreated: (name, clientId) => {
+      this.#eventLog.recordAutoCreate(name, clientId);
+      if (clientId !== undefined) this.monitor.onTopicAutoCreated(name, clientId);
+    },
     strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
@@ -96,6 +97,13 @@ export class KafkaServer {
       createTopicPolicy: (name) => serverHost.createTopicPolicy?.(name),
       clusterId: disks?.clusterId ?? newClusterId(Math.random),
       ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
+    });
+    this.monitor = new ClusterMonitor({
+      inspector: new ClusterInspector(this.#cluster),
+      disabledRules: serverHost.disabledRules ?? [],
+      now: () => this.#clock.now(),
+      isDisturbed: () => isDisturbed(this.nodes),
+      log: (message) => serverHost.log(message),
     });
     this.#sockets = new ClientSockets({
       cluster: this.#cluster,
@@ -198,14 +206,6 @@ export class KafkaServer {
     return getMemoryStatus(this.#cluster);
   }
 
-  /** Returns a description of the group's state, or undefined if the group meets the condition. */
-  findGroupObstacle(condition: GroupCondition): string | undefined {
-    return findGroupObstacle(
-      { inspector: new ClusterInspector(this.#cluster), fetches: this.#fetches },
-      condition,
-    );
-  }
-
   /** Turns the tracing of client requests on or off. */
   traceRequests(on: boolean): void {
     this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;
@@ -281,6 +281,7 @@ export class KafkaServer {
     this.#getListener(nodeId);
     validateFault(fault);
     this.#cluster.faults(nodeId).inject(fault);
+    this.monitor.pause();
   }
 
   /** Clears the node's network fault and request faults. */
@@ -303,11 +304,13 @@ export class KafkaServer {
       // The alarm was set before the clock moved.
       this.#alarm.stop();
     });
+    this.monitor.restart();
   }
 
   /** Removes the messages of all user topics, and waits until the removal is persisted. */
   async resetMessages(): Promise<void> {
     this.#run(() => this.#cluster.resetMessages([schemasTopic]));
+    this.monitor.restart();
     await this.#persistence?.written();
   }
 
@@ -333,6 +336,7 @@ export class KafkaServer {
   }
 
   #onNodeDown(nodeId: number): void {
+    this.monitor.pause();
     closeListener(this.#getListener(nodeId));
     for (const callback of this.#stopCallbacks.get(nodeId) ?? []) callback();
     this.#stopCallbacks.delete(nodeId);
@@ -382,6 +386,7 @@ export class KafkaServer {
 
   #closePorts(): void {
     this.#closed = true;
+    this.monitor.close();
     this.#host.registry?.close();
     this.#alarm.stop();
     for (const nodeId of this.#listeners.keys()) closeListener(this.#getListener(nodeId));

@@ -2,7 +2,6 @@
  * The configuration and callbacks that a `KafkaServer` receives from its host, which is the worker thread or
  * the command line.
  */
-import type { AppendedBatch } from '../broker/clusterObserver.ts';
 import type {
   ClusterEvent,
   ContainerListenerOptions,
@@ -22,6 +21,7 @@ export interface ServerHost {
   /** The host name in Metadata responses. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;
   readonly containers?: ContainerListenerOptions | undefined;
+  readonly disabledRules?: readonly string[] | undefined;
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /** The initial data of an in-memory cluster. */
@@ -38,7 +38,6 @@ export interface ServerHost {
   event?(event: ClusterEvent): void;
   /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
-  onBatchAppended?(batch: AppendedBatch): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

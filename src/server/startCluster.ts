@@ -98,6 +98,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     ...(options.security === undefined ? {} : { security: options.security }),
     ...(options.advertisedHost === undefined ? {} : { advertisedHost: options.advertisedHost }),
     containers: options.containers,
+    disabledRules: options.disabledRules,
     ...host,
   };
   return await KafkaServer.start(options.ports, serverHost, options.topics);

@@ -42,3 +42,11 @@ export function getMemoryStatus(cluster: Cluster): MemoryStatus {
   }
   return { logBytes, residentBytes: process.memoryUsage.rss(), ...cluster.memoryLimit.usage };
 }
+
+/** Returns true if a fault is injected, or if too few nodes run to form a majority. */
+export function isDisturbed(nodes: readonly NodeStatus[]): boolean {
+  return (
+    nodes.some(({ networkFault, faults }) => networkFault !== undefined || faults !== undefined) ||
+    nodes.filter(({ state }) => state === 'running').length <= nodes.length / 2
+  );
+}

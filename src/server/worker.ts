@@ -12,7 +12,6 @@ import { NamingGuard } from './namingGuard.ts';
 import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
 import { prepareRestore } from './prepareRestore.ts';
-import { PublisherIndex } from './publisherIndex.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
@@ -20,7 +19,6 @@ import { StorageError } from './storageError.ts';
 const notRunningReason = 'The cluster is not running.';
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'activity', events, requests }));
 const namingGuard = new NamingGuard(log);
-let publishers = new PublisherIndex();
 let server: KafkaServer | undefined;
 let startOptions: ServerOptions | undefined;
 let isTracing = false;
@@ -74,10 +72,16 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       return {
         type: 'publishers',
         id,
-        clientIds: message.positions.map((position) => publishers.find(position)),
+        clientIds: message.positions.map((position) => requireServer().monitor.findPublisher(position)),
       };
     case 'checkGroup':
-      return { type: 'groupChecked', id, obstacle: requireServer().findGroupObstacle(message.condition) };
+      return {
+        type: 'groupChecked',
+        id,
+        obstacle: requireServer().monitor.findGroupObstacle(message.condition),
+      };
+    case 'diagnose':
+      return { type: 'diagnosis', id, report: requireServer().monitor.diagnose() };
     case 'status': {
       const { nodes, isReady, readyNodeIds, memory, requests, clients } = requireServer();
       return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
@@ -119,7 +123,6 @@ async function restoreSnapshot(path: string): Promise<void> {
   const { options, disks } = await prepareRestore(path, server, startOptions, log);
   try {
     await server.close();
-    publishers = new PublisherIndex();
     server = await startServer(options, disks);
     server.traceRequests(isTracing);
   } catch (error) {
@@ -136,7 +139,6 @@ function startServer(options: ServerOptions, disks: InitialDisks | undefined): P
     onFailure: reportFailure,
     log,
     event: (event) => batcher.addEvent(event),
-    onBatchAppended: (batch) => publishers.add(batch),
     onRequestCompleted: (trace) => batcher.addRequest(trace),
     memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
   });

@@ -46,7 +46,7 @@ export interface RequestContext {
    * Calls `listener` when the connection closes, even after the response was sent.
    * @returns a function that removes the listener
    */
-  watchConnection(listener: () => void): () => void;
+  watchConnection(listener: (isClosedByClient: boolean) => void): () => void;
   /** Closes the connection, as Kafka does after an acks=0 error or a failed authentication. */
   closeConnection(reason?: string): void;
 }

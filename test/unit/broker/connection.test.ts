@@ -302,7 +302,7 @@ describe('Connection', () => {
 function createHost(test: ConnectionHarness): ConnectionHost {
   return {
     handlers: new Map(),
-    broker: { observer: {}, purgatory: new Purgatory(new Timers(0)) } as never,
+    broker: { observer: {}, timers: { now: 0 }, purgatory: new Purgatory(new Timers(0)) } as never,
     maxRequestBytes: 1_000,
     write: () => {},
     close: (reason) => {

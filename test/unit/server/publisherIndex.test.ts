@@ -1,7 +1,7 @@
 /** Tests the map from offsets to the clients that published them. */
 import assert from 'node:assert/strict';
 import type { AppendedBatch } from '../../../src/broker/clusterObserver.ts';
-import { PublisherIndex } from '../../../src/server/publisherIndex.ts';
+import { PublisherIndex } from '../../../src/server/monitor/publisherIndex.ts';
 
 describe('PublisherIndex', () => {
   let index: PublisherIndex;

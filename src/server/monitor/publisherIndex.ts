@@ -2,9 +2,9 @@
  * Maps offsets to the IDs of the clients that published them. Consecutive batches of one client share an
  * entry, so most appends change only one number. The index is not persisted.
  */
-import { partitionPoint } from '../base/partitionPoint.ts';
-import type { AppendedBatch } from '../broker/clusterObserver.ts';
-import type { MessagePosition } from './control.ts';
+import { partitionPoint } from '../../base/partitionPoint.ts';
+import type { AppendedBatch } from '../../broker/clusterObserver.ts';
+import type { MessagePosition } from '../control.ts';
 
 /** Run `i` starts at `startOffsets[i]`, and ends where the next one starts or at `endOffset`. */
 interface PartitionRuns {

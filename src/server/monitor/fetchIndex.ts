@@ -2,11 +2,11 @@
  * Tracks the partitions that each consumer connection fetches. A consumer fetches a partition only after it
  * has chosen its start offset, so a fetch proves that it will receive the next message.
  */
-import type { ClientConnection, ClientRequest } from '../broker/clusterObserver.ts';
-import type { GroupEvent } from '../broker/group/groupEvents.ts';
-import { fetchApi } from '../protocol/messages/fetch.ts';
-import { shareFetchApi } from '../protocol/messages/shareFetch.ts';
-import type { Decoded } from '../protocol/schema.ts';
+import type { ClientConnection, ClientRequest } from '../../broker/clusterObserver.ts';
+import type { GroupEvent } from '../../broker/group/groupEvents.ts';
+import { fetchApi } from '../../protocol/messages/fetch.ts';
+import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
+import type { Decoded } from '../../protocol/schema.ts';
 
 /** A request names a topic either by its name or by its ID. */
 export interface TopicIdentity {

@@ -1,7 +1,7 @@
 /** Decides whether a consumer group receives new messages, and whether it has committed all of them. */
-import { type ClusterInspector, hasMessagesFrom } from '../broker/clusterInspector.ts';
-import type { GroupSnapshot, NamedPartition } from '../broker/group/groupSnapshot.ts';
-import type { GroupCondition } from './control.ts';
+import { type ClusterInspector, hasMessagesFrom } from '../../broker/clusterInspector.ts';
+import type { GroupSnapshot, NamedPartition } from '../../broker/group/groupSnapshot.ts';
+import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
 
 const maxListedPartitions = 10;

@@ -1,0 +1,49 @@
+/** Reports a client request and its response to the cluster's observer. */
+import { errorByCode, errorCodes } from '../protocol/errors.ts';
+import type { RequestHeader } from '../protocol/frames.ts';
+import type { Api } from '../protocol/schema.ts';
+import type { Broker } from './broker.ts';
+import type { ClientConnection } from './clusterObserver.ts';
+
+interface ObservedRequest {
+  readonly connection: ClientConnection;
+  readonly client: { readonly host: string };
+  readonly header: RequestHeader;
+  readonly api: Api;
+  readonly request: unknown;
+}
+
+/** Returns the callback for the response, which is undefined if the client expects none. */
+export function observeRequest(
+  { observer, timers, nodeId }: Broker,
+  { connection, client, header, api, request }: ObservedRequest,
+): (response: object | null | undefined) => void {
+  const at = timers.now;
+  const { clientId } = connection;
+  const onResponse = observer.requestReceived?.({ at, connection, clientId, api, body: request });
+  const { requestCompleted } = observer;
+  return (response) => {
+    if (response) onResponse?.(response);
+    requestCompleted?.({
+      at,
+      nodeId,
+      api: api.name,
+      version: header.apiVersion,
+      clientId,
+      clientHost: client.host,
+      waitedMs: timers.now - at,
+      error: errorByCode(findFirstErrorCode(response)).name,
+    });
+  };
+}
+
+/** Returns the first error code at any level of a response. */
+function findFirstErrorCode(response: unknown): number {
+  if (typeof response !== 'object' || response === null || ArrayBuffer.isView(response))
+    return errorCodes.NONE;
+  for (const [name, value] of Object.entries(response)) {
+    const code = name === 'errorCode' && typeof value === 'number' ? value : findFirstErrorCode(value);
+    if (code !== errorCodes.NONE) return code;
+  }
+  return errorCodes.NONE;
+}

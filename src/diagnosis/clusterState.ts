@@ -1,0 +1,83 @@
+/** The state of a cluster as rules read it. An embedded and a remote cluster provide the same interface. */
+import type { RecordHeader } from '../messages/message.ts';
+import type { ClientFamily } from './clientFamily.ts';
+
+export interface TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export interface GroupState {
+  readonly groupId: string;
+  readonly kind: 'classic' | 'consumer' | 'share' | 'streams';
+  /** Kafka's name, such as `Stable`. */
+  readonly state: string;
+  readonly members: readonly MemberState[];
+  readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
+}
+
+export interface MemberState {
+  readonly memberId: string;
+  readonly clientId: string;
+  readonly family: ClientFamily;
+  /** The topics that the member subscribes to by name. */
+  readonly subscription: readonly string[];
+  readonly assignment: readonly TopicPartition[];
+}
+
+export interface TopicState {
+  readonly name: string;
+  /** Changes when the topic is created again. */
+  readonly id: string;
+  readonly partitionCount: number;
+}
+
+export interface PartitionRange {
+  readonly start: number;
+  /** The high watermark. */
+  readonly end: number;
+  /** Consumers with `read_committed` stop here. Below `end` only while a transaction is open. */
+  readonly lastStable: number;
+}
+
+export interface SampledMessage {
+  readonly offset: number;
+  readonly timestamp: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+  /** Known only on an embedded cluster. */
+  readonly publisher?: { readonly clientId: string; readonly family: ClientFamily } | undefined;
+}
+
+export interface TransactionState {
+  readonly transactionalId: string;
+  readonly startedAt: number;
+  readonly partitions: readonly TopicPartition[];
+}
+
+export interface ClusterState {
+  /** In milliseconds since the epoch. */
+  readonly now: number;
+  /** Without the groups whose members are all Eddy's own clients. */
+  readonly groups: readonly GroupState[];
+  /** Without Kafka's internal topics. */
+  readonly topics: readonly TopicState[];
+  readonly openTransactions: readonly TransactionState[];
+  /** Returns undefined if the partition does not exist or has no leader. */
+  getRange(partition: TopicPartition): PartitionRange | undefined;
+  /**
+   * Returns the first `maxCount` messages from `offset` that a `read_committed` consumer would receive, or
+   * fewer if they are large. Reading is expensive, so a rule retains what it has learned from the result.
+   * @returns undefined if the messages are not available in this evaluation. A later one may return them.
+   */
+  readMessages(
+    partition: TopicPartition,
+    offset: number,
+    maxCount: number,
+  ): readonly SampledMessage[] | undefined;
+}
+
+export function formatPartition({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}

@@ -1,0 +1,38 @@
+/** Runs a set of rules on one cluster, and turns their problems into findings. */
+import type { ClusterState } from './clusterState.ts';
+import type { ClientActivity } from './events.ts';
+import type { Check, Finding, Rule } from './rule.ts';
+
+const maxFindingsPerRule = 50;
+
+export class Diagnoser {
+  readonly #checks: readonly { readonly rule: Rule; readonly check: Check<unknown> }[];
+  readonly #observers: readonly Check<unknown>[];
+  #findings: readonly Finding[] = [];
+
+  constructor(rules: readonly Rule[]) {
+    this.#checks = rules.map((rule) => ({ rule, check: rule.createCheck() }));
+    this.#observers = this.#checks.map(({ check }) => check).filter(({ observe }) => observe !== undefined);
+  }
+
+  observe(activity: ClientActivity): void {
+    for (const check of this.#observers) check.observe?.(activity);
+  }
+
+  /** Returns the current findings: errors first, then the oldest first. */
+  evaluate(state: ClusterState): readonly Finding[] {
+    const startTimes = new Map(this.#findings.map(({ rule, key, since }) => [`${rule} ${key}`, since]));
+    this.#findings = this.#checks
+      .flatMap(({ rule: { id: rule, severity }, check }) =>
+        check
+          .evaluate(state)
+          .slice(0, maxFindingsPerRule)
+          .map((problem) => {
+            const since = startTimes.get(`${rule} ${problem.key}`) ?? state.now;
+            return { ...problem, rule, severity, since };
+          }),
+      )
+      .sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error') || a.since - b.since);
+    return this.#findings;
+  }
+}

@@ -1,0 +1,82 @@
+/** The client activity that rules observe. Only an embedded cluster reports it. */
+import type { ErrorName } from '../protocol/errors.ts';
+import type { ClientFamily } from './clientFamily.ts';
+import type { TopicPartition } from './clusterState.ts';
+
+/** One connection of an application. Most clients have several. */
+export interface ObservedClient {
+  readonly connectionId: number;
+  readonly clientId: string;
+  readonly family: ClientFamily;
+}
+
+interface ClientEvent {
+  /** In milliseconds since the epoch. */
+  readonly at: number;
+  readonly client: ObservedClient;
+}
+
+export interface Disconnected extends ClientEvent {
+  readonly type: 'disconnected';
+}
+
+/** A client has sent a batch. If the broker rejects it, a `rejected` event follows. */
+export interface BatchSent extends ClientEvent, TopicPartition {
+  readonly type: 'batchSent';
+  readonly messageCount: number;
+  readonly sizeBytes: number;
+  /** -1 for `all`. */
+  readonly acks: number;
+  /** -1 unless the producer is idempotent. */
+  readonly producerId: number;
+}
+
+/** A consumer reads from `offset`. With a fetch session, a client reports only positions that changed. */
+export interface Fetched extends ClientEvent, TopicPartition {
+  readonly type: 'fetched';
+  readonly offset: number;
+}
+
+/** A client has read a group's offset, usually because the partition was assigned to it. */
+export interface OffsetRead extends ClientEvent, TopicPartition {
+  readonly type: 'offsetRead';
+  readonly groupId: string;
+  /** Undefined if the group has no committed offset. */
+  readonly offset: number | undefined;
+}
+
+/** A response contained an error. Retriable errors are included. */
+export interface Rejected extends ClientEvent {
+  readonly type: 'rejected';
+  readonly api: string;
+  readonly error: ErrorName;
+  readonly topic?: string | undefined;
+  readonly groupId?: string | undefined;
+}
+
+export interface MemberRemoved {
+  readonly type: 'memberRemoved';
+  readonly at: number;
+  readonly groupId: string;
+  /** Starts with the client ID. */
+  readonly memberId: string;
+  readonly cause: 'left' | 'sessionTimeout' | 'rebalanceTimeout';
+  /** The reason that the client sent when it left (KIP-800). */
+  readonly clientReason?: string | undefined;
+}
+
+export interface TopicAutoCreated {
+  readonly type: 'topicAutoCreated';
+  readonly at: number;
+  readonly topic: string;
+  readonly clientId: string;
+}
+
+export type ClientActivity =
+  | Disconnected
+  | BatchSent
+  | Fetched
+  | OffsetRead
+  | Rejected
+  | MemberRemoved
+  | TopicAutoCreated;

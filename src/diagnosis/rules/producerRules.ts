@@ -1,0 +1,4 @@
+/** The rules about producers. */
+import type { Rule } from '../rule.ts';
+
+export const producerRules: readonly Rule[] = [];

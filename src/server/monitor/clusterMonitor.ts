@@ -1,0 +1,174 @@
+/**
+ * Observes what clients do on the embedded cluster, and runs the diagnosis rules on it. It never modifies the
+ * cluster.
+ */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { errorStack } from '../../base/errors.ts';
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import type {
+  AppendedBatch,
+  ClientConnection,
+  ClientRequest,
+  ResponseListener,
+} from '../../broker/clusterObserver.ts';
+import type { GroupEvent } from '../../broker/group/groupEvents.ts';
+import { type ClientFamily, getClientFamily } from '../../diagnosis/clientFamily.ts';
+import { Diagnoser } from '../../diagnosis/diagnoser.ts';
+import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
+import type { DiagnosisReport } from '../../diagnosis/report.ts';
+import type { Finding, Rule } from '../../diagnosis/rule.ts';
+import { rules } from '../../diagnosis/ruleTable.ts';
+import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
+import type { GroupCondition, MessagePosition } from '../control.ts';
+import { FetchIndex } from './fetchIndex.ts';
+import { findGroupObstacle } from './groupReadiness.ts';
+import { PublisherIndex } from './publisherIndex.ts';
+import { type ActivitySink, listRemovedMembers, readRequest, readResponse } from './readActivity.ts';
+import { readClusterState } from './readClusterState.ts';
+
+const evaluationIntervalMs = 1_000;
+/** The time that clients get to recover after a fault or a broker failure. */
+const recoveryMs = 5_000;
+const maxClientIds = 10_000;
+
+interface MonitorHost {
+  readonly inspector: ClusterInspector;
+  readonly disabledRules: readonly string[];
+  now(): number;
+  /** Returns true while a fault is injected or the brokers have no majority. */
+  isDisturbed(): boolean;
+  log(message: string): void;
+}
+
+export class ClusterMonitor {
+  readonly #host: MonitorHost;
+  readonly #rules: readonly Rule[];
+  readonly #fetches = new FetchIndex();
+  readonly #publishers = new PublisherIndex();
+  /** The open connections that have sent a request after ApiVersions. */
+  readonly #clients = new Map<ClientConnection, ObservedClient>();
+  readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
+  readonly #sink: ActivitySink = {
+    getTopicName: (name, id) => name || (id && this.#host.inspector.findTopicName(id)) || '',
+    emit: (activity) => this.#emit(activity),
+  };
+  readonly #timer = setInterval(() => this.#tick(), evaluationIntervalMs).unref();
+  #connectionCount = 0;
+  /** Undefined while the diagnosis is paused. */
+  #diagnoser: Diagnoser | undefined;
+  #pausedUntil = 0;
+  #hasNewActivity = false;
+
+  constructor(host: MonitorHost) {
+    this.#host = host;
+    this.#rules = rules.filter(({ id }) => !host.disabledRules.includes(id));
+    this.restart();
+  }
+
+  /** Evaluates the rules now. */
+  diagnose(): DiagnosisReport {
+    const findings = this.#evaluate();
+    return { findings, unavailableRules: [], isPaused: this.#diagnoser === undefined };
+  }
+
+  /** Returns a description of the group's state, or undefined if the group meets the condition. */
+  findGroupObstacle(condition: GroupCondition): string | undefined {
+    return findGroupObstacle({ inspector: this.#host.inspector, fetches: this.#fetches }, condition);
+  }
+
+  /** Returns the ID of the client that published the message, if it is known. */
+  findPublisher(position: MessagePosition): string | undefined {
+    return this.#publishers.find(position);
+  }
+
+  /** Discards what the rules have observed, because the messages or the clock have changed. */
+  restart(): void {
+    if (this.#host.now() >= this.#pausedUntil) this.#diagnoser = new Diagnoser(this.#rules);
+  }
+
+  /** Stops the rules until clients have recovered. A fault makes a correct application look faulty. */
+  pause(): void {
+    this.#diagnoser = undefined;
+    this.#pausedUntil = this.#host.now() + recoveryMs;
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  onRequest(request: ClientRequest): ResponseListener | undefined {
+    this.#fetches.addRequest(request);
+    // The library's name is known only after ApiVersions.
+    if (this.#rules.length === 0 || request.api === apiVersionsApi) return undefined;
+    const client = this.#clients.get(request.connection) ?? this.#addClient(request.connection);
+    readRequest(request, client, this.#sink);
+    return (response) => readResponse(request, response, client, this.#sink);
+  }
+
+  onConnectionClosed(connection: ClientConnection): void {
+    this.#fetches.removeConnection(connection);
+    const client = this.#clients.get(connection);
+    this.#clients.delete(connection);
+    if (client !== undefined) this.#emit({ type: 'disconnected', at: this.#host.now(), client });
+  }
+
+  onBatchAppended(batch: AppendedBatch): void {
+    this.#publishers.add(batch);
+  }
+
+  onGroupEvent(event: GroupEvent): void {
+    this.#fetches.addGroupEvent(event);
+    for (const removal of listRemovedMembers(event)) this.#emit(removal);
+  }
+
+  onTopicAutoCreated(topic: string, clientId: string): void {
+    if (this.#getFamily(clientId) !== 'eddy')
+      this.#emit({ type: 'topicAutoCreated', at: this.#host.now(), topic, clientId });
+  }
+
+  #addClient(connection: ClientConnection): ObservedClient {
+    const { clientId, software } = connection;
+    const family = getClientFamily(clientId, software.name);
+    const client = { connectionId: ++this.#connectionCount, clientId, family };
+    this.#clients.set(connection, client);
+    this.#families.set(clientId, family);
+    return client;
+  }
+
+  #getFamily(clientId: string): ClientFamily {
+    return this.#families.get(clientId) ?? getClientFamily(clientId);
+  }
+
+  /** Eddy's own clients report their errors themselves, and lessons make mistakes on purpose. */
+  #emit(activity: ClientActivity): void {
+    if ('client' in activity && activity.client.family === 'eddy') return;
+    this.#hasNewActivity = true;
+    this.#diagnoser?.observe(activity);
+  }
+
+  /** An idle cluster is evaluated only on request. */
+  #tick(): void {
+    if (this.#hasNewActivity || this.#diagnoser === undefined) this.#evaluate();
+    this.#hasNewActivity = false;
+  }
+
+  #evaluate(): readonly Finding[] {
+    if (this.#host.isDisturbed()) this.pause();
+    else if (this.#diagnoser === undefined) this.restart();
+    if (this.#diagnoser === undefined || this.#rules.length === 0) return [];
+    const { inspector } = this.#host;
+    const sources = {
+      inspector,
+      publishers: this.#publishers,
+      getFamily: (id: string) => this.#getFamily(id),
+    };
+    try {
+      return this.#diagnoser.evaluate(readClusterState(sources, this.#host.now()));
+    } catch (error) {
+      // A defect in a rule must not stop the brokers.
+      this.#host.log(`the diagnosis failed: ${errorStack(error)}`);
+      this.pause();
+      return [];
+    }
+  }
+}

@@ -1,0 +1,123 @@
+/** Translates requests, responses and group events into the activity that diagnosis rules observe. */
+import type { ClientRequest } from '../../broker/clusterObserver.ts';
+import type { GroupEvent } from '../../broker/group/groupEvents.ts';
+import type { ClientActivity, MemberRemoved, ObservedClient } from '../../diagnosis/events.ts';
+import { errorByCode, errorCodes } from '../../protocol/errors.ts';
+import { fetchApi } from '../../protocol/messages/fetch.ts';
+import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../protocol/messages/produce.ts';
+import { batchHeaderSize, readProducerId, readRecordCount } from '../../protocol/recordBatch.ts';
+import type { Decoded, Encodable } from '../../protocol/schema.ts';
+
+export interface ActivitySink {
+  /** Returns the name of a topic that a message identifies by its name or by its ID. */
+  getTopicName(name: string | null | undefined, id: string | undefined): string;
+  emit(activity: ClientActivity): void;
+}
+
+export function readRequest(
+  { at, api, body }: ClientRequest,
+  client: ObservedClient,
+  sink: ActivitySink,
+): void {
+  if (api === produceApi) {
+    const { acks, topicData } = body as Decoded<typeof produceApi.request>;
+    for (const { name, topicId, partitionData } of topicData) {
+      const topic = sink.getTopicName(name, topicId);
+      for (const { index: partition, records } of partitionData) {
+        if (records === null || records.length < batchHeaderSize) continue;
+        const messageCount = readRecordCount(records, 0);
+        const producerId = readProducerId(records, 0);
+        const sizeBytes = records.length;
+        sink.emit({
+          type: 'batchSent',
+          at,
+          client,
+          topic,
+          partition,
+          messageCount,
+          sizeBytes,
+          acks,
+          producerId,
+        });
+      }
+    }
+  } else if (api === fetchApi) {
+    for (const { topic: name, topicId, partitions } of (body as Decoded<typeof fetchApi.request>).topics) {
+      const topic = sink.getTopicName(name, topicId);
+      for (const { partition, fetchOffset: offset } of partitions)
+        sink.emit({ type: 'fetched', at, client, topic, partition, offset });
+    }
+  }
+}
+
+export function readResponse(
+  { at, api, body }: ClientRequest,
+  response: object,
+  client: ObservedClient,
+  sink: ActivitySink,
+): void {
+  const { groupId } = body as { readonly groupId?: string | null };
+  visitErrors(response, {}, (code, { name, topic: fetchedName, topicId }) => {
+    const topic = sink.getTopicName(name ?? fetchedName, topicId) || undefined;
+    const error = errorByCode(code).name;
+    sink.emit({ type: 'rejected', at, client, api: api.name, error, topic, groupId: groupId || undefined });
+  });
+  if (api !== offsetFetchApi) return;
+  const { topics = [], groups = [] } = response as Encodable<typeof offsetFetchApi.response>;
+  for (const group of groupId ? [{ groupId, topics }] : groups) {
+    for (const { name, topicId, partitions } of group.topics as (typeof groups)[number]['topics']) {
+      const topic = sink.getTopicName(name, topicId);
+      for (const { partitionIndex: partition, committedOffset, errorCode } of partitions) {
+        if (errorCode !== errorCodes.NONE) continue;
+        const offset = committedOffset < 0 ? undefined : committedOffset;
+        sink.emit({ type: 'offsetRead', at, client, groupId: group.groupId, topic, partition, offset });
+      }
+    }
+  }
+}
+
+/** The fields with which the parts of a response identify a topic. */
+interface TopicFields {
+  readonly name?: string | null;
+  readonly topic?: string;
+  readonly topicId?: string;
+}
+
+/** Calls `report` for each error code at any level, with the closest enclosing part that has a topic. */
+function visitErrors(
+  part: TopicFields & { readonly errorCode?: number },
+  enclosing: TopicFields,
+  report: (code: number, topic: TopicFields) => void,
+): void {
+  const topic = (part.name ?? part.topic ?? part.topicId) === undefined ? enclosing : part;
+  if (part.errorCode) report(part.errorCode, topic);
+  for (const field in part) {
+    const items: unknown = part[field as keyof typeof part];
+    if (!Array.isArray(items)) continue;
+    for (const item of items)
+      if (typeof item === 'object' && item !== null && !ArrayBuffer.isView(item))
+        visitErrors(item, topic, report);
+  }
+}
+
+export function listRemovedMembers(event: GroupEvent): readonly MemberRemoved[] {
+  const { at, groupId } = event;
+  const remove = (memberIds: readonly string[], cause: MemberRemoved['cause'], clientReason?: string) =>
+    memberIds.map(
+      (memberId) => ({ type: 'memberRemoved', at, groupId, memberId, cause, clientReason }) as const,
+    );
+  if (event.type === 'generation') return remove(event.removedMemberIds, 'rebalanceTimeout');
+  if (event.type !== 'rebalance') return [];
+  const { reason } = event;
+  switch (reason.type) {
+    case 'memberLeft':
+      return remove(reason.memberIds, 'left', reason.clientReason ?? undefined);
+    case 'sessionTimeout':
+      return remove([reason.memberId], 'sessionTimeout');
+    case 'revocationTimeout':
+      return remove([reason.memberId], 'rebalanceTimeout');
+    default:
+      return [];
+  }
+}

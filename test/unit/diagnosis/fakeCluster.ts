@@ -1,0 +1,101 @@
+/** A cluster state that tests of diagnosis rules edit directly, and a runner for one rule. */
+import { englishLocalizer } from '../../../src/base/localizer.ts';
+import { type ClientFamily, getClientFamily } from '../../../src/diagnosis/clientFamily.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  type MemberState,
+  type PartitionRange,
+  type SampledMessage,
+  type TopicPartition,
+  type TopicState,
+  type TransactionState,
+} from '../../../src/diagnosis/clusterState.ts';
+import type { ClientActivity, ObservedClient } from '../../../src/diagnosis/events.ts';
+import type { Check, Explanation, Problem, Rule } from '../../../src/diagnosis/rule.ts';
+
+type WithoutTime<Activity> = Activity extends unknown ? Omit<Activity, 'at'> : never;
+
+export class FakeCluster<Evidence> implements ClusterState {
+  now = 1_700_000_000_000;
+  groups: GroupState[] = [];
+  topics: TopicState[] = [];
+  openTransactions: TransactionState[] = [];
+  /** Overrides the ranges that follow from the messages, by names such as `orders-0`. */
+  readonly ranges = new Map<string, PartitionRange>();
+  readonly #messages = new Map<string, SampledMessage[]>();
+  readonly #rule: Rule<Evidence>;
+  readonly #check: Check<Evidence>;
+
+  constructor(rule: Rule<Evidence>) {
+    this.#rule = rule;
+    this.#check = rule.createCheck();
+  }
+
+  createTopic(name: string, partitionCount = 1): void {
+    this.topics.push({ name, id: `${name}-id`, partitionCount });
+  }
+
+  append(partition: TopicPartition, ...messages: readonly Partial<SampledMessage>[]): void {
+    const log = this.#listMessages(partition);
+    for (const message of messages) {
+      const offset = (log.at(-1)?.offset ?? -1) + 1;
+      log.push({ offset, timestamp: this.now, key: null, value: Buffer.from('{}'), headers: [], ...message });
+    }
+    this.#messages.set(formatPartition(partition), log);
+  }
+
+  getRange(partition: TopicPartition): PartitionRange | undefined {
+    const count = this.topics.find(({ name }) => name === partition.topic)?.partitionCount ?? 0;
+    if (partition.partition >= count) return undefined;
+    const end = (this.#listMessages(partition).at(-1)?.offset ?? -1) + 1;
+    return this.ranges.get(formatPartition(partition)) ?? { start: 0, end, lastStable: end };
+  }
+
+  readMessages(partition: TopicPartition, from: number, maxCount: number): readonly SampledMessage[] {
+    return this.#listMessages(partition)
+      .filter(({ offset }) => offset >= from)
+      .slice(0, maxCount);
+  }
+
+  observe(activity: WithoutTime<ClientActivity>): void {
+    this.#check.observe?.({ ...activity, at: this.now });
+  }
+
+  /** Evaluates the rule now and after each second, and returns the last problems with their explanations. */
+  run(seconds = 0): readonly (Problem<Evidence> & Explanation)[] {
+    let problems = this.#check.evaluate(this);
+    for (let second = 0; second < seconds; second++) {
+      this.now += 1_000;
+      problems = this.#check.evaluate(this);
+    }
+    return problems.map((problem) => ({ ...problem, ...this.#rule.explain(problem, englishLocalizer) }));
+  }
+
+  #listMessages(partition: TopicPartition): SampledMessage[] {
+    return this.#messages.get(formatPartition(partition)) ?? [];
+  }
+}
+
+export function fakeClient(
+  clientId: string,
+  family: ClientFamily = getClientFamily(clientId),
+  connectionId = 1,
+): ObservedClient {
+  return { connectionId, clientId, family };
+}
+
+/** Returns a member that subscribes to the topics of its partitions. */
+export function fakeMember(clientId: string, ...assignment: readonly TopicPartition[]): MemberState {
+  const subscription = [...new Set(assignment.map(({ topic }) => topic))];
+  return { memberId: `${clientId}-1`, clientId, family: getClientFamily(clientId), subscription, assignment };
+}
+
+export function fakeGroup(
+  groupId: string,
+  members: readonly MemberState[],
+  offsets: GroupState['offsets'] = [],
+): GroupState {
+  return { groupId, kind: 'classic', state: members.length > 0 ? 'Stable' : 'Empty', members, offsets };
+}
