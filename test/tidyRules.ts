@@ -19,7 +19,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   registry: 'schema',
   kafkaFile: 'schema',
   messages: 'kafkaFile schema',
-  diagnosis: 'protocol messages',
+  diagnosis: 'protocol messages naming schema',
   naming: 'messages',
   scan: 'naming kafkaFile',
   lint: 'scan naming host',
