@@ -22,6 +22,7 @@ const schemas = 'test/interop/schemas/*.test.ts';
 const explorer = 'test/interop/explorer/*.test.ts';
 const containers = 'test/interop/containers/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
+const diagnosis = 'test/interop/diagnosis/*.test.ts';
 /** The tests of the requests that the explorer, the dashboard and `.kafka` files send to any cluster. */
 const externalClusterTests = [
   explorer,
@@ -65,6 +66,7 @@ const queues: readonly (readonly Step[])[] = [
     ['Eddy’s metadata snapshots in Kafka 4.4', () => runTests(eddyCluster(), snapshots)],
     [`Eddy (${eddyCluster()}): clients`, () => runTests(eddyCluster(), clients)],
     ['Clients in a separate network namespace', () => runTests(eddyCluster(), containers)],
+    ['Diagnosis of faulty programs', () => runTests(eddyCluster(), diagnosis)],
     ['Apache Kafka 4.4: clients', () => runTests('apache-kafka', clients)],
   ],
 ];

@@ -1,0 +1,150 @@
+/** Tests the rules about groups that receive no messages, and the code that runs all rules. */
+import assert from 'node:assert/strict';
+import { Diagnoser } from '../../../src/diagnosis/diagnoser.ts';
+import type { Rule } from '../../../src/diagnosis/rule.ts';
+import { mixedSubscriptions } from '../../../src/diagnosis/rules/mixedSubscriptions.ts';
+import { openTransaction } from '../../../src/diagnosis/rules/openTransaction.ts';
+import { skippedMessages } from '../../../src/diagnosis/rules/skippedMessages.ts';
+import { FakeCluster, fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
+
+const orders = { topic: 'orders', partition: 0 };
+const payments = { topic: 'payments', partition: 0 };
+
+function createCluster<Evidence>(rule: Rule<Evidence>): FakeCluster<Evidence> {
+  const cluster = new FakeCluster(rule);
+  for (const partition of [orders, payments]) {
+    cluster.createTopic(partition.topic);
+    cluster.append(partition, {}, {}, {});
+  }
+  return cluster;
+}
+
+describe('skipped-messages', () => {
+  function startGroup(groupId: string, fetchOffset: number, committed?: number) {
+    const cluster = createCluster(skippedMessages);
+    const client = fakeClient('kafkajs');
+    cluster.groups = [fakeGroup(groupId, [fakeMember('kafkajs', orders)])];
+    cluster.observe({ type: 'offsetRead', client, groupId, ...orders, offset: committed });
+    cluster.observe({ type: 'fetched', client, ...orders, offset: fetchOffset });
+    return cluster;
+  }
+
+  it('reports a new group that waits at the end, in the terms of its client', () => {
+    const cluster = startGroup('billing', 3);
+    assert.deepEqual(cluster.run(9), []);
+    const [finding] = cluster.run(1);
+    assert.match(
+      `${finding?.message} ${finding?.fix}`,
+      /billing .* end of orders.* up to 3\. .*fromBeginning/,
+    );
+  });
+
+  it('ignores a group that starts at the beginning, resumes, or has a generated ID', () => {
+    assert.deepEqual(startGroup('billing', 0).run(30), []);
+    assert.deepEqual(startGroup('billing', 3, 3).run(30), []);
+    for (const groupId of [
+      'console-consumer-12',
+      'live-3f2b8c1e-77aa-4d1c-9c1d-0242ac120002',
+      'ui-1766745600',
+    ])
+      assert.deepEqual(startGroup(groupId, 3).run(30), []);
+  });
+
+  it('does not mistake the fetch of another group with the same client ID for the start', () => {
+    const cluster = startGroup('billing', 3);
+    cluster.observe({ type: 'fetched', client: fakeClient('kafkajs'), ...orders, offset: 0 });
+    assert.deepEqual(cluster.run(30), []);
+  });
+
+  it('ends when a message arrives or the offsets are reset', () => {
+    const [receiving, reset] = [startGroup('billing', 3), startGroup('billing', 3)];
+    assert.deepEqual([receiving.run(10).length, reset.run(10).length], [1, 1]);
+    receiving.append(orders, {});
+    reset.groups = [fakeGroup('billing', [fakeMember('kafkajs', orders)], [{ ...orders, offset: 0 }])];
+    assert.deepEqual([receiving.run(), reset.run()], [[], []]);
+  });
+});
+
+describe('mixed-subscriptions', () => {
+  const idle = { ...fakeMember('billing'), subscription: ['payments'] };
+
+  it('reports partitions that no subscriber owns', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    cluster.groups = [fakeGroup('shop', [fakeMember('shipping', orders), idle])];
+    assert.deepEqual(cluster.run(19), []);
+    assert.match(
+      cluster.run(1)[0]?.message ?? '',
+      /orders \(shipping\); payments \(billing\)\. No member reads payments-0\./,
+    );
+  });
+
+  it('ignores different subscriptions whose partitions are all read', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    cluster.groups = [fakeGroup('shop', [fakeMember('shipping', orders), fakeMember('billing', payments)])];
+    assert.deepEqual(cluster.run(60), []);
+  });
+
+  it('ignores a rolling deployment', () => {
+    const cluster = createCluster(mixedSubscriptions);
+    for (const step of [1, 2, 3]) {
+      cluster.groups = [fakeGroup('shop', [fakeMember(`shipping-${step}`, orders), idle])];
+      assert.deepEqual(cluster.run(15), []);
+    }
+  });
+});
+
+describe('open-transaction', () => {
+  function block(committed: number) {
+    const cluster = createCluster(openTransaction);
+    cluster.ranges.set('orders-0', { start: 0, end: 3, lastStable: 2 });
+    cluster.openTransactions = ['checkout', 'refunds'].map((transactionalId, index) => ({
+      transactionalId,
+      startedAt: cluster.now + index,
+      partitions: [orders],
+    }));
+    cluster.groups = [
+      fakeGroup('billing', [fakeMember('billing', orders)], [{ ...orders, offset: committed }]),
+    ];
+    return cluster;
+  }
+
+  it('reports the oldest transaction that a group waits for, until it ends', () => {
+    const cluster = block(2);
+    assert.deepEqual(cluster.run(19), []);
+    assert.deepEqual(
+      cluster.run(2).map(({ evidence }) => evidence),
+      [{ transactionalId: 'checkout', openSeconds: 21, lastStableOffset: 2 }],
+    );
+    cluster.openTransactions = [];
+    assert.deepEqual(cluster.run(), []);
+  });
+
+  it('ignores a transaction whose readers have not reached it, or read uncommitted messages', () => {
+    assert.deepEqual([block(0).run(30), block(3).run(30)], [[], []]);
+  });
+});
+
+describe('Diagnoser', () => {
+  it('keeps the time of a finding while it lasts, limits their number, and lists errors first', () => {
+    const createRule = (id: string, severity: Rule['severity'], count: number): Rule => ({
+      ...openTransaction,
+      id,
+      severity,
+      createCheck: () => ({
+        evaluate: () =>
+          Array.from({ length: count }, (_, index) => ({
+            key: `${index}`,
+            subject: { role: 'consumer' },
+            evidence: {},
+          })),
+      }),
+    });
+    const diagnoser = new Diagnoser([createRule('many', 'warning', 1_000), createRule('one', 'error', 1)]);
+    const cluster = createCluster(openTransaction);
+    const startedAt = cluster.now;
+    diagnoser.evaluate(cluster);
+    cluster.now += 5_000;
+    const findings = diagnoser.evaluate(cluster);
+    assert.deepEqual([findings.length, findings[0]?.rule, findings[0]?.since], [51, 'one', startedAt]);
+  });
+});
