@@ -5,6 +5,11 @@ import type { Check, Finding, Rule } from './rule.ts';
 
 const maxFindingsPerRule = 50;
 
+/** The ID stays the same for as long as the problem lasts. */
+export function getFindingId({ rule, key }: Pick<Finding, 'rule' | 'key'>): string {
+  return `${rule} ${key}`;
+}
+
 export class Diagnoser {
   readonly #checks: readonly { readonly rule: Rule; readonly check: Check<unknown> }[];
   readonly #observers: readonly Check<unknown>[];
@@ -21,14 +26,14 @@ export class Diagnoser {
 
   /** Returns the current findings: errors first, then the oldest first. */
   evaluate(state: ClusterState): readonly Finding[] {
-    const startTimes = new Map(this.#findings.map(({ rule, key, since }) => [`${rule} ${key}`, since]));
+    const startTimes = new Map(this.#findings.map((finding) => [getFindingId(finding), finding.since]));
     this.#findings = this.#checks
       .flatMap(({ rule: { id: rule, severity }, check }) =>
         check
           .evaluate(state)
           .slice(0, maxFindingsPerRule)
           .map((problem) => {
-            const since = startTimes.get(`${rule} ${problem.key}`) ?? state.now;
+            const since = startTimes.get(getFindingId({ rule, key: problem.key })) ?? state.now;
             return { ...problem, rule, severity, since };
           }),
       )

@@ -50,6 +50,7 @@ let addresses: readonly string[] | undefined;
 let child: ChildProcess | undefined;
 /** The Eddy brokers that `crashBrokers` has killed and that have not been unfenced since. */
 const crashed = new Set<number>();
+const findingLines: string[] = [];
 let capture: { readonly pattern: RegExp; readonly lines: string[] } | undefined;
 
 before(async function startCluster() {
@@ -113,6 +114,11 @@ export function captureLog(clean: CleanUp, pattern: RegExp): readonly string[] {
     capture = undefined;
   });
   return capture.lines;
+}
+
+/** Returns the findings that Eddy has logged since the cluster started. */
+export function listLoggedFindings(): readonly string[] {
+  return findingLines;
 }
 
 /** Returns true if this run started the cluster, and can therefore stop and start brokers. */
@@ -282,6 +288,7 @@ async function start(): Promise<readonly string[]> {
   createInterface(started.stderr).on('line', (line) => {
     const unfenced = /^eddy: broker (\d+) is unfenced/.exec(line);
     if (unfenced !== null) crashed.delete(Number(unfenced[1]));
+    if (line.startsWith('eddy: finding ')) findingLines.push(line);
     if (capture?.pattern.test(line)) capture.lines.push(line);
     else if (!expectedLogLine.test(line)) process.stderr.write(`${line}\n`);
   });

@@ -4,6 +4,7 @@
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { errorStack } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type {
   AppendedBatch,
@@ -13,11 +14,11 @@ import type {
 } from '../../broker/clusterObserver.ts';
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import { type ClientFamily, getClientFamily } from '../../diagnosis/clientFamily.ts';
-import { Diagnoser } from '../../diagnosis/diagnoser.ts';
+import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
-import { rules } from '../../diagnosis/ruleTable.ts';
+import { explainFinding, rules } from '../../diagnosis/ruleTable.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { GroupCondition, MessagePosition } from '../control.ts';
 import { FetchIndex } from './fetchIndex.ts';
@@ -56,6 +57,7 @@ export class ClusterMonitor {
   #connectionCount = 0;
   /** Undefined while the diagnosis is paused. */
   #diagnoser: Diagnoser | undefined;
+  #loggedFindings: ReadonlySet<string> = new Set();
   #pausedUntil = 0;
   #hasNewActivity = false;
 
@@ -152,6 +154,15 @@ export class ClusterMonitor {
     this.#hasNewActivity = false;
   }
 
+  #logNewFindings(findings: readonly Finding[]): void {
+    for (const finding of findings) {
+      if (this.#loggedFindings.has(getFindingId(finding))) continue;
+      const { message, fix } = explainFinding(finding, englishLocalizer);
+      this.#host.log(`finding ${finding.rule}: ${message} ${fix}`);
+    }
+    this.#loggedFindings = new Set(findings.map(getFindingId));
+  }
+
   #evaluate(): readonly Finding[] {
     if (this.#host.isDisturbed()) this.pause();
     else if (this.#diagnoser === undefined) this.restart();
@@ -163,7 +174,9 @@ export class ClusterMonitor {
       getFamily: (id: string) => this.#getFamily(id),
     };
     try {
-      return this.#diagnoser.evaluate(readClusterState(sources, this.#host.now()));
+      const findings = this.#diagnoser.evaluate(readClusterState(sources, this.#host.now()));
+      this.#logNewFindings(findings);
+      return findings;
     } catch (error) {
       // A defect in a rule must not stop the brokers.
       this.#host.log(`the diagnosis failed: ${errorStack(error)}`);
