@@ -1,0 +1,51 @@
+/** The clients that an Eddy cluster has observed. Times are in milliseconds since the epoch. */
+import type { ErrorName } from '../protocol/errors.ts';
+import type { ClientFamily } from './clientFamily.ts';
+
+export interface ClientList {
+  /** Applications come first and Eddy's own clients last. Within each, connected clients come first. */
+  readonly clients: readonly ClientSummary[];
+  /** The number of clients beyond the limit of the list. */
+  readonly omittedCount: number;
+}
+
+/** All connections with the same client ID, library and version. They may belong to several processes. */
+export interface ClientSummary {
+  /** Empty if the client sends none. */
+  readonly clientId: string;
+  readonly family: ClientFamily;
+  /** The name and version that the library reports (KIP-511). Empty if it reports none. */
+  readonly library: string;
+  readonly version: string;
+  /** 0 for a client that has disconnected. */
+  readonly connectionCount: number;
+  /** Sorted by topic. */
+  readonly writes: readonly TopicWrites[];
+  /** The topics that the client is fetching, sorted by name. */
+  readonly reads: readonly string[];
+  /** The last error that is not a routine part of the protocol. */
+  readonly lastError?: ClientError | undefined;
+}
+
+/** The batches that a client has sent to a topic, including retries and rejected batches. */
+export interface TopicWrites {
+  readonly topic: string;
+  readonly messageCount: number;
+  readonly batchCount: number;
+  /** The size after compression. */
+  readonly sizeBytes: number;
+  /** The average of about the last five seconds. */
+  readonly messagesPerSecond: number;
+  /** The value in the last request. -1 for `all`. */
+  readonly acks: number;
+  readonly isIdempotent: boolean;
+  readonly lastSentAt: number;
+}
+
+export interface ClientError {
+  readonly at: number;
+  readonly api: string;
+  readonly error: ErrorName;
+  readonly topic?: string | undefined;
+  readonly groupId?: string | undefined;
+}

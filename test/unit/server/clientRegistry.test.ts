@@ -1,0 +1,116 @@
+/** Tests the list of clients: its counters, errors, retention and limits. */
+import assert from 'node:assert/strict';
+import { getClientFamily } from '../../../src/diagnosis/clientFamily.ts';
+import type { BatchSent } from '../../../src/diagnosis/events.ts';
+import type { ErrorName } from '../../../src/protocol/errors.ts';
+import { ClientRegistry } from '../../../src/server/monitor/clientRegistry.ts';
+
+const hourMs = 3_600_000;
+
+function createRegistry() {
+  const topics = ['orders'];
+  const registry = new ClientRegistry({
+    listFetchedTopics: ({ clientId }) => (clientId === 'reader' ? ['orders', 'deleted'] : []),
+    listTopicNames: () => topics,
+  });
+  let connectionId = 0;
+  const connect = (clientId: string, name = '', at = 0) => {
+    const client = { connectionId: ++connectionId, clientId, family: getClientFamily(clientId, name) };
+    registry.addConnection(client, { clientId, software: { name, version: name && '1.0' } }, at);
+    const batch = { topic: 'orders', partition: 0, messageCount: 10, sizeBytes: 500, acks: -1, producerId: 7 };
+    return {
+      send: (changes: Partial<BatchSent> = {}) =>
+        registry.observe({ type: 'batchSent', at, client, ...batch, ...changes }),
+      reject: (api: string, error: ErrorName, topic?: string) =>
+        registry.observe({ type: 'rejected', at, client, api, error, topic }),
+      close: () => registry.observe({ type: 'disconnected', at, client }),
+    };
+  };
+  const list = (now = 0) => registry.list(now).clients;
+  return { registry, topics, connect, list };
+}
+
+describe('ClientRegistry', () => {
+  it('combines the connections of a client, and separates libraries with the same client ID', () => {
+    const { connect, list } = createRegistry();
+    connect('shop', 'librdkafka').send();
+    connect('shop', 'librdkafka').send({ acks: 1, producerId: -1 });
+    connect('shop', 'apache-kafka-java');
+    const [first, second] = list();
+    assert.deepEqual([first?.library, first?.version, first?.connectionCount], ['librdkafka', '1.0', 2]);
+    const totals = { messageCount: 20, batchCount: 2, sizeBytes: 1_000, messagesPerSecond: 4 };
+    assert.deepEqual(first?.writes, [
+      { topic: 'orders', ...totals, acks: 1, isIdempotent: false, lastSentAt: 0 },
+    ]);
+    assert.deepEqual([second?.family, second?.writes], ['java', []]);
+  });
+
+  it('lists each existing topic that a client fetches once', () => {
+    const { connect, list } = createRegistry();
+    connect('reader');
+    connect('reader');
+    assert.deepEqual(list()[0]?.reads, ['orders']);
+  });
+
+  it('reports a steady rate, which falls to 0 when the client stops', () => {
+    const { connect, list } = createRegistry();
+    const producer = connect('shop');
+    for (let at = 0; at < 12_000; at += 100) producer.send({ at });
+    assert.equal(list(12_000)[0]?.writes[0]?.messagesPerSecond, 100);
+    assert.equal(list(22_000)[0]?.writes[0]?.messagesPerSecond, 0);
+  });
+
+  it('retains a disconnected publisher for an hour, but not a disconnected consumer', () => {
+    const { connect, list } = createRegistry();
+    const producer = connect('shop');
+    producer.send();
+    producer.close();
+    connect('reader').close();
+    assert.deepEqual(
+      list(hourMs - 1).map(({ clientId, connectionCount }) => [clientId, connectionCount]),
+      [['shop', 0]],
+    );
+    assert.deepEqual(list(hourMs), []);
+    connect('shop', '', hourMs);
+    assert.deepEqual(list(hourMs)[0]?.writes, []);
+  });
+
+  it('reports the last error, but not routine errors or a topic that was created afterwards', () => {
+    const { connect, list, topics } = createRegistry();
+    const producer = connect('shop');
+    producer.reject('Produce', 'MESSAGE_TOO_LARGE', 'orders');
+    producer.reject('JoinGroup', 'MEMBER_ID_REQUIRED');
+    producer.reject('Metadata', 'UNKNOWN_TOPIC_OR_PARTITION', 'payments');
+    assert.equal(list()[0]?.lastError?.topic, 'payments');
+    topics.push('payments');
+    assert.equal(list()[0]?.lastError?.error, 'MESSAGE_TOO_LARGE');
+  });
+
+  it("lists connected applications first, and Eddy's own clients last", () => {
+    const { connect, list } = createRegistry();
+    connect('eddy');
+    const producer = connect('batch');
+    producer.send();
+    producer.close();
+    connect('shop');
+    assert.deepEqual(
+      list().map(({ clientId }) => clientId),
+      ['shop', 'batch', 'eddy'],
+    );
+  });
+
+  it('limits the clients, their topics and the length of names', () => {
+    const { registry, connect, list } = createRegistry();
+    for (let index = 0; index < 1_000; index++) {
+      const producer = connect(`job-${index}`);
+      producer.send();
+      producer.close();
+    }
+    assert.equal(list().length, 200);
+    const producer = connect('a'.repeat(30_000));
+    for (let index = 0; index < 1_000; index++) producer.send({ topic: `topic-${index}` });
+    assert.deepEqual([list()[0]?.clientId.length, list()[0]?.writes.length], [249, 50]);
+    for (let index = 0; index < 400; index++) connect(`reader-${index}`);
+    assert.deepEqual([list().length, registry.list(0).omittedCount], [500, 101]);
+  });
+});
