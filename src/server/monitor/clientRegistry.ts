@@ -128,7 +128,13 @@ export class ClientRegistry {
   #addError({ client, at, api, error, topic, groupId }: Rejected): void {
     const entry = this.#byConnection.get(client);
     if (entry === undefined || routineErrors.has(error)) return;
-    const details = { at, api, error, topic: topic && truncate(topic), groupId: groupId && truncate(groupId) };
+    const details = {
+      at,
+      api,
+      error,
+      topic: topic && truncate(topic),
+      groupId: groupId && truncate(groupId),
+    };
     if (error === 'UNKNOWN_TOPIC_OR_PARTITION' && api !== 'Produce') entry.unknownTopicError = details;
     else entry.lastError = details;
   }
@@ -170,7 +176,10 @@ export class ClientRegistry {
 
 function createWrites(topic: string): { counters: Counters; rate: RateMeter } {
   const totals = { messageCount: 0, batchCount: 0, sizeBytes: 0 };
-  return { counters: { topic, ...totals, acks: 0, isIdempotent: false, lastSentAt: 0 }, rate: new RateMeter() };
+  return {
+    counters: { topic, ...totals, acks: 0, isIdempotent: false, lastSentAt: 0 },
+    rate: new RateMeter(),
+  };
 }
 
 function isRetained({ disconnectedAt }: ClientEntry, now: number): boolean {

@@ -21,6 +21,7 @@ import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { explainFinding, rules } from '../../diagnosis/ruleTable.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { GroupCondition, MessagePosition } from '../control.ts';
+import { ClientRegistry } from './clientRegistry.ts';
 import { FetchIndex } from './fetchIndex.ts';
 import { findGroupObstacle } from './groupReadiness.ts';
 import { PublisherIndex } from './publisherIndex.ts';
@@ -48,6 +49,11 @@ export class ClusterMonitor {
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
   readonly #clients = new Map<ClientConnection, ObservedClient>();
+  readonly #registry = new ClientRegistry({
+    listFetchedTopics: (connection) =>
+      this.#fetches.listTopics(connection).map((topic) => this.#host.inspector.findTopicName(topic) ?? topic),
+    listTopicNames: () => this.#host.inspector.listTopics().map(({ name }) => name),
+  });
   readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
   readonly #sink: ActivitySink = {
     getTopicName: (name, id) => name || (id && this.#host.inspector.findTopicName(id)) || '',
@@ -71,6 +77,10 @@ export class ClusterMonitor {
   diagnose(): DiagnosisReport {
     const findings = this.#evaluate();
     return { findings, unavailableRules: [], isPaused: this.#diagnoser === undefined };
+  }
+
+  listClients(): ClientList {
+    return this.#registry.list(this.#host.now());
   }
 
   /** Returns a description of the group's state, or undefined if the group meets the condition. */
@@ -101,7 +111,7 @@ export class ClusterMonitor {
   onRequest(request: ClientRequest): ResponseListener | undefined {
     this.#fetches.addRequest(request);
     // The library's name is known only after ApiVersions.
-    if (this.#rules.length === 0 || request.api === apiVersionsApi) return undefined;
+    if (request.api === apiVersionsApi) return undefined;
     const client = this.#clients.get(request.connection) ?? this.#addClient(request.connection);
     readRequest(request, client, this.#sink);
     return (response) => readResponse(request, response, client, this.#sink);
@@ -133,6 +143,7 @@ export class ClusterMonitor {
     const family = getClientFamily(clientId, software.name);
     const client = { connectionId: ++this.#connectionCount, clientId, family };
     this.#clients.set(connection, client);
+    this.#registry.addConnection(client, connection, this.#host.now());
     this.#families.set(clientId, family);
     return client;
   }
@@ -141,8 +152,9 @@ export class ClusterMonitor {
     return this.#families.get(clientId) ?? getClientFamily(clientId);
   }
 
-  /** Eddy's own clients report their errors themselves, and lessons make mistakes on purpose. */
   #emit(activity: ClientActivity): void {
+    this.#registry.observe(activity);
+    // Eddy's own clients report their errors themselves, and lessons make mistakes on purpose.
     if ('client' in activity && activity.client.family === 'eddy') return;
     this.#hasNewActivity = true;
     this.#diagnoser?.observe(activity);

@@ -59,6 +59,12 @@ export class FetchIndex {
     else this.#rebalanceTimes.set(groupId, at);
   }
 
+  /** Returns the name or the ID of each topic that the connection fetches. */
+  listTopics(connection: ClientConnection): readonly string[] {
+    const topics = this.#fetches.get(connection)?.topics ?? [];
+    return [...topics].filter(([, partitions]) => partitions.size > 0).map(([topic]) => topic);
+  }
+
   /** Returns 0 if the group has not rebalanced since the cluster started. */
   getRebalanceTime(groupId: string): number {
     return this.#rebalanceTimes.get(groupId) ?? 0;

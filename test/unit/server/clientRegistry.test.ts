@@ -17,7 +17,14 @@ function createRegistry() {
   const connect = (clientId: string, name = '', at = 0) => {
     const client = { connectionId: ++connectionId, clientId, family: getClientFamily(clientId, name) };
     registry.addConnection(client, { clientId, software: { name, version: name && '1.0' } }, at);
-    const batch = { topic: 'orders', partition: 0, messageCount: 10, sizeBytes: 500, acks: -1, producerId: 7 };
+    const batch = {
+      topic: 'orders',
+      partition: 0,
+      messageCount: 10,
+      sizeBytes: 500,
+      acks: -1,
+      producerId: 7,
+    };
     return {
       send: (changes: Partial<BatchSent> = {}) =>
         registry.observe({ type: 'batchSent', at, client, ...batch, ...changes }),
