@@ -64,6 +64,7 @@ const uiLayers = [
 const typeBridges: Readonly<Record<string, readonly string[]>> = {
   'src/server/control.ts': [
     'host',
+    'client',
     'package',
     'project',
     'run',

@@ -3,6 +3,7 @@
  * components, passes committed metadata to them, and exposes them to the request handlers. A killed node is
  * never reused: a restart creates a new `Broker` on the same disk.
  */
+
 import type { brokerRegistrationApi } from '../protocol/messages/brokerRegistration.ts';
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { AutoTopicCreation } from './autoTopicCreation.ts';
@@ -26,6 +27,7 @@ import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
+import type { ControlHandler } from './handlers/eddyControl.ts';
 import { createPeerContext } from './handlers/peerContext.ts';
 import { allHandlers } from './handlers/table.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
@@ -69,6 +71,7 @@ export interface BrokerOptions {
   random(): number;
   newUuid(): string;
   readonly observer: ClusterObserver;
+  readonly controlHandler?: ControlHandler | undefined;
 }
 
 /**
@@ -95,6 +98,7 @@ export class Broker {
   readonly memoryLimit: MemoryLimit;
   readonly messageReset: MessageReset;
   readonly observer: ClusterObserver;
+  readonly controlHandler: ControlHandler | undefined;
   readonly quorum: QuorumNode;
   readonly controllerChannel: ControllerChannel;
   readonly replicas: ReplicaManager;
@@ -130,6 +134,7 @@ export class Broker {
     this.memoryLimit = memoryLimit;
     this.messageReset = options.messageReset;
     this.observer = options.observer;
+    this.controlHandler = options.controlHandler;
     this.timers = new Timers(now);
     this.purgatory = new Purgatory(this.timers);
     this.quorum = this.#createQuorum();

@@ -224,6 +224,7 @@ export class Cluster {
       random: this.#options.random,
       newUuid: () => randomUuid(this.#options.random),
       observer: this.#options.observer ?? {},
+      controlHandler: this.#options.controlHandler,
     });
     node.broker.start();
     this.#runUntilIdle();

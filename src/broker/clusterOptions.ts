@@ -1,10 +1,12 @@
 /** The configuration of a cluster, and the services that its host provides. */
+
 import type { Compression } from '../protocol/compression.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { CreateTopicPolicy } from './controller/controller.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
+import type { ControlHandler } from './handlers/eddyControl.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
 import type { MessageSerializer } from './peers.ts';
@@ -35,6 +37,8 @@ export interface ClusterOptions {
    */
   openDisk?(nodeId: number): Disk | undefined;
   readonly observer?: ClusterObserver;
+  /** Executes authorized EddyControl requests. If omitted, they are rejected. */
+  readonly controlHandler?: ControlHandler;
   /** The enabled SASL mechanisms. If there are none, clients do not authenticate. */
   readonly saslMechanisms?: readonly SaslMechanism[];
   /** The hash functions for SCRAM. Without them, SCRAM credentials cannot be created. */

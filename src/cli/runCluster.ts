@@ -4,8 +4,8 @@
  */
 import { errorStack } from '../base/errors.ts';
 import type { ClusterSecurity } from '../client/model.ts';
-import type { BrokerControl, FaultRequest } from '../run/faults.ts';
-import type { KafkaServer } from '../server/server.ts';
+import type { BrokerControl } from '../run/faults.ts';
+import { applyNodeRequest } from '../server/nodeRequests.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { printError } from './output.ts';
 import {
@@ -59,13 +59,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
     security,
     servers: bootstrapServers.join(','),
     nodes: () => server.nodes,
-    changeNode: (request) => changeNode(server, request),
+    changeNode: (request) => applyNodeRequest(server, request),
     close: () => server.close(),
   };
-}
-
-async function changeNode(server: KafkaServer, request: FaultRequest): Promise<void> {
-  if (request.type === 'healAll') server.healAll();
-  else if (request.type === 'slowNode') server.slowNode(request.nodeId, request.delayMs);
-  else await server[request.type](request.nodeId);
 }

@@ -2,6 +2,7 @@
  * Implements `ClusterService` over the Kafka protocol, for both embedded and remote clusters. Metadata is
  * cached only briefly, so callers poll for changes.
  */
+
 import { nanoid } from 'nanoid';
 import type { RecordToSend } from '../messages/message.ts';
 import { listGroupsApi } from '../protocol/messages/listGroups.ts';
@@ -24,6 +25,7 @@ import { browse } from './consume/browse.ts';
 import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
 import { TopicReader } from './consume/topicReader.ts';
+import { type EddyControl, EddyControlClient } from './eddyControl.ts';
 import { type KafkaError, localError } from './errors.ts';
 import { withCoordinator } from './groups/groupAdmin.ts';
 import { parseGroupKind } from './groups/groupKinds.ts';
@@ -67,6 +69,7 @@ export class ClusterClient implements ClusterService {
   readonly #consumptions = new Set<Consumption>();
   readonly #ownTopics = new Set<string>();
   #opened: OpenCluster | undefined;
+  #control: EddyControlClient | undefined;
   #closed = false;
 
   /** Connections are opened on first use. */
@@ -164,9 +167,16 @@ export class ClusterClient implements ClusterService {
     return this.#track(new TopicReader(this.#createPool(), options, handlers));
   }
 
+  async eddy(): Promise<EddyControl | undefined> {
+    if (this.#closed) throw closedError();
+    this.#control ??= new EddyControlClient(this.profile);
+    return (await this.#control.isSupported()) ? this.#control : undefined;
+  }
+
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all([...this.#consumptions].map((consumption) => consumption.close()));
+    await this.#control?.close();
     await this.#opened?.close();
   }
 

@@ -2,6 +2,7 @@
  * The interface to an embedded or remote cluster. The views and their tests depend on these types, not on the
  * client that implements them. Every method rejects with a `KafkaError`.
  */
+
 import type {
   ReceivedRecord,
   RecordToSend,
@@ -11,6 +12,7 @@ import type {
 } from '../messages/message.ts';
 import type { RecordFilter } from '../protocol/records.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
+import type { EddyControl } from './eddyControl.ts';
 import type { KafkaError } from './errors.ts';
 import type {
   Acks,
@@ -82,6 +84,9 @@ export interface ClusterService {
    * `until`. It joins no group and uses its own connections, which it closes at the end.
    */
   read(options: ReadOptions, handlers: ReadHandlers): Promise<Reading>;
+
+  /** Returns the control API of an Eddy cluster, or undefined for any other cluster. */
+  eddy(): Promise<EddyControl | undefined>;
 
   close(): Promise<void>;
 }

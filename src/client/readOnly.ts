@@ -1,4 +1,5 @@
 /** Wraps a cluster service to make it read-only. Changes are rejected here, so that no view has to check. */
+import { isControlQuery } from '../protocol/messages/eddyControl.ts';
 import type { AdminService } from './adminService.ts';
 import type { ClusterService } from './clusterService.ts';
 import { localError } from './errors.ts';
@@ -51,6 +52,15 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
     createTopic: reject,
     deleteTopics: reject,
     produce: reject,
+    async eddy() {
+      const control = await service.eddy();
+      return (
+        control && {
+          request: (request, expected) =>
+            isControlQuery(request.type) ? control.request(request, expected) : reject(),
+        }
+      );
+    },
     close: () => service.close(),
   };
 }

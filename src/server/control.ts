@@ -256,17 +256,43 @@ export interface GroupCondition {
   readonly isCaughtUp: boolean;
 }
 
-export type ControlRequest =
-  | { readonly type: 'start'; readonly options: ServerOptions }
-  /** With `save`, an in-memory cluster is written to its `memoryFile`. */
-  | { readonly type: 'stop'; readonly save: boolean }
+/** The requests that other processes can also send, with the EddyControl API. None of them names a file. */
+export type ClusterRequest =
   | NodeRequest
-  /** Replaces the naming policy. Undefined disables it. */
-  | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
   /** Moves the cluster's clock forward by a duration such as `7d`, or by milliseconds. */
   | { readonly type: 'advance'; readonly by: string | number }
   /** Removes the messages of all user topics, and moves committed offsets past them. It does not seed. */
   | { readonly type: 'reset' }
+  | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
+  | { readonly type: 'diagnose' }
+  | { readonly type: 'status' };
+
+export type ClusterResponse =
+  | { readonly type: 'done' }
+  /** `obstacle` describes the state of a group that does not meet the condition. */
+  | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
+  | { readonly type: 'diagnosis'; readonly report: DiagnosisReport }
+  | {
+      readonly type: 'status';
+      readonly nodes: readonly NodeStatus[];
+      /** True if every running node is ready and known to the others. */
+      readonly isReady: boolean;
+      /** The nodes that are registered and unfenced according to their own metadata. */
+      readonly readyNodeIds: readonly number[];
+      readonly memory: MemoryStatus;
+      /** The number of client requests that each node has received since startup, in node order. */
+      readonly requests: readonly number[];
+      /** The IDs of all connected clients. */
+      readonly clients: readonly string[];
+    };
+
+export type ControlRequest =
+  | { readonly type: 'start'; readonly options: ServerOptions }
+  /** With `save`, an in-memory cluster is written to its `memoryFile`. */
+  | { readonly type: 'stop'; readonly save: boolean }
+  | ClusterRequest
+  /** Replaces the naming policy. Undefined disables it. */
+  | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
   /** Writes the running cluster to a file. The folder is created, and an existing file is replaced. */
   | { readonly type: 'saveSnapshot'; readonly path: string }
   /**
@@ -276,10 +302,7 @@ export type ControlRequest =
   | { readonly type: 'restoreSnapshot'; readonly path: string }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
-  | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
-  | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
-  | { readonly type: 'diagnose' }
-  | { readonly type: 'status' };
+  | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] };
 
 /**
  * A message from the worker. Each request gets one response with the same `id`. Messages without an `id` are
@@ -294,12 +317,9 @@ export type ControlEvent =
       /** True if the cluster was restored from the memory file. */
       readonly isRestored: boolean;
     }
-  | { readonly type: 'done'; readonly id: number }
+  | (ClusterResponse & { readonly id: number })
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly id: number; readonly clientIds: readonly (string | undefined)[] }
-  /** `obstacle` describes the state of a group that does not meet the condition. */
-  | { readonly type: 'groupChecked'; readonly id: number; readonly obstacle: string | undefined }
-  | { readonly type: 'diagnosis'; readonly id: number; readonly report: DiagnosisReport }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
       readonly type: 'log';
@@ -316,20 +336,6 @@ export type ControlEvent =
     }
   /** Memory usage has changed. Sent at most once per second. */
   | { readonly type: 'memory'; readonly id?: undefined; readonly memory: MemoryStatus }
-  | {
-      readonly type: 'status';
-      readonly id: number;
-      readonly nodes: readonly NodeStatus[];
-      /** True if every running node is ready and known to the others. */
-      readonly isReady: boolean;
-      /** The nodes that are registered and unfenced according to their own metadata. */
-      readonly readyNodeIds: readonly number[];
-      readonly memory: MemoryStatus;
-      /** The number of client requests that each node has received since startup, in node order. */
-      readonly requests: readonly number[];
-      /** The IDs of all connected clients. */
-      readonly clients: readonly string[];
-    }
   | {
       readonly type: 'failed';
       readonly id?: number;

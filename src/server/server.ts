@@ -2,6 +2,7 @@
  * Connects the cluster logic, which does no I/O, to the outside world: loopback sockets, the clock,
  * randomness, and one timer for the next deadline. This file contains no Kafka logic.
  */
+
 import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
@@ -33,6 +34,7 @@ import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { Persistence } from './persistence.ts';
 import { createSaslOptions } from './saslOptions.ts';
 import { schemasTopic } from './schemasTopic.ts';
+import { serveControlRequest } from './serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
 import { writeSnapshot } from './snapshotFile.ts';
 import { getMemoryStatus, getNodeState, getNodeStatuses, isDisturbed, readyNodeIds } from './status.ts';
@@ -93,6 +95,10 @@ export class KafkaServer {
       network: this.#network,
       compression: codecs,
       observer: this.#observer,
+      controlHandler: async (request, nodeId, respond) => {
+        const response = await serveControlRequest(this, serverHost, request, nodeId);
+        this.#run(() => respond(response));
+      },
       memoryLimitBytes: serverHost.memoryLimitBytes,
       createTopicPolicy: (name) => serverHost.createTopicPolicy?.(name),
       clusterId: disks?.clusterId ?? newClusterId(Math.random),

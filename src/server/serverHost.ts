@@ -2,6 +2,7 @@
  * The configuration and callbacks that a `KafkaServer` receives from its host, which is the worker thread or
  * the command line.
  */
+
 import type {
   ClusterEvent,
   ContainerListenerOptions,
@@ -11,6 +12,7 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
+import type { EventBatcher } from './eventBatcher.ts';
 import type { InitialDisks } from './memoryFileStore.ts';
 import type { RegistryServer } from './registryServer.ts';
 
@@ -26,6 +28,8 @@ export interface ServerHost {
   readonly storage?: StorageOptions;
   /** The initial data of an in-memory cluster. */
   readonly disks?: InitialDisks | undefined;
+  /** Receives the actions on nodes before they run. An action that fails is removed again. */
+  readonly timeline?: Pick<EventBatcher, 'addEvent' | 'removeEvent'>;
   /** The registry starts serving when the brokers are ready, and closes with them. */
   readonly registry?: RegistryServer | undefined;
   /** Returns the reason why the topic must not be created, or undefined if the name is allowed. */

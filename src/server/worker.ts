@@ -5,11 +5,11 @@
 
 import { parentPort } from 'node:worker_threads';
 import { errorStack } from '../base/errors.ts';
+import { handleClusterRequest } from './clusterRequests.ts';
 import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from './control.ts';
 import { EventBatcher } from './eventBatcher.ts';
 import { type InitialDisks, MemoryFileStore } from './memoryFileStore.ts';
 import { NamingGuard } from './namingGuard.ts';
-import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
 import { prepareRestore } from './prepareRestore.ts';
 import type { KafkaServer } from './server.ts';
@@ -52,15 +52,9 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     case 'enforceNaming':
       namingGuard.enforce(message.policy);
       return { type: 'done', id };
-    case 'advance':
-      requireServer().advance(message.by);
-      return { type: 'done', id };
     case 'traceRequests':
       requireServer().traceRequests(message.on);
       isTracing = message.on;
-      return { type: 'done', id };
-    case 'reset':
-      await requireServer().resetMessages();
       return { type: 'done', id };
     case 'saveSnapshot':
       requireServer().saveSnapshot(message.path);
@@ -74,29 +68,9 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
         id,
         clientIds: message.positions.map((position) => requireServer().monitor.findPublisher(position)),
       };
-    case 'checkGroup':
-      return {
-        type: 'groupChecked',
-        id,
-        obstacle: requireServer().monitor.findGroupObstacle(message.condition),
-      };
-    case 'diagnose':
-      return { type: 'diagnosis', id, report: requireServer().monitor.diagnose() };
-    case 'status': {
-      const { nodes, isReady, readyNodeIds, memory, requests, clients } = requireServer();
-      return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
-    }
     default: {
-      // Add the event first, so that the timeline shows the cause before its effects.
-      const event = { type: 'nodeAction', at: Date.now(), request: message } as const;
-      batcher.addEvent(event);
-      try {
-        await applyNodeRequest(requireServer(), message);
-      } catch (error) {
-        batcher.removeEvent(event);
-        throw error;
-      }
-      return { type: 'done', id };
+      const { id: _, ...request } = message;
+      return { ...(await handleClusterRequest(requireServer(), request, batcher)), id };
     }
   }
 }
@@ -139,6 +113,7 @@ function startServer(options: ServerOptions, disks: InitialDisks | undefined): P
     onFailure: reportFailure,
     log,
     event: (event) => batcher.addEvent(event),
+    timeline: batcher,
     onRequestCompleted: (trace) => batcher.addRequest(trace),
     memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
   });

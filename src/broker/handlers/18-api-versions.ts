@@ -2,8 +2,10 @@
  * ApiVersions: lists the supported APIs. The list is generated from the handler table. A request with an
  * unsupported version does not reach this handler: `Connection` responds to it in the version 0 format.
  */
+
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
+import { controlClientId, eddyControlApi } from '../../protocol/messages/eddyControl.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { supportedFeatures } from '../controller/features.ts';
@@ -33,7 +35,7 @@ export function apiVersions(getHandlers: () => Iterable<Handler>): Handler {
         (request.nodeId !== -1 && request.nodeId !== broker.nodeId);
       respond({
         errorCode: isWrongNode ? errorCodes.REBOOTSTRAP_REQUIRED : errorCodes.NONE,
-        apiKeys: listApiKeys(getHandlers()),
+        apiKeys: listApiKeys(getHandlers(), context.clientId),
         throttleTimeMs: 0,
         ...describeFeatures(broker, context.apiVersion),
       });
@@ -52,9 +54,13 @@ function isValidNameAndVersion(name: string, version: string): boolean {
 
 function listApiKeys(
   handlers: Iterable<Handler>,
+  clientId: string,
 ): { apiKey: number; minVersion: number; maxVersion: number }[] {
   return [...handlers]
-    .filter(({ isUnlisted }) => isUnlisted !== true)
+    .filter(
+      ({ api, isUnlisted }) =>
+        isUnlisted !== true || (api === eddyControlApi && clientId === controlClientId),
+    )
     .map(({ api }) => ({
       apiKey: api.key,
       minVersion: api.advertisedMinVersion,

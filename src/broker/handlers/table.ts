@@ -2,6 +2,7 @@
  * The table of all request handlers. The ApiVersions response is generated from it, so an API that is missing
  * here is unsupported.
  */
+
 import { produce } from './00-produce.ts';
 import { fetch } from './01-fetch.ts';
 import { listOffsets } from './02-list-offsets.ts';
@@ -89,6 +90,7 @@ import { alterShareGroupOffsets } from './91-alter-share-group-offsets.ts';
 import { deleteShareGroupOffsets } from './92-delete-share-group-offsets.ts';
 import { streamsGroupTopologyDescriptionUpdate } from './93-streams-group-topology-description-update.ts';
 import { unregisterController } from './94-unregister-controller.ts';
+import { eddyControl } from './eddyControl.ts';
 import type { Handler } from './handler.ts';
 import { withFeature } from './withFeature.ts';
 
@@ -182,6 +184,7 @@ export const allHandlers: ReadonlyMap<number, Handler> = new Map(
     withFeature('share.version', describeShareGroupOffsets),
     withFeature('share.version', alterShareGroupOffsets),
     withFeature('share.version', deleteShareGroupOffsets),
+    eddyControl,
   ].map((handler) => [handler.api.key, handler]),
 );
 

@@ -1,0 +1,87 @@
+/** Sends control requests to an Eddy cluster through its Kafka ports. */
+import { errorCodes } from '../protocol/errors.ts';
+import { controlClientId, eddyControlApi, isControlQuery } from '../protocol/messages/eddyControl.ts';
+import type { ClusterRequest, ClusterResponse } from '../server/control.ts';
+import type { BrokerAddress } from './connection/brokerConnection.ts';
+import { ConnectionPool } from './connection/connectionPool.ts';
+import { describeCluster } from './connection/metadata.ts';
+import { type KafkaError, localError, toKafkaError } from './errors.ts';
+import type { ClusterProfile } from './model.ts';
+
+export interface EddyControl {
+  /**
+   * Sends a request to any running broker. A query requires the Describe permission on the cluster, and a
+   * change requires Alter.
+   * @throws {KafkaError} `INVALID_REQUEST` with the reason if the cluster rejects the request
+   */
+  request<Type extends ClusterResponse['type']>(
+    request: ClusterRequest,
+    expected: Type,
+  ): Promise<Extract<ClusterResponse, { readonly type: Type }>>;
+}
+
+/** A controlled shutdown responds only when the broker is down. */
+const requestTimeoutMs = 30_000;
+
+export class EddyControlClient implements EddyControl {
+  readonly #pool: ConnectionPool;
+  readonly #isReadOnly: boolean;
+  /** Includes brokers that the latest metadata omits, because an isolated broker still accepts requests. */
+  readonly #addresses = new Map<string, BrokerAddress>();
+
+  constructor(profile: ClusterProfile) {
+    this.#pool = new ConnectionPool(profile, { clientId: controlClientId, requestTimeoutMs });
+    this.#isReadOnly = profile.readOnly === true;
+  }
+
+  /** Returns true if the brokers list the API. The pool never sends a request that a broker does not list. */
+  isSupported(): Promise<boolean> {
+    return this.#pool.supports(eddyControlApi);
+  }
+
+  async request<Type extends ClusterResponse['type']>(
+    request: ClusterRequest,
+    expected: Type,
+  ): Promise<Extract<ClusterResponse, { readonly type: Type }>> {
+    if (this.#isReadOnly && !isControlQuery(request.type))
+      throw localError('READ_ONLY', 'The connection is read-only, so it cannot change the cluster.');
+    // After this request, the bootstrap server may be down. If a fault makes Metadata fail, the addresses
+    // that are already known must suffice.
+    if (request.type === 'killNode' || request.type === 'stopNode')
+      await describeCluster(this.#pool, []).catch(() => undefined);
+    const response = await this.#sendToAnyBroker(request);
+    if (response.type !== expected)
+      throw localError('UNKNOWN', `The cluster returned ${response.type} instead of ${expected}.`);
+    return response as Extract<ClusterResponse, { readonly type: Type }>;
+  }
+
+  close(): Promise<void> {
+    return this.#pool.close();
+  }
+
+  async #sendToAnyBroker(request: ClusterRequest): Promise<ClusterResponse> {
+    for (const broker of this.#pool.brokers) this.#addresses.set(`${broker.host}:${broker.port}`, broker);
+    let failure: KafkaError | undefined;
+    for (const address of ['any' as const, ...this.#addresses.values()]) {
+      try {
+        const response = await this.#send(request, address);
+        if (address !== 'any') this.#pool.preferred = address;
+        return response;
+      } catch (caught) {
+        const error = toKafkaError(caught);
+        // `advance` is the only request that is not idempotent, and the broker may have executed it.
+        const canRepeat = error.name === 'NETWORK' && request.type !== 'advance';
+        if (!canRepeat && error.code !== errorCodes.BROKER_NOT_AVAILABLE) throw error;
+        failure ??= error;
+      }
+    }
+    throw failure;
+  }
+
+  async #send({ type, ...fields }: ClusterRequest, address: BrokerAddress | 'any'): Promise<ClusterResponse> {
+    const body = { requestType: type, parameters: Buffer.from(JSON.stringify(fields)) };
+    const { errorCode, errorMessage, result } = await this.#pool.request(eddyControlApi, address, body);
+    this.#pool.check(errorCode, errorMessage, { operation: isControlQuery(type) ? 'Describe' : 'Alter' });
+    return JSON.parse(result.toString()) as ClusterResponse;
+  }
+}

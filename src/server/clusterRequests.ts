@@ -1,0 +1,48 @@
+/** Executes the requests that a running cluster accepts from its host and through its Kafka ports. */
+import type { ClusterRequest, ClusterResponse, NodeRequest } from './control.ts';
+import { applyNodeRequest } from './nodeRequests.ts';
+import type { KafkaServer } from './server.ts';
+import type { ServerHost } from './serverHost.ts';
+
+/** @throws RangeError if the request is invalid, or PortInUseError if a node cannot start */
+export async function handleClusterRequest(
+  server: KafkaServer,
+  request: ClusterRequest,
+  timeline?: ServerHost['timeline'],
+): Promise<ClusterResponse> {
+  switch (request.type) {
+    case 'checkGroup':
+      return { type: 'groupChecked', obstacle: server.monitor.findGroupObstacle(request.condition) };
+    case 'diagnose':
+      return { type: 'diagnosis', report: server.monitor.diagnose() };
+    case 'status': {
+      const { nodes, isReady, readyNodeIds, memory, requests, clients } = server;
+      return { type: 'status', nodes, isReady, readyNodeIds, memory, requests, clients };
+    }
+    case 'advance':
+      server.advance(request.by);
+      return { type: 'done' };
+    case 'reset':
+      await server.resetMessages();
+      return { type: 'done' };
+    default:
+      await changeNode(server, request, timeline);
+      return { type: 'done' };
+  }
+}
+
+async function changeNode(
+  server: KafkaServer,
+  request: NodeRequest,
+  timeline: ServerHost['timeline'],
+): Promise<void> {
+  // Add the event first, so that the timeline shows the cause before its effects.
+  const event = { type: 'nodeAction', at: Date.now(), request } as const;
+  timeline?.addEvent(event);
+  try {
+    await applyNodeRequest(server, request);
+  } catch (error) {
+    timeline?.removeEvent(event);
+    throw error;
+  }
+}
