@@ -14,6 +14,7 @@ import type {
 } from '../../broker/clusterObserver.ts';
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import { type ClientFamily, getClientFamily } from '../../diagnosis/clientFamily.ts';
+import type { ClientList } from '../../diagnosis/clientList.ts';
 import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
