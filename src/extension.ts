@@ -10,6 +10,7 @@ import { resolveDataPaths } from './clusters/embedded/dataPaths.ts';
 import { serveClusterRequests } from './clusters/embedded/handOver.ts';
 import { Activities } from './clusters/live/activities.ts';
 import { LiveCluster } from './clusters/live/liveCluster.ts';
+import { LiveFindings } from './clusters/live/liveFindings.ts';
 import { StoppedActivities } from './clusters/live/stoppedActivities.ts';
 import { DashboardViewState } from './dashboard/dashboardViewState.ts';
 import { Example } from './dashboard/example/example.ts';
@@ -39,6 +40,7 @@ import { groupActions } from './ui/explorer/groupActions.ts';
 import { topicActions } from './ui/explorer/topicActions.ts';
 import { topicCommands } from './ui/explorer/topicCommands.ts';
 import { TopicRecreationNotice } from './ui/explorer/topicRecreationNotice.ts';
+import { registerFindings } from './ui/findings/register.ts';
 import { registerLearning } from './ui/learn/register.ts';
 import { Conventions } from './ui/naming/conventions.ts';
 import { KnownTopics } from './ui/naming/knownTopics.ts';
@@ -81,14 +83,15 @@ function createServices(context: vscode.ExtensionContext) {
   const local = createLocalCluster(context, keys, log);
   const clusters = new Clusters(local, remotes, context.workspaceState, log);
   const live = new LiveCluster(clusters);
+  const findings = new LiveFindings();
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
   const names = new WorkspaceNames(createLintThread(context), conventions, log);
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
-  const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
+  const explorer = new Explorer(live, findings, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
-  const disposables = { log, local, clusters, live, topics, conventions, names, naming, explorer };
+  const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
   context.subscriptions.push(...Object.values(disposables));
   return { ...disposables, remotes, keys, activities, practice };
 }
@@ -98,7 +101,7 @@ function createServices(context: vscode.ExtensionContext) {
  */
 function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
   const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
-  const { topics, conventions, names, naming } = services;
+  const { topics, conventions, names, naming, findings } = services;
   const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
   context.subscriptions.push(recreationNotice);
@@ -141,6 +144,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
     ...registerDashboard(context, {
       ...shared,
+      findings,
       templates,
       example,
       nameRules: naming,
@@ -149,6 +153,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       onClusterChanged,
     }),
     ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),
+    ...registerFindings(context, findings, clusters, sources, log),
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
   };

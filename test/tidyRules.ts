@@ -57,6 +57,7 @@ const uiLayers = [
   'testing',
   'dashboard',
   'project',
+  'findings',
   'learn',
 ];
 

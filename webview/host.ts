@@ -86,6 +86,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   practice: ['practice', 'object'],
   example: ['example', 'object'],
   newProtocol: ['support', 'string'],
+  findings: ['group', 'string'],
   // A message without `group` resets the view, so only the type is required.
   group: ['type', 'string'],
   error: ['error', 'object'],

@@ -12,6 +12,7 @@ import { hasFault } from '../clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../clusters/embedded/majority.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
 import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
+import type { FindingsState } from '../clusters/live/liveFindings.ts';
 import type { RegistrySnapshot } from '../clusters/live/registryWatcher.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../connection/savedLocation.ts';
@@ -21,6 +22,7 @@ import { activityRows } from './activityRows.ts';
 import { brokersNode } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
+import { withFindings } from './findingItems.ts';
 import { asOfText, joinLabels, noMajorityText } from './labels.ts';
 import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noticeNode } from './notices.ts';
@@ -44,6 +46,7 @@ export interface ExplorerState {
   readonly snapshot: ClusterSnapshot | undefined;
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
+  readonly diagnosis: FindingsState;
   readonly showInternal: boolean;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
@@ -110,14 +113,14 @@ function connectedTree(
 
 /** Returns the rows for the last snapshot, preceded by an error row if a later read failed. */
 function snapshotTree(
-  { failure, snapshot, remote }: ExplorerState,
+  { failure, snapshot, remote, diagnosis }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
   createNode: (snapshot: ClusterSnapshot) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (snapshot !== undefined) {
-    const node = createNode(snapshot);
+    const node = withFindings(createNode(snapshot), diagnosis, l10n);
     if (failure !== undefined) return [...rows, dimNode(node, asOfText(snapshot.at, l10n))];
     return snapshot.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }

@@ -4,6 +4,7 @@
  */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ExplorerState } from './clusterTree.ts';
+import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
@@ -18,7 +19,12 @@ export interface GroupsTree {
 
 /** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
-  { snapshot, failure, viewOptions }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions'>,
+  {
+    snapshot,
+    failure,
+    viewOptions,
+    diagnosis,
+  }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
   if (snapshot === undefined) {
@@ -29,9 +35,15 @@ export function groupsTree(
   const { groups, at, transactions, stalls = [] } = snapshot;
   const matchesFilter = createNameFilter(viewOptions.filter);
   const matchingGroups = groups.filter(({ groupId }) => matchesFilter(groupId));
-  const rows = matchingGroups.map((group) =>
-    groupNode(group, transactions?.blockedPartitions ?? [], stalls, l10n),
+  const { findings } = diagnosis;
+  // A finding names the cause, so its group needs no second warning.
+  const unexplainedStalls = stalls.filter(
+    ({ groupId }) => !findings.some(({ subject }) => subject.groupId === groupId),
   );
+  const groupRows = matchingGroups.map((group) =>
+    groupNode(group, transactions?.blockedPartitions ?? [], unexplainedStalls, l10n),
+  );
+  const rows = markFindings(groupRows, findings, l10n);
   const countText =
     matchingGroups.length === groups.length
       ? l10n.count(groups.length)

@@ -25,6 +25,8 @@ export interface Target {
   readonly version?: number;
   /** The ID of a running activity. */
   readonly activity?: string;
+  /** The ID of a finding of the diagnosis. */
+  readonly finding?: string;
 }
 
 /** The appearance and behavior of a row. */

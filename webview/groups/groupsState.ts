@@ -1,6 +1,6 @@
 /** The display options of the Groups view, and the handler of the host's messages about groups. */
 import { computed, signal } from '@preact/signals-core';
-import type { DashboardUpdate, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, GroupFindings, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
 import { pendingRequest, practice, support } from '../practice/practiceState.ts';
 import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 
@@ -14,6 +14,11 @@ export const unit = signal<LagUnit>('messages');
 export const span = signal<ChartSpan>('auto');
 /** The application's group for which the user has opened the practice consumer bar. */
 export const practiceOpenFor = signal<string | null>(null);
+const lastFindings = signal<GroupFindings | undefined>(undefined);
+/** Undefined until the host has reported the findings of the watched group. */
+export const findings = computed(() =>
+  lastFindings.value?.group === watch.value.group ? lastFindings.value : undefined,
+);
 export const shownGroup = computed(() => pausedGroup.value ?? live.value ?? undefined);
 
 /** Applies a message from the host. */
@@ -24,6 +29,9 @@ export function receive(message: DashboardUpdate): void {
       if (message.rejected || message.practice.consumers.length === pendingRequest.value?.count) {
         pendingRequest.value = null;
       }
+      break;
+    case 'findings':
+      lastFindings.value = message;
       break;
     case 'newProtocol':
       support.value = message.support;

@@ -4,6 +4,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   DashboardStrings,
+  FindingRow,
   GroupFailure,
   GroupSnapshot,
   PracticeProtocol,
@@ -30,6 +31,7 @@ import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { describeDiagnosis, describeRemovedMessages } from './describeDiagnosis.ts';
+import { renderFindings, replacesDiagnosis } from './findingList.ts';
 import { renderGroupState } from './groupState.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
@@ -57,6 +59,8 @@ export interface GroupsInput {
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   readonly failure: GroupFailure | undefined;
+  readonly findings: readonly FindingRow[];
+  readonly isDiagnosisPaused: boolean;
   readonly practiceOpenFor: string | null;
   readonly paused: boolean;
   readonly theme: number;
@@ -80,11 +84,16 @@ export function renderGroupsView(input: GroupsInput): TemplateResult {
     <div class="main groups" id="view" role="tabpanel" aria-labelledby="tab-groups">${renderContent(input)}</div>`;
 }
 
-function renderContent(input: GroupsInput): TemplateResult | typeof nothing {
-  const { strings, group, failure, watch, cluster } = input;
+function renderContent(input: GroupsInput): TemplateResult {
+  const { group, findings, strings } = input;
   if (group !== null && group !== undefined && group.snapshot.partitions.length > 0) {
     return renderGroup(input, group);
   }
+  return html`${renderFindings(findings, strings)}${renderMissingGroup(input)}`;
+}
+
+function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing {
+  const { strings, group, failure, watch, cluster } = input;
   if (failure?.name === 'MISSING_SOURCE_TOPICS') {
     return renderEmptyState({
       message: strings.missingTopicsLead,
@@ -122,7 +131,7 @@ function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { snapshot } = group;
   const height = getRowHeight(snapshot.partitions.length);
   const groupInUnit = input.unit === 'seconds' ? { ...group, points: toTimeLagPoints(group.points) } : group;
-  return html`${renderDiagnosis(input, snapshot)}
+  return html`<div>${renderFindings(input.findings, strings)}${renderDiagnosis(input, snapshot)}</div>
     <section class="chart" aria-label=${strings.chartLabel} data-region tabindex="-1">${renderChart(input, group)}</section>
     <section class="assign" aria-label=${strings.assignment} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
       ${renderPartitionTable({ group: groupInUnit, strings, numbers })}
@@ -133,14 +142,20 @@ function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
 }
 
 function renderDiagnosis(
-  { strings, numbers, isStale }: GroupsInput,
+  { strings, numbers, isStale, findings, isDiagnosisPaused }: GroupsInput,
   snapshot: GroupSnapshot,
-): TemplateResult {
+): TemplateResult | typeof nothing {
   if (isStale) {
     return html`<p class="reading">${strings.coordinatorUnresponsive}</p>`;
   }
+  const removedText = describeRemovedMessages(snapshot.partitions, strings, numbers);
+  if (replacesDiagnosis(findings, snapshot.diagnosis)) {
+    return removedText === '' ? nothing : html`<p class="reading">${removedText}</p>`;
+  }
+  // The user expects a finding only for a group that makes no progress.
+  const pausedText = isDiagnosisPaused && snapshot.diagnosis.kind === 'stalled' ? strings.findingsPaused : '';
   const { lead, rest } = describeDiagnosis(snapshot, strings, numbers);
-  return html`<p class="reading">${lead === '' ? nothing : html`<b>${lead}</b> `}${rest} ${describeRemovedMessages(snapshot.partitions, strings, numbers)}</p>`;
+  return html`<p class="reading">${lead === '' ? nothing : html`<b>${lead}</b> `}${rest} ${removedText} ${pausedText}</p>`;
 }
 
 function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {

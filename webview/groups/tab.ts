@@ -29,6 +29,8 @@ export const groupsTab: View = {
       support: support.value,
       group: watched.pausedGroup.value ?? watched.live.value,
       failure: watched.failure.value,
+      findings: state.findings.value?.findings ?? [],
+      isDiagnosisPaused: state.findings.value?.isPaused ?? false,
       paused: watched.pausedGroup.value !== null,
       theme: frame.theme.value,
       practiceOpenFor: state.practiceOpenFor.value,

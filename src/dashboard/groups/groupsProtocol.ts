@@ -1,6 +1,7 @@
 /** The messages that the host sends to the Groups view. The view's requests are in `groupsRequests.ts`. */
 import type { GroupKind } from '../../client/groups/groupKinds.ts';
 import type { StreamsTasks, Subtopology } from '../../client/model.ts';
+import type { ExplainedFinding } from '../../clusters/live/explainedFinding.ts';
 import type { NodeRequest, RebalanceReason } from '../../server/control.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
 
@@ -8,6 +9,7 @@ import type { PracticeProtocol } from './groupsRequests.ts';
 export type GroupsUpdate =
   /** `rejected` means that the requested practice consumers will not be started. */
   | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
+  | ({ readonly type: 'findings' } & GroupFindings)
   | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
   /**
    * `group` is null if the group reads no topic that can be shown, and absent if it has not been described
@@ -20,6 +22,15 @@ export type GroupsUpdate =
  * is disabled, and `absent` that the brokers do not implement it.
  */
 export type ProtocolSupport = 'served' | 'off' | 'absent';
+
+export interface GroupFindings {
+  readonly group: string;
+  readonly findings: readonly FindingRow[];
+  /** True while a fault or a broker failure pauses the diagnosis. */
+  readonly isPaused: boolean;
+}
+
+export type FindingRow = ExplainedFinding;
 
 /** The error that prevents a group from being described. */
 export interface GroupFailure {

@@ -1,6 +1,6 @@
 /** The requests that the Groups view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request, resourceName } from '../requestSchema.ts';
+import { type Infer, integer, request, resourceName, text } from '../requestSchema.ts';
 
 export const maxPracticeConsumers = 5;
 
@@ -15,6 +15,8 @@ const protocol = z.enum(['classic', 'consumer']);
 export type GroupAction = Infer<typeof groupAction>;
 const groupAction = z.enum(['resetOffsets', 'removeMember', 'delete']);
 
+const findingAction = z.enum(['openMessage', 'skipMessage', 'resetOffsets', 'goToCode', 'disableRule']);
+
 export type GroupsRequest = Infer<typeof groupsRequest>;
 export const groupsRequest = z.discriminatedUnion('type', [
   request('watch', { watch }),
@@ -24,4 +26,5 @@ export const groupsRequest = z.discriminatedUnion('type', [
   request('killPractice', { name: resourceName }),
   // Starts a command on the watched group.
   request('groupAction', { action: groupAction, group: resourceName }),
+  request('findingAction', { action: findingAction, finding: text(10_000) }),
 ]);

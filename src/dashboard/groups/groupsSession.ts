@@ -4,8 +4,10 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
+import type { FindingAction } from '../../clusters/live/explainedFinding.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { WatchTarget } from '../dashboardProtocol.ts';
+import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
+import type { DashboardViewId, WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
 import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
@@ -23,6 +25,9 @@ export interface GroupsDependencies {
   readonly practice: PracticePool;
   /** The shared cluster state, so that all views show the same data for a group. */
   readonly live: Pick<LiveCluster, 'describeGroup' | 'snapshot'>;
+  readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
+  /** Runs the command of a finding's action. */
+  findingAction(action: FindingAction, findingId: string): Promise<unknown>;
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
   embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */
@@ -57,6 +62,8 @@ export class GroupsSession implements ViewSession {
   readonly #approvedGroups = new Set<string>();
   #watchTarget: WatchTarget = { group: '', topic: '' };
   #protocolSupport: ProtocolSupport | undefined;
+  /** Set while the view is visible. */
+  #findingsWatch: Disposable | undefined;
 
   constructor(frame: DashboardFrame, dependencies: GroupsDependencies) {
     this.#frame = frame;
@@ -68,6 +75,12 @@ export class GroupsSession implements ViewSession {
   receive(message: unknown): Promise<void> | undefined {
     const request = groupsRequest.safeParse(message).data;
     return request && this.#handle(request);
+  }
+
+  setActiveView(view: DashboardViewId | null): void {
+    const previous = this.#findingsWatch;
+    this.#findingsWatch = view === 'groups' ? this.#deps.findings.watch() : undefined;
+    previous?.dispose();
   }
 
   sendInitialState(): void {
@@ -87,6 +100,7 @@ export class GroupsSession implements ViewSession {
   async poll(): Promise<void> {
     const { connection, cluster } = this.#frame;
     void this.#checkProtocolSupport(connection);
+    this.#postFindings();
     if (connection === undefined || cluster === undefined || this.#watchTarget.group === '') {
       this.#frame.postIfChanged({ type: 'group' });
       return;
@@ -128,6 +142,7 @@ export class GroupsSession implements ViewSession {
   /** Stops the practice consumers, which leave their group. */
   async close(): Promise<void> {
     this.#subscription.dispose();
+    this.#findingsWatch?.dispose();
     await this.#pool.closeAll();
   }
 
@@ -143,6 +158,9 @@ export class GroupsSession implements ViewSession {
       case 'groupAction':
         await this.#deps.groupAction(request.action, request.group);
         return this.#frame.refreshMetadata();
+      case 'findingAction':
+        await this.#deps.findingAction(request.action, request.finding);
+        return;
       case 'killPractice':
         await this.#pool.kill(request.name);
         return this.#frame.clearActionError();
@@ -210,6 +228,13 @@ export class GroupsSession implements ViewSession {
     if (this.#protocolSupport !== undefined) {
       this.#frame.postIfChanged({ type: 'newProtocol', support: this.#protocolSupport });
     }
+  }
+
+  #postFindings(): void {
+    const { group } = this.#watchTarget;
+    const { findings, isPaused } = this.#deps.findings.state;
+    const groupFindings = findings.filter(({ subject }) => subject.groupId === group);
+    this.#frame.postIfChanged({ type: 'findings', group, findings: groupFindings, isPaused });
   }
 
   #postPractice(): void {

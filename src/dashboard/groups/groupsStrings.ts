@@ -1,5 +1,6 @@
 /** The localized strings of the Groups view and of practice consumers. */
 import type { Localizer } from '../../base/localizer.ts';
+import { findingActionLabels } from '../../clusters/live/explainedFinding.ts';
 
 export function groupsStrings(l10n: Localizer) {
   return {
@@ -243,7 +244,9 @@ function diagnoses(l10n: Localizer) {
 
 function actions(l10n: Localizer) {
   return {
-    resetOffsets: l10n.t('Reset offsets…'),
+    ...findingActionLabels(l10n),
+    findings: l10n.t('Problems'),
+    findingsPaused: l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.'),
     removeMember: l10n.t('Remove member…'),
     deleteGroup: l10n.t('Delete group…'),
   };

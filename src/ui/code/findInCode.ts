@@ -1,26 +1,32 @@
 /** The Find in Code command, which finds the files that refer to a topic. */
 import * as vscode from 'vscode';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
-import {
-  type NameSources,
-  occurrencesInSourceFile,
-  type TopicOccurrence,
-} from '../naming/topicOccurrences.ts';
+import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
 
 interface LocationItem extends vscode.QuickPickItem {
-  readonly location: TopicOccurrence;
+  readonly location: vscode.Location;
 }
 
-/** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
 export async function findInCode(sources: NameSources, topic: string): Promise<void> {
   const folders = vscode.workspace.workspaceFolders ?? [];
-  for (const folder of folders) {
-    if (!(await scanWithProgress(sources.names, folder))) return;
-  }
+  if (!(await scanWorkspace(sources))) return;
   const locations = folders
     .flatMap((folder) => sources.names.filesIn(folder))
     .flatMap(({ uri }) => occurrencesInSourceFile(uri, sources))
     .filter(({ name }) => name === topic);
+  await showLocations(topic, locations);
+}
+
+/** Returns false if the user cancels. */
+export async function scanWorkspace({ names }: NameSources): Promise<boolean> {
+  for (const folder of vscode.workspace.workspaceFolders ?? []) {
+    if (!(await scanWithProgress(names, folder))) return false;
+  }
+  return true;
+}
+
+/** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
+export async function showLocations(topic: string, locations: readonly vscode.Location[]): Promise<void> {
   const [first] = locations;
   if (first === undefined) {
     void vscode.window.showInformationMessage(
@@ -30,7 +36,7 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
   else await pickLocation(topic, locations);
 }
 
-async function pickLocation(topic: string, locations: readonly TopicOccurrence[]): Promise<void> {
+async function pickLocation(topic: string, locations: readonly vscode.Location[]): Promise<void> {
   const picker = vscode.window.createQuickPick<LocationItem>();
   picker.title = vscode.l10n.t('{0} in Code', topic);
   picker.placeholder = vscode.l10n.t(
@@ -59,7 +65,7 @@ async function pickLocation(topic: string, locations: readonly TopicOccurrence[]
   picker.show();
 }
 
-async function openLocation({ uri, range }: TopicOccurrence, preserveFocus: boolean): Promise<void> {
+async function openLocation({ uri, range }: vscode.Location, preserveFocus: boolean): Promise<void> {
   await vscode.window.showTextDocument(uri, {
     selection: range,
     preview: true,

@@ -77,6 +77,7 @@ const rowFields: Record<keyof Row, (value: unknown) => boolean> = {
   ...{ cluster: isString, topic: isString, group: isString, member: isString, user: isString },
   ...{ broker: isNumber, partition: isNumber, version: isNumber, id: isNumber },
   ...{ subject: isString, activity: isString, transactionalId: (id) => isString(id) && id !== '' },
+  finding: isString,
   acl: (acl) => isString(Object(acl).principal) && isString(Object(acl).name),
 };
 

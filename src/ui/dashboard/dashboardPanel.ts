@@ -10,6 +10,7 @@ import { every } from '../../base/every.ts';
 import { describeFault } from '../../clusters/embedded/faultChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { DashboardSession } from '../../dashboard/dashboardSession.ts';
@@ -41,6 +42,7 @@ import { traceDialogs } from './traceDialogs.ts';
 
 export interface DashboardDependencies {
   readonly live: LiveCluster;
+  readonly findings: LiveFindings;
   readonly clusters: ClusterAccess;
   readonly templates: TemplateFunctionLoader;
   readonly practice: PracticePool;
@@ -250,6 +252,8 @@ function createSession(
     publishFile,
     every,
     groupAction: async (action, group) => await runCommand(`eddy.group.${action}`, { group }),
+    findings: dependencies.findings,
+    findingAction: async (action, finding) => await runCommand(`eddy.finding.${action}`, { finding }),
     confirmJoinGroup,
     practice: dependencies.practice,
     example: dependencies.example,

@@ -11,11 +11,13 @@ import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatcher.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
 import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.ts';
+import { problemsText } from '../../sidebar/findingItems.ts';
 import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../sidebar/streamsTopics.ts';
@@ -45,6 +47,7 @@ export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
+  readonly #findings: LiveFindings;
   readonly #remotes: RemoteClusters;
   readonly #naming: TopicNaming;
   readonly #activities: Activities;
@@ -69,6 +72,7 @@ export class Explorer implements vscode.Disposable {
 
   constructor(
     live: LiveCluster,
+    findings: LiveFindings,
     clusters: Clusters,
     remotes: RemoteClusters,
     naming: TopicNaming,
@@ -76,6 +80,7 @@ export class Explorer implements vscode.Disposable {
     globalState: vscode.Memento,
   ) {
     this.#live = live;
+    this.#findings = findings;
     this.#clusters = clusters;
     this.#remotes = remotes;
     this.#naming = naming;
@@ -102,6 +107,7 @@ export class Explorer implements vscode.Disposable {
         this.#render();
         void this.#readAcls();
       }),
+      findings.onDidChange(() => this.#render()),
       naming.onDidChange(() => this.#render()),
       remotes.onDidChange(() => this.#render()),
       activities.onDidChange(() => this.#render()),
@@ -139,6 +145,7 @@ export class Explorer implements vscode.Disposable {
     this.#acls = { ...this.#acls, connection: undefined };
     // Not awaited, so that an unresponsive registry does not delay topic commands.
     void this.registry.refresh();
+    void this.#findings.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
     await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);
   }
@@ -256,7 +263,10 @@ export class Explorer implements vscode.Disposable {
     if (isAnyViewVisible === (this.#polling !== undefined)) return;
     this.#polling?.dispose();
     this.#polling = isAnyViewVisible
-      ? this.#live.watch((topics) => this.#topicsNeedingOffsets(topics))
+      ? vscode.Disposable.from(
+          this.#live.watch((topics) => this.#topicsNeedingOffsets(topics)),
+          this.#findings.watch(),
+        )
       : undefined;
   }
 
@@ -280,6 +290,7 @@ export class Explorer implements vscode.Disposable {
       remote: this.#clusters.remote,
       snapshot,
       failure: this.#live.failure,
+      diagnosis: this.#findings.state,
       showInternal: this.#showInternal,
       streamsTopics: this.#streamsTopics,
       viewOptions: this.#viewOptions,
@@ -294,5 +305,8 @@ export class Explorer implements vscode.Disposable {
     const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
     this.#groupPane.view.description = description;
+    const { length: value } = state.diagnosis.findings;
+    this.#clusterPane.view.badge =
+      value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };
   }
 }

@@ -13,7 +13,7 @@ import {
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
 import type { NameSources } from './topicOccurrences.ts';
-import { openWithDetectedEncoding, readWorkspaceText } from './workspaceText.ts';
+import { readWorkspaceText, writeWorkspaceText } from './workspaceText.ts';
 
 /**
  * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.
@@ -37,7 +37,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
     return;
   }
   const existingNames = [...new Set(violations.map(({ name }) => name))];
-  await writeTextFile(
+  await writeWorkspaceText(
     file,
     addToBaseline(existingText ?? formatTeamConfig(readConvention(folder.uri)), existingNames),
   );
@@ -68,7 +68,7 @@ export async function ignoreName(
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
     const text = await readWorkspaceText(file);
     if (text === undefined) return;
-    await writeTextFile(file, addToIgnoreList(text, name));
+    await writeWorkspaceText(file, addToIgnoreList(text, name));
     await conventions.refresh(file);
     return;
   }
@@ -97,18 +97,4 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
     );
   }
   return folders.length > 1 ? vscode.window.showWorkspaceFolderPick() : folders[0];
-}
-
-/** An existing file is changed through its text document, which preserves unsaved edits and the encoding. */
-async function writeTextFile(file: vscode.Uri, text: string): Promise<void> {
-  const document = await openWithDetectedEncoding(file);
-  if (document === undefined) {
-    await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(text));
-    return;
-  }
-  const edit = new vscode.WorkspaceEdit();
-  const fullRange = new vscode.Range(document.positionAt(0), document.positionAt(document.getText().length));
-  edit.replace(file, fullRange, text);
-  await vscode.workspace.applyEdit(edit);
-  await document.save();
 }

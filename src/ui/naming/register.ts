@@ -32,7 +32,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
     'eddy.naming.renameEverywhere': (name, suggestion) => renameEverywhere(sources, name, suggestion),
     'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
-    'eddy.naming.openRule': (code) => openRule(context.extensionUri, code),
+    'eddy.naming.openRule': (code) => openRule(context.extensionUri, 'naming-rules.md', code),
     'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
   } satisfies Handlers;
 }

@@ -10,8 +10,8 @@ export function ruleLink(code: FindingCode): vscode.Uri {
   return vscode.Uri.from({ scheme: 'command', path: 'eddy.naming.openRule', query: JSON.stringify([code]) });
 }
 
-export async function openRule(extensionUri: vscode.Uri, code: unknown): Promise<void> {
-  const page = vscode.Uri.joinPath(extensionUri, 'docs', 'naming-rules.md');
+export async function openRule(extensionUri: vscode.Uri, pageName: string, code: unknown): Promise<void> {
+  const page = vscode.Uri.joinPath(extensionUri, 'docs', pageName);
   const fragment = typeof code === 'string' ? code : '';
   await vscode.commands.executeCommand('markdown.showPreview', page.with({ fragment }));
 }

@@ -1,5 +1,5 @@
 /**
- * Reads and opens the workspace files that the linter's commands change. An open document takes precedence
+ * Reads, opens and writes the workspace files that commands change. An open document takes precedence
  * over the file on disk.
  */
 import * as vscode from 'vscode';
@@ -24,6 +24,20 @@ export async function openWithDetectedEncoding(file: vscode.Uri): Promise<vscode
     file,
     decoded.isGuessed ? { encoding: decoded.encoding } : {},
   );
+}
+
+/** An existing file is changed through its text document, which preserves unsaved edits and the encoding. */
+export async function writeWorkspaceText(file: vscode.Uri, text: string): Promise<void> {
+  const document = await openWithDetectedEncoding(file);
+  if (document === undefined) {
+    await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(text));
+    return;
+  }
+  const edit = new vscode.WorkspaceEdit();
+  const fullRange = new vscode.Range(document.positionAt(0), document.positionAt(document.getText().length));
+  edit.replace(file, fullRange, text);
+  await vscode.workspace.applyEdit(edit);
+  await document.save();
 }
 
 function findOpenDocument(file: vscode.Uri): vscode.TextDocument | undefined {

@@ -4,6 +4,7 @@ import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../../src/clusters/embedded/embeddedClusterControl.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
+import { LiveFindings } from '../../../src/clusters/live/liveFindings.ts';
 import type {
   DashboardRequest,
   DashboardUpdate,
@@ -130,6 +131,8 @@ describe('DashboardSession', () => {
         ticks.push(tick);
         return () => ticks.splice(0);
       },
+      findings: new LiveFindings(),
+      findingAction: async () => undefined,
       groupAction: async () => undefined,
       practice: new PracticePool(activities, live),
       activities,

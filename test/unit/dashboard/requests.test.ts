@@ -38,6 +38,7 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'practiceRate', name: null, messagesPerSecond: 50 },
   { type: 'practiceRate', name: 'practice-1', messagesPerSecond: 1 },
   { type: 'killPractice', name: 'practice-1' },
+  { type: 'findingAction', action: 'skipMessage', finding: 'stuck-consumer billing' },
   { type: 'groupAction', action: 'resetOffsets', group: 'billing' },
   { type: 'startCluster' },
   { type: 'selectCluster', id: 'x' },

@@ -4,6 +4,7 @@ import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
 import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
+import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
@@ -34,6 +35,7 @@ function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
     remotes: [],
     currentLocation: 'local',
     remote: undefined,
+    diagnosis: noFindings,
     showInternal: false,
     streamsTopics: new Map(),
     viewOptions: defaultViewOptions,

@@ -1,6 +1,7 @@
 /** Tests the rows of the consumer groups tree. */
 import assert from 'node:assert/strict';
 import type { ClusterSnapshot, GroupSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
+import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
@@ -11,7 +12,13 @@ const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect 
 
 function buildTree(change: Partial<ExplorerState> = {}): GroupsTree {
   return groupsTree(
-    { snapshot: createSnapshot(), failure: undefined, viewOptions: defaultViewOptions, ...change },
+    {
+      snapshot: createSnapshot(),
+      failure: undefined,
+      diagnosis: noFindings,
+      viewOptions: defaultViewOptions,
+      ...change,
+    },
     l10n,
   );
 }

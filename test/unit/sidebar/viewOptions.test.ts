@@ -1,6 +1,7 @@
 /** Tests filtering, sorting, pinning and paging of the topics in the tree. */
 import assert from 'node:assert/strict';
 import { noSecurity } from '../../../src/clusters/embedded/embeddedSecurity.ts';
+import { noFindings } from '../../../src/clusters/live/liveFindings.ts';
 import { clusterTree } from '../../../src/sidebar/clusterTree.ts';
 import { arrangeTopics, createNameFilter, defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 import { createSnapshot, l10n, partition, topic } from './support.ts';
@@ -38,6 +39,7 @@ describe('arrangeTopics', () => {
         remote: undefined,
         snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics: manyTopics } }),
         failure: undefined,
+        diagnosis: noFindings,
         showInternal: false,
         streamsTopics: new Map(),
         viewOptions: defaultViewOptions,

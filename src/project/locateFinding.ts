@@ -1,0 +1,148 @@
+/**
+ * Finds the listener or producer in the code that a finding concerns. Several services may use the same
+ * topic, so the candidates are ranked by the group ID or client ID that their file or service declares.
+ */
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Subject } from '../diagnosis/rule.ts';
+import type { ServiceLocation } from '../naming/topicMap.ts';
+
+export interface CodeReference extends ServiceLocation {
+  /** The absolute path of the file. */
+  readonly file: string;
+  /** The path relative to the service's folder. */
+  readonly pathInService: string;
+}
+
+export interface FindingLocation<Reference> {
+  readonly reference: Reference;
+  /** The columns of the topic name in the reference's line, or else those of the line's text. */
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A group ID or client ID in a file. */
+interface Declaration {
+  readonly id: string;
+  readonly line: number;
+  /** False if the value may be the name of a variable. */
+  readonly isQuoted: boolean;
+}
+
+const maxCandidates = 200;
+const maxConfigFilesPerFolder = 20;
+const maxFileBytes = 1_000_000;
+/** A declaration within this number of lines belongs to the listener or producer. */
+const maxDeclarationDistance = 3;
+const configFolders = ['.', 'config', 'src/main/resources'];
+const configFilePattern = /^\.env|^appsettings.*\.json$|\.(?:ya?ml|properties|toml|conf)$/;
+
+/** Matches the assignment after a key. In `${NAME:default}`, the value is the default. */
+const assignment =
+  /["'\]]{0,2}\s{0,40}(?:=>|:=|[:=,(])\s{0,40}(["'`]?)(?:\$\{[\w.-]+:-?)?([\w.-]+)(?![\w.$#{-])/;
+const declarationPatterns = {
+  consumer: new RegExp(`(?:group(?:[._-]?id)?|application[._-]?id)(?:_config)?${assignment.source}`, 'gi'),
+  producer: new RegExp(`client[._-]?id(?:_config)?${assignment.source}`, 'gi'),
+};
+
+/** Lower ranks are better. The rank of a declaration in the same file is its distance in lines. */
+const ranks = { serviceConfig: 1e7, serviceName: 2e7, topicOnly: 3e7 };
+
+/**
+ * Returns the best matches. There are several if the code does not show which one is meant, and none if
+ * every candidate belongs to another group or client.
+ * @param readText returns the text of a file, so that an editor can supply unsaved changes
+ */
+export async function locateFinding<Reference extends CodeReference>(
+  subject: Subject,
+  references: readonly Reference[],
+  readText: (file: string) => Promise<string> = readSmallFile,
+): Promise<readonly FindingLocation<Reference>[]> {
+  const { role, topic } = subject;
+  const act = role === 'consumer' ? 'reads' : 'writes';
+  const candidates = references
+    .filter((reference) => reference.act === act && (topic === undefined || reference.name === topic))
+    .slice(0, maxCandidates);
+  const matches: (FindingLocation<Reference> & { readonly rank: number })[] = [];
+  for (const reference of candidates) {
+    const lines = (await readText(reference.file)).split(/\r?\n/);
+    const rank = await rankCandidate(subject, reference, lines);
+    if (rank === undefined || (topic === undefined && rank === ranks.topicOnly)) continue;
+    matches.push({ reference, rank, ...findColumns(lines[reference.line] ?? '', reference.name) });
+  }
+  const bestRank = Math.min(...matches.map(({ rank }) => rank));
+  return matches.flatMap(({ rank, ...location }) => (rank === bestRank ? [location] : []));
+}
+
+/** Returns an empty string for a file that is missing, unreadable or too large. */
+export async function readSmallFile(file: string): Promise<string> {
+  try {
+    const stats = await stat(file);
+    return stats.isFile() && stats.size <= maxFileBytes ? await readFile(file, 'utf8') : '';
+  } catch {
+    return '';
+  }
+}
+
+/** Returns undefined if the candidate declares another ID. */
+async function rankCandidate(
+  { role, groupId, clientId }: Subject,
+  reference: CodeReference,
+  lines: readonly string[],
+): Promise<number | undefined> {
+  const id = role === 'consumer' ? groupId : clientId;
+  if (id === undefined) return ranks.topicOnly;
+  // Clients append a number to a configured client ID.
+  const isMatch = (declaration: Declaration) =>
+    declaration.id === id || (role === 'producer' && declaration.id === id.replace(/-\d+$/, ''));
+  const minDistance = (declarations: readonly Declaration[]) =>
+    declarations.reduce((min, { line }) => Math.min(min, Math.abs(line - reference.line)), Infinity);
+  const inFile = findDeclarations(lines, role);
+  const distance = minDistance(inFile.filter(isMatch));
+  const otherDistance = minDistance(inFile.filter((other) => other.isQuoted && !isMatch(other)));
+  if (distance < Infinity) return otherDistance === 0 && distance > 0 ? undefined : distance;
+  if (otherDistance <= maxDeclarationDistance) return undefined;
+  if (findDeclarations(await readServiceConfig(reference), role).some(isMatch)) return ranks.serviceConfig;
+  const [serviceWords, idWords] = [splitWords(reference.service), splitWords(id)];
+  const isNamedAlike = serviceWords.length > 0 && serviceWords.every((word) => idWords.includes(word));
+  return isNamedAlike ? ranks.serviceName : ranks.topicOnly;
+}
+
+function findDeclarations(lines: readonly string[], role: Subject['role']): readonly Declaration[] {
+  return lines.flatMap((text, line) =>
+    [...text.matchAll(declarationPatterns[role])].map(([, quote, id = '']) => ({
+      id,
+      line,
+      isQuoted: quote !== '',
+    })),
+  );
+}
+
+/** Returns the lines of the configuration files in the usual folders of the reference's service. */
+async function readServiceConfig({ file, pathInService }: CodeReference): Promise<readonly string[]> {
+  const serviceFolder = file.slice(0, file.length - pathInService.length);
+  const texts: string[] = [];
+  for (const folder of configFolders.map((name) => join(serviceFolder, name))) {
+    const names = (await readdir(folder).catch(() => [])).filter((name) => configFilePattern.test(name));
+    for (const name of names.slice(0, maxConfigFilesPerFolder))
+      texts.push(await readSmallFile(join(folder, name)));
+  }
+  return texts.flatMap((text) => text.split('\n'));
+}
+
+/**
+ * Omits the words that do not distinguish services, so that `payment-service` matches the group `payment`.
+ */
+function splitWords(name: string): readonly string[] {
+  const words = name.toLowerCase().split(/[^\p{L}\d]+/u);
+  return words.filter((word) => !['', 'service', 'svc', 'app'].includes(word));
+}
+
+function findColumns(text: string, topic: string): { readonly start: number; readonly end: number } {
+  const literals = [...text.matchAll(/["'`]([\w.-]+)["'`]/g)].filter(([, name]) => name === topic);
+  // In `@KafkaListener(id = "orders", topics = "orders")`, the topic is the second literal.
+  const literal = literals.find(({ index }) => index > text.search(/topic/i)) ?? literals[0];
+  return literal === undefined
+    ? { start: text.length - text.trimStart().length, end: text.trimEnd().length }
+    : { start: literal.index + 1, end: literal.index + 1 + topic.length };
+}

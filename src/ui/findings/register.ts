@@ -1,0 +1,76 @@
+/** Registers the diagnostics, quick fixes and commands for the findings of the selected cluster. */
+import * as vscode from 'vscode';
+import type { ExplainedFinding } from '../../clusters/live/explainedFinding.ts';
+import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
+import type { Subject } from '../../diagnosis/rule.ts';
+import type { Clusters } from '../clusters/clusters.ts';
+import { findInCode, scanWorkspace, showLocations } from '../code/findInCode.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import type { Row } from '../commands/targets.ts';
+import { openRule } from '../naming/ruleLink.ts';
+import type { NameSources } from '../naming/topicOccurrences.ts';
+import { DisabledRules } from './disabledRules.ts';
+import { FindingDiagnostics } from './findingDiagnostics.ts';
+import { createFindingLocator } from './findingLocations.ts';
+import { createFindingSource } from './findingSource.ts';
+import { skipFindingMessage } from './skipFindingMessage.ts';
+
+export function registerFindings(
+  context: vscode.ExtensionContext,
+  findings: LiveFindings,
+  clusters: Clusters,
+  sources: NameSources,
+  log: vscode.LogOutputChannel,
+) {
+  const disabledRules = new DisabledRules(log, () => void findings.refresh());
+  const diagnostics = new FindingDiagnostics(findings, sources.names);
+  const connect = () => findings.connect(createFindingSource(clusters, disabledRules));
+  connect();
+  context.subscriptions.push(
+    disabledRules,
+    diagnostics,
+    clusters.onDidChange(connect),
+    vscode.languages.registerCodeActionsProvider({ pattern: '**' }, diagnostics, {
+      providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
+    }),
+  );
+  /** @throws {Error} if the finding disappeared while its menu was open */
+  const find = (row: Row): ExplainedFinding => {
+    const finding = findings.state.findings.find(({ id }) => id === row.finding);
+    if (finding === undefined) throw new Error(vscode.l10n.t('This problem is no longer reported.'));
+    return finding;
+  };
+  return {
+    'eddy.finding.openMessage': (row) => {
+      const { topic, partition, offset } = find(row).subject;
+      return runCommand('eddy.panel.open', { view: 'messages', topic, partition, offset });
+    },
+    'eddy.finding.skipMessage': async (row) => {
+      const { groupId, topic, partition, offset } = find(row).subject;
+      if (groupId === undefined || topic === undefined || partition === undefined || offset === undefined)
+        return;
+      await skipFindingMessage(row.service, groupId, { topic, partition, offset });
+    },
+    'eddy.finding.resetOffsets': (row) => {
+      const { groupId, topic } = find(row).subject;
+      return runCommand('eddy.group.resetOffsets', { group: groupId, topic });
+    },
+    'eddy.finding.goToCode': (row) => goToCode(find(row).subject, sources),
+    'eddy.finding.disableRule': (row) => disabledRules.add(find(row).rule),
+    'eddy.finding.openRule': (rule) => openRule(context.extensionUri, 'diagnosis.md', rule),
+  } satisfies Handlers;
+}
+
+/** Without a matching listener or producer, shows all references to the topic. */
+async function goToCode(subject: Subject, sources: NameSources): Promise<void> {
+  if (!(await scanWorkspace(sources))) return;
+  const { topic, groupId = '' } = subject;
+  const locations = await createFindingLocator(sources.names)(subject);
+  if (locations.length > 0) await showLocations(topic ?? groupId, locations);
+  else if (topic !== undefined) await findInCode(sources, topic);
+  else {
+    const text = vscode.l10n.t('No consumer of group {0} was found in this workspace.', groupId);
+    void vscode.window.showInformationMessage(text);
+  }
+}

@@ -1,0 +1,45 @@
+/** Renders the findings of the watched group, each with its fix and its actions. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { DashboardStrings, FindingRow, GroupDiagnosis } from '../../src/dashboard/dashboardProtocol.ts';
+import { button } from '../controls.ts';
+import { post } from '../host.ts';
+import { icon } from '../icons.ts';
+
+/** The diagnoses that a finding explains better, or that would contradict it. */
+const weakerDiagnoses: ReadonlySet<GroupDiagnosis['kind']> = new Set([
+  'unknown',
+  'stalled',
+  'neverCommitted',
+  'idle',
+  'keepingUp',
+]);
+
+export function replacesDiagnosis(findings: readonly FindingRow[], { kind }: GroupDiagnosis): boolean {
+  return kind === 'waitingForTransaction'
+    ? findings.some(({ rule }) => rule === 'open-transaction')
+    : findings.length > 0 && weakerDiagnoses.has(kind);
+}
+
+export function renderFindings(
+  findings: readonly FindingRow[],
+  strings: DashboardStrings,
+): TemplateResult | typeof nothing {
+  if (findings.length === 0) return nothing;
+  return html`<ul class="findings" aria-label=${strings.findings} data-region tabindex="-1">
+    ${findings.map(
+      ({ id, rule, severity, message, fix, actions }) => html`<li class="is-${severity}">
+        ${icon(severity)}
+        <div>
+          <p>${message}</p>
+          <p class="muted">${fix} (${rule})</p>
+          <div class="finding-actions">${actions.map((action) =>
+            button({
+              label: strings[action],
+              onPress: () => post({ type: 'findingAction', action, finding: id }),
+            }),
+          )}</div>
+        </div>
+      </li>`,
+    )}
+  </ul>`;
+}
