@@ -19,6 +19,12 @@ export function describeFaultRequest(request: FaultRequest, strings: DashboardSt
       return fillPlaceholders(strings.eventSlow, request.nodeId, request.delayMs);
     case 'injectFault':
       return fillPlaceholders(strings.eventFault, request.nodeId, describeFault(request.fault, strings));
+    case 'injectFaultIntoAll':
+      return fillPlaceholders(strings.eventFaultOnAll, describeFault(request.fault, strings));
+    case 'failRegistry':
+      return strings.eventFailRegistry;
+    case 'healRegistry':
+      return strings.eventHealRegistry;
     case 'healNode':
       return fillPlaceholders(strings.eventHeal, request.nodeId);
     case 'healAll':
@@ -28,8 +34,20 @@ export function describeFaultRequest(request: FaultRequest, strings: DashboardSt
 
 type Fault = Extract<FaultRequest, { readonly type: 'injectFault' }>['fault'];
 
-function describeFault({ api, effect, times }: Fault, strings: DashboardStrings): string {
-  const description = describeEffect(api, effect, strings);
+function describeFault(fault: Fault, strings: DashboardStrings): string {
+  const { api, effect, times } = fault;
+  const limits = [
+    [strings.faultPercent, fault.percent],
+    [strings.faultTopic, fault.topic],
+    [strings.faultGroup, fault.group],
+    [strings.faultClientId, fault.clientId],
+  ] as const;
+  const description = [
+    describeEffect(api, effect, strings),
+    ...limits.flatMap(([template, value]) =>
+      value === undefined ? [] : [fillPlaceholders(template, value)],
+    ),
+  ].join(', ');
   if (times === undefined) return description;
   return `${description}, ${times === 1 ? strings.faultOnce : fillPlaceholders(strings.faultTimes, times)}`;
 }
@@ -42,6 +60,8 @@ function describeEffect(api: string, effect: Fault['effect'], strings: Dashboard
       return fillPlaceholders(strings.faultDisconnect, api);
     case 'dropResponse':
       return fillPlaceholders(strings.faultDropResponse, api);
+    case 'duplicate':
+      return strings.faultDuplicate;
     case 'delay':
       return fillPlaceholders(strings.faultDelayed, api, effect.delayMs);
   }

@@ -93,7 +93,7 @@ export class Cluster {
         const initialState = {
           connections: new Set<Connection>(),
           pendingPeerRequests: new Set<() => void>(),
-          faults: new RequestFaults(),
+          faults: new RequestFaults(options.random),
           requestCount: 0,
         };
         return [id, { id, endpoint, disk, state: 'stopped', broker: undefined, ...initialState }];
@@ -153,9 +153,9 @@ export class Cluster {
       maxRequestBytes: this.#options.configs.number('socket.request.max.bytes'),
       authenticator: this.#createAuthenticator(node.broker),
       processingClockMs: this.#options.processingClockMs,
-      requestArrived: (api) => {
+      requestArrived: (request) => {
         node.requestCount += 1;
-        return node.faults.take(api);
+        return node.faults.take(request);
       },
       write: (parts) => link.write(parts),
       defer: (run) => this.#deferred.push(run),

@@ -4,6 +4,8 @@
  * Produce requests are the exception: their records are appended and replicated together. One replication
  * round then serves all of them, and the client still sees appends and responses in request order.
  */
+
+import type { Fault } from '../faults/fault.ts';
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorCodes } from '../protocol/errors.ts';
 import {
@@ -19,9 +21,10 @@ import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import { type AdvertisedEndpoints, withAdvertisedEndpoints } from './advertisedEndpoints.ts';
 import type { Broker } from './broker.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
+import { FaultableRequest } from './faultableRequest.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import { observeRequest } from './observeRequest.ts';
-import type { FaultEffect } from './requestFaults.ts';
+import type { FaultTarget } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
 import { handleAuthorized } from './security/handleAuthorized.ts';
@@ -40,7 +43,7 @@ export interface ConnectionHost {
   /** A clock that measures processing time, in milliseconds. Without it, requests take no time. */
   readonly processingClockMs?: (() => number) | undefined;
   /** Called for every request. Returns the injected fault to apply, if there is one. */
-  requestArrived?(api: string): FaultEffect | undefined;
+  requestArrived?(request: FaultTarget): Fault | undefined;
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
   write(parts: readonly Buffer[]): void;
   /**
@@ -220,19 +223,12 @@ export class Connection {
       }
     };
     const context = this.#createContext(header, slot, stopwatch.elapsedMs);
-    const execute = (onResponse: Respond): void =>
-      handleAuthorized(handler, broker, request, context, onResponse);
-    const fault = this.#host.requestArrived?.(api.name);
+    const target = new FaultableRequest(broker, handler, request, context);
+    const fault = this.#host.requestArrived?.(target);
     if (fault === undefined) {
       slot.canPipeline = api === produceApi;
-      execute(respond);
-    } else if (fault.kind !== 'error') {
-      this.#applyFault(fault, api.name, slot, execute, respond);
-    } else {
-      const errorResponse = handler.failed(request, errorCodes[fault.error], header.apiVersion);
-      if (errorResponse === undefined) this.#disconnect(`an injected fault rejected ${api.name}`);
-      else respond(errorResponse);
-    }
+      handleAuthorized(handler, broker, request, context, respond);
+    } else target.apply(fault, respond, (reason) => this.#disconnect(reason));
     stopwatch.stop();
   }
 
@@ -248,24 +244,6 @@ export class Connection {
         totalMs = elapsedMs();
       },
     };
-  }
-
-  /** Applies an injected fault to a request. */
-  #applyFault(
-    fault: Exclude<FaultEffect, { readonly kind: 'error' }>,
-    api: string,
-    slot: ResponseSlot,
-    execute: (respond: Respond) => void,
-    respond: Respond,
-  ): void {
-    const { timers } = this.#host.broker;
-    if (fault.kind === 'disconnect') this.#disconnect(`an injected fault interrupted ${api}`);
-    else if (fault.kind === 'dropResponse')
-      execute(() => this.#disconnect(`an injected fault dropped the response to ${api}`));
-    else {
-      const timer = timers.schedule(timers.now + fault.delayMs, () => execute(respond));
-      slot.cancel = () => timer.cancel();
-    }
   }
 
   /** After SaslHandshake v0, SASL tokens are exchanged as raw frames without a request header. */

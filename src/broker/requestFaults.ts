@@ -2,78 +2,63 @@
  * Faults that a user injects into a node's client requests, to test how an application handles them. Requests
  * between nodes are not affected. See `FaultInjectingNetwork` for those.
  */
-import type { ErrorName } from '../protocol/errors.ts';
+import { type Fault, hasSameTarget } from '../faults/fault.ts';
 
-/** The Kafka APIs that support fault injection. */
-export const faultableApis = [
-  'Produce',
-  'Fetch',
-  'ListOffsets',
-  'Metadata',
-  'FindCoordinator',
-  'JoinGroup',
-  'SyncGroup',
-  'Heartbeat',
-  'OffsetCommit',
-  'OffsetFetch',
-  'InitProducerId',
-  'CreateTopics',
-  'DeleteTopics',
-] as const;
-
-export type FaultableApi = (typeof faultableApis)[number];
-
-/**
- * Returns true if an error can be injected into the API's responses. Metadata is excluded because its errors
- * apply to single topics, and a client that receives no brokers cannot retry.
- */
-export function supportsErrorFault(api: FaultableApi): boolean {
-  return api !== 'Metadata';
+/** A request, as far as the scope of a fault is concerned. */
+export interface FaultTarget {
+  readonly api: string;
+  readonly clientId: string;
+  hasTopic(topic: string): boolean;
+  hasGroup(group: string): boolean;
 }
 
-export type FaultEffect =
-  /** The request is not executed and fails immediately with this Kafka error. */
-  | { readonly kind: 'error'; readonly error: ErrorName }
-  /** The request is not executed and the connection is closed. */
-  | { readonly kind: 'disconnect' }
-  /** The request is executed, but the connection is closed instead of sending the response. */
-  | { readonly kind: 'dropResponse' }
-  /** The request is executed `delayMs` after it arrives. */
-  | { readonly kind: 'delay'; readonly delayMs: number };
-
-export interface Fault {
-  readonly api: FaultableApi;
-  readonly effect: FaultEffect;
-  /** The number of requests to affect. If omitted, the fault lasts until it is cleared. */
-  readonly times?: number;
-}
+const maxFaults = 32;
 
 /**
- * The request faults of one node. A new fault replaces the previous one for the same API. Faults survive
- * restarts of the node.
+ * The request faults of one node. A new fault replaces the previous one with the same API and scope. Faults
+ * survive restarts of the node.
  */
 export class RequestFaults {
-  readonly #faults = new Map<string, Fault>();
+  readonly #random: () => number;
+  /** Oldest first. */
+  #faults: readonly Fault[] = [];
 
-  get list(): readonly Fault[] {
-    return [...this.#faults.values()];
+  constructor(random: () => number) {
+    this.#random = random;
   }
 
+  get list(): readonly Fault[] {
+    return this.#faults;
+  }
+
+  /** @throws RangeError if the node has too many faults */
   inject(fault: Fault): void {
-    this.#faults.set(fault.api, fault);
+    const others = this.#faults.filter((other) => !hasSameTarget(other, fault));
+    if (others.length >= maxFaults)
+      throw new RangeError(`A broker can have at most ${maxFaults} faults. Clear its faults first.`);
+    this.#faults = [...others, fault];
   }
 
   clear(): void {
-    this.#faults.clear();
+    this.#faults = [];
   }
 
-  /** Returns the effect to apply to an incoming request, and decrements the fault's remaining `times`. */
-  take(api: string): FaultEffect | undefined {
-    const fault = this.#faults.get(api);
-    if (fault?.times !== undefined) {
-      if (fault.times > 1) this.#faults.set(api, { ...fault, times: fault.times - 1 });
-      else this.#faults.delete(api);
-    }
-    return fault?.effect;
+  /** Returns the newest fault that affects an incoming request, and decrements its remaining `times`. */
+  take(request: FaultTarget): Fault | undefined {
+    const fault = this.#faults.findLast((candidate) => this.#affects(candidate, request));
+    if (fault?.times === undefined) return fault;
+    const remaining = fault.times > 1 ? [{ ...fault, times: fault.times - 1 }] : [];
+    this.#faults = this.#faults.flatMap((other) => (other === fault ? remaining : [other]));
+    return fault;
+  }
+
+  #affects({ api, topic, group, clientId, percent }: Fault, request: FaultTarget): boolean {
+    return (
+      api === request.api &&
+      (clientId === undefined || clientId === request.clientId) &&
+      (group === undefined || request.hasGroup(group)) &&
+      (topic === undefined || request.hasTopic(topic)) &&
+      (percent === undefined || this.#random() * 100 < percent)
+    );
   }
 }

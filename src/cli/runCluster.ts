@@ -59,6 +59,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
     security,
     servers: bootstrapServers.join(','),
     nodes: () => server.nodes,
+    isRegistryUnavailable: () => server.schemaRegistry?.isUnavailable === true,
     changeNode: (request) => applyNodeRequest(server, request),
     close: () => server.close(),
   };

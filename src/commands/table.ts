@@ -124,6 +124,8 @@ export const commandTable = {
     palette: false,
     menus: [rowItem(/^broker\.\w+\.own\.(isolated|slow|faulty)/, '2_drill@4'),
       rowItem(/^broker\.running\.own\.(isolated|slow|faulty)/, 'inline@1')] },
+  'eddy.cluster.failRegistry': { title: 'Make Schema Registry Unavailable', icon: 'zap', refreshes: true,
+    palette: 'eddy.cluster.canFailRegistry', menus: [rowItem(/^cluster\.running/, '2_drill@2')] },
   'eddy.cluster.healAll': { title: 'Clear All Faults', icon: 'debug-continue', refreshes: true,
     palette: 'eddy.cluster.hasFaults', menus: [rowItem('cluster.running.drill', 'inline@3', '2_drill@1')] },
 

@@ -62,7 +62,17 @@ const steps: readonly TermValue[] = [
   { text: 'start 2', description: 'Starts a broker again.' },
   { text: 'isolate 1', description: 'Disconnects a broker from the other brokers.' },
   { text: 'slow 3 200ms', description: 'Adds network latency to a broker.' },
-  { text: 'heal', description: 'Ends isolation and network latency.' },
+  {
+    text: 'fault Fetch disconnect 30%',
+    description: 'Makes client requests fail. topic=, group= and client-id= limit the fault.',
+  },
+  {
+    text: 'fault Produce duplicate topic=orders',
+    description: 'Writes each new message twice, so that consumers receive it twice.',
+  },
+  { text: 'fault registry', description: 'Makes the schema registry respond with 503.' },
+  { text: 'heal', description: 'Clears the faults of one broker, or all faults.' },
+  { text: 'heal registry', description: 'Makes the schema registry available again.' },
   { text: 'wait 3s', description: 'Waits before the run continues.' },
 ];
 

@@ -81,7 +81,7 @@ export interface SaslOptions {
   };
 }
 
-/** A fault for client requests. Set exactly one of `error`, `disconnect`, `dropResponse` and `delayMs`. */
+/** A fault for client requests. Set exactly one of `error`, `disconnect`, `dropResponse`, `delayMs` and `duplicate`. */
 export interface Fault {
   readonly api:
     | 'Produce'
@@ -109,10 +109,25 @@ export interface Fault {
   readonly lostAnswer?: boolean;
   /** Processes the request after this delay. */
   readonly delayMs?: number;
+  /** For `Produce`: writes each message twice, so that every consumer receives it twice. */
+  readonly duplicate?: boolean;
+  /** Limits the fault to the requests for this topic. */
+  readonly topic?: string;
+  /** Limits the fault to the requests that name this group. Fetch requests name no group. */
+  readonly group?: string;
+  /** Limits the fault to the requests with this client ID. */
+  readonly clientId?: string;
+  /** The probability that a request is affected, from 1 to 100. Default: 100. */
+  readonly percent?: number;
   /** The number of affected requests per broker. Default: all requests until `heal`. */
   readonly times?: number;
   /** Limits the fault to this broker. Default: all brokers. */
   readonly broker?: number;
+}
+
+/** Makes the schema registry respond with 503 until `heal`. */
+export interface RegistryFault {
+  readonly registry: true;
 }
 
 export interface WaitForGroupOptions {
@@ -148,10 +163,10 @@ export interface Cluster extends AsyncDisposable {
   isolate(broker: number): Promise<void>;
   /** Delays all traffic between a broker and the other brokers. Default: 200 ms. */
   slow(broker: number, delayMs?: number): Promise<void>;
-  /** Injects a fault into client requests. */
-  fault(fault: Fault): Promise<void>;
-  /** Undoes `isolate`, `slow` and `fault`, on one broker or on all. */
-  heal(broker?: number): Promise<void>;
+  /** Injects a fault into client requests or the schema registry. */
+  fault(fault: Fault | RegistryFault): Promise<void>;
+  /** Undoes `isolate`, `slow` and `fault`, on one broker, on the registry, or everywhere. */
+  heal(target?: number | 'registry'): Promise<void>;
   /**
    * Moves the cluster's clock forward by `7d`, `12h`, `10m`, `45s` or a number of milliseconds. This expires
    * group sessions and transactions, and triggers retention and compaction. The brokers stay up.

@@ -10,12 +10,12 @@ import { waitForGroup } from '../host/waitForGroup.ts';
 import type {
   ControlEvent,
   ControlRequest,
-  FaultEffect,
   GroupCondition,
   NodeStatus,
   ServerOptions,
 } from '../server/control.ts';
-import type { Cluster, Fault, WaitForGroupOptions } from './index.d.cts';
+import { toFaultRequest, toHealRequest } from './faultRequests.ts';
+import type { Cluster, Fault, RegistryFault, WaitForGroupOptions } from './index.d.cts';
 
 /**
  * The default delay of `slow`. It is long enough to be noticeable in every acknowledgement, but shorter than
@@ -132,19 +132,12 @@ export class RunningCluster implements Cluster {
     await this.#request({ type: 'slowNode', nodeId: broker, delayMs }, 'done');
   }
 
-  async fault(fault: Fault): Promise<void> {
-    const { api, times, broker } = fault;
-    const injected = { api, effect: toFaultEffect(fault), ...(times === undefined ? {} : { times }) };
-    const nodeIds = broker === undefined ? this.brokers.map((_, index) => index + 1) : [broker];
-    for (const nodeId of nodeIds)
-      await this.#request({ type: 'injectFault', nodeId, fault: injected }, 'done');
+  async fault(options: Fault | RegistryFault): Promise<void> {
+    await this.#request(toFaultRequest(options), 'done');
   }
 
-  async heal(broker?: number): Promise<void> {
-    await this.#request(
-      broker === undefined ? { type: 'healAll' } : { type: 'healNode', nodeId: broker },
-      'done',
-    );
+  async heal(target?: number | 'registry'): Promise<void> {
+    await this.#request(toHealRequest(target), 'done');
   }
 
   async advance(duration: string | number): Promise<void> {
@@ -213,19 +206,4 @@ function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeSt
   return new Error(
     `Broker ${broker} was not ready within ${timeoutMs} ms. It is running, but has not completed its registration with the controller. ${advice}`,
   );
-}
-
-/** @throws TypeError unless the fault specifies exactly one effect */
-function toFaultEffect(fault: Fault): FaultEffect {
-  const { error, delayMs, disconnect = fault.cut, dropResponse = fault.lostAnswer } = fault;
-  const effects: FaultEffect[] = [
-    ...(error === undefined ? [] : [{ kind: 'error', error: error as never } as const]),
-    ...(disconnect === true ? [{ kind: 'disconnect' } as const] : []),
-    ...(dropResponse === true ? [{ kind: 'dropResponse' } as const] : []),
-    ...(delayMs === undefined ? [] : [{ kind: 'delay', delayMs } as const]),
-  ];
-  const [effect, ...otherEffects] = effects;
-  if (effect === undefined || otherEffects.length > 0)
-    throw new TypeError('A fault needs one of error, disconnect, dropResponse and delayMs.');
-  return effect;
 }

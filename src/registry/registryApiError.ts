@@ -12,6 +12,7 @@ const codes = {
   incompatible: 409,
   tooLarge: 413,
   internal: 500,
+  unavailable: 503,
   noSubject: 40401,
   noVersion: 40402,
   noSchema: 40403,

@@ -5,14 +5,14 @@
 import { pollUntil } from '../base/retry.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterInfo } from '../client/model.ts';
+import { type Fault, hasSameTarget } from '../faults/fault.ts';
 import type { RunStep } from '../kafkaFile/steps.ts';
 import type { NodeRequest, NodeStatus } from '../server/control.ts';
 
-export type FaultRequest = Exclude<NodeRequest, { type: 'injectFault' }>;
-
 export interface BrokerControl {
   nodes(): readonly NodeStatus[];
-  changeNode(request: FaultRequest): Promise<void>;
+  isRegistryUnavailable(): boolean;
+  changeNode(request: NodeRequest): Promise<void>;
 }
 
 type FaultStep = Exclude<RunStep, { verb: 'wait' }>;
@@ -25,32 +25,58 @@ export class RunFaults {
   readonly #service: ClusterService;
   readonly #initialNodes: readonly NodeStatus[];
   readonly #affectedBrokers = new Set<number | undefined>();
+  readonly #requestFaults: Extract<RunStep, { verb: 'fault' }>[] = [];
+  readonly #wasRegistryUnavailable: boolean;
+  #restoresRegistry = false;
 
   constructor(brokers: BrokerControl, service: ClusterService) {
     this.#brokers = brokers;
     this.#service = service;
     this.#initialNodes = brokers.nodes();
+    this.#wasRegistryUnavailable = brokers.isRegistryUnavailable();
   }
 
-  async apply(fault: FaultStep, signal: AbortSignal): Promise<void> {
-    this.#affectedBrokers.add(fault.broker);
-    await this.#brokers.changeNode(toFaultRequest(fault));
-    await this.#waitUntilSettled(signal);
+  async apply(step: FaultStep, signal: AbortSignal): Promise<void> {
+    const request = toFaultRequest(step);
+    if (step.verb === 'fault') this.#requestFaults.push(step);
+    else if (step.verb === 'failRegistry') this.#restoresRegistry ||= !this.#wasRegistryUnavailable;
+    else if (step.verb !== 'healRegistry') {
+      this.#affectedBrokers.add(step.broker);
+      await this.#brokers.changeNode(request);
+      return await this.#waitUntilSettled(signal);
+    }
+    await this.#brokers.changeNode(request);
   }
 
   /** Reverts the faults of this run. Faults that existed before the run remain. */
   async undo(): Promise<void> {
-    if (this.#affectedBrokers.size === 0) return;
-    for (const { nodeId, state, networkFault } of this.#brokers.nodes()) {
-      const initialNode = this.#initialNodes.find((node) => node.nodeId === nodeId);
-      if (!this.#affectedBrokers.has(nodeId)) continue;
-      if (networkFault !== undefined)
-        await this.#brokers.changeNode(restoreRequest(initialNode?.networkFault, nodeId));
-      if (state !== 'running' && initialNode?.state === 'running')
-        await this.#brokers.changeNode({ type: 'startNode', nodeId });
-    }
+    if (this.#restoresRegistry) await this.#brokers.changeNode({ type: 'healRegistry' });
+    for (const node of this.#brokers.nodes())
+      for (const request of this.#listUndoRequests(node)) await this.#brokers.changeNode(request);
     // Wait even if this run was cancelled, because the next run needs a stable cluster.
-    await this.#waitUntilSettled(AbortSignal.timeout(settleTimeoutMs));
+    if (this.#affectedBrokers.size > 0) await this.#waitUntilSettled(AbortSignal.timeout(settleTimeoutMs));
+  }
+
+  /** Healing clears all faults of a broker, so the faults that must remain are injected again. */
+  #listUndoRequests({ nodeId, state, networkFault, faults = [] }: NodeStatus): readonly NodeRequest[] {
+    const initial = this.#initialNodes.find((node) => node.nodeId === nodeId);
+    const isAffected = this.#affectedBrokers.has(nodeId);
+    const injected = this.#requestFaults.filter(({ broker = nodeId }) => broker === nodeId);
+    const isFromRun = (fault: Fault): boolean => injected.some((step) => hasSameTarget(step.fault, fault));
+    const restoresNetwork = isAffected && networkFault !== undefined;
+    const remainingNetworkFault = restoresNetwork ? initial?.networkFault : networkFault;
+    const requests: NodeRequest[] = [];
+    if (injected.length > 0 || (restoresNetwork && remainingNetworkFault === undefined)) {
+      requests.push({ type: 'healNode', nodeId });
+      const replaced = initial?.faults?.filter(isFromRun) ?? [];
+      for (const fault of [...replaced, ...faults.filter((other) => !isFromRun(other))])
+        requests.push({ type: 'injectFault', nodeId, fault });
+    }
+    if (remainingNetworkFault !== undefined && (restoresNetwork || injected.length > 0))
+      requests.push(toNetworkRequest(remainingNetworkFault, nodeId));
+    if (isAffected && state !== 'running' && initial?.state === 'running')
+      requests.push({ type: 'startNode', nodeId });
+    return requests;
   }
 
   /**
@@ -77,14 +103,26 @@ export class RunFaults {
   }
 }
 
-function restoreRequest(networkFault: NodeStatus['networkFault'], nodeId: number): FaultRequest {
-  if (networkFault?.kind === 'slow') return { type: 'slowNode', nodeId, delayMs: networkFault.delayMs };
-  return { type: networkFault === undefined ? 'healNode' : 'isolateNode', nodeId };
+function toNetworkRequest(fault: NonNullable<NodeStatus['networkFault']>, nodeId: number): NodeRequest {
+  return fault.kind === 'slow'
+    ? { type: 'slowNode', nodeId, delayMs: fault.delayMs }
+    : { type: 'isolateNode', nodeId };
 }
 
-function toFaultRequest(fault: FaultStep): FaultRequest {
-  if (fault.verb === 'slow') return { type: 'slowNode', nodeId: fault.broker, delayMs: fault.ms };
-  return fault.broker === undefined
-    ? { type: 'healAll' }
-    : { type: `${fault.verb}Node`, nodeId: fault.broker };
+function toFaultRequest(step: FaultStep): NodeRequest {
+  switch (step.verb) {
+    case 'failRegistry':
+    case 'healRegistry':
+      return { type: step.verb };
+    case 'fault':
+      return step.broker === undefined
+        ? { type: 'injectFaultIntoAll', fault: step.fault }
+        : { type: 'injectFault', nodeId: step.broker, fault: step.fault };
+    case 'slow':
+      return { type: 'slowNode', nodeId: step.broker, delayMs: step.ms };
+    default:
+      return step.broker === undefined
+        ? { type: 'healAll' }
+        : { type: `${step.verb}Node`, nodeId: step.broker };
+  }
 }

@@ -16,8 +16,8 @@ export async function handleClusterRequest(
     case 'diagnose':
       return { type: 'diagnosis', report: server.monitor.diagnose() };
     case 'status': {
-      const { nodes, isReady, readyNodeIds, memory, requests, clients } = server;
-      return { type: 'status', nodes, isReady, readyNodeIds, memory, requests, clients };
+      const { nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry } = server;
+      return { type: 'status', nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry };
     }
     case 'advance':
       server.advance(request.by);

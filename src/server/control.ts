@@ -7,14 +7,14 @@ import type { JsonWebKey } from 'node:crypto';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
-import type { Fault } from '../broker/requestFaults.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
+import type { Fault } from '../faults/fault.ts';
 import type { NamingPolicy } from '../naming/policy.ts';
 
 export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
-export type { Fault, FaultableApi, FaultEffect } from '../broker/requestFaults.ts';
+export type { Fault, FaultableApi, FaultEffect } from '../faults/fault.ts';
 export type { ErrorName } from '../protocol/errors.ts';
 
 /**
@@ -148,10 +148,10 @@ export interface BrokerAddress {
   readonly port: number;
 }
 
-/** The URL of the schema registry, or its port if that was unavailable. */
+/** The URL of the schema registry, or its port if that was in use. `isUnavailable` is an injected fault. */
 export type RegistryStatus =
-  | { readonly url: string; readonly takenPort?: undefined }
-  | { readonly takenPort: number; readonly url?: undefined };
+  | { readonly url: string; readonly takenPort?: undefined; readonly isUnavailable?: true }
+  | { readonly takenPort: number; readonly url?: undefined; readonly isUnavailable?: undefined };
 
 /** `killed` is a crash, `stopped` a controlled shutdown. */
 export type NodeState = 'running' | 'stopped' | 'killed';
@@ -174,6 +174,10 @@ export type NodeRequest =
     }
   | { readonly type: 'slowNode'; readonly nodeId: number; readonly delayMs: number }
   | { readonly type: 'injectFault'; readonly nodeId: number; readonly fault: Fault }
+  | { readonly type: 'injectFaultIntoAll'; readonly fault: Fault }
+  /** The registry responds with 503 from `failRegistry` until `healRegistry` or `healAll`. */
+  | { readonly type: 'failRegistry' }
+  | { readonly type: 'healRegistry' }
   | { readonly type: 'healAll' };
 
 /** The reason why a broker was fenced or is no longer a partition's leader. */
@@ -279,6 +283,7 @@ export type ClusterResponse =
       readonly isReady: boolean;
       /** The nodes that are registered and unfenced according to their own metadata. */
       readonly readyNodeIds: readonly number[];
+      readonly schemaRegistry?: RegistryStatus | undefined;
       readonly memory: MemoryStatus;
       /** The number of client requests that each node has received since startup, in node order. */
       readonly requests: readonly number[];

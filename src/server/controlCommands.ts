@@ -1,7 +1,10 @@
 /** Parses and runs the commands that control a running cluster from standard input. */
+
+import { errorMessage } from '../base/errors.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
+import type { Fault } from '../faults/fault.ts';
+import { formatFault, parseFault } from '../faults/faultSyntax.ts';
 import type { NodeStatus } from './control.ts';
-import { formatFault, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';
 import { UsageError } from './usageError.ts';
 
@@ -16,10 +19,13 @@ export const controlCommandHelp = `  kill N       stop broker N without a clean 
   start N      restart broker N with its existing logs
   isolate N    disconnect broker N from the other brokers; clients can still connect
   slow N [ms]  delay each message between broker N and the others; default: ${defaultDelayMs} ms
-  fault N API WHAT [times]
-               make client requests to broker N fail. WHAT is an error name, disconnect (close the connection),
-               drop-response (process the request, drop the response) or delay=MS. Default: until heal
-  heal [N]     undo isolate, slow and fault on broker N, or on all brokers
+  fault [N] API WHAT [times] [P%] [topic=NAME] [group=NAME] [client-id=NAME]
+               make client requests to broker N, or to all brokers, fail. WHAT is an error name, disconnect,
+               drop-response (process the request, drop the response), delay=MS, or duplicate (Produce: write
+               each message twice). Default: every request, until heal
+  fault registry
+               make the schema registry respond with 503, until heal or heal registry
+  heal [N]     undo isolate, slow and fault on broker N, or on all brokers and the registry
   advance TIME move the clock forward, for example by 7d or 45s, to expire sessions, transactions and messages
   reset        remove the messages of all topics, and run the cluster file's seed files again
   status       show the port and state of each broker, and memory use in bytes
@@ -36,6 +42,8 @@ type ControllableServer = Pick<
   | 'isolateNode'
   | 'slowNode'
   | 'injectFault'
+  | 'setRegistryAvailable'
+  | 'schemaRegistry'
   | 'healNode'
   | 'healAll'
   | 'advance'
@@ -49,7 +57,7 @@ const brokerCommandArgCounts = {
   start: 0,
   isolate: 0,
   slow: 1,
-  fault: 3,
+  fault: Number.POSITIVE_INFINITY,
   heal: 0,
 } as const;
 type BrokerCommand = keyof typeof brokerCommandArgCounts;
@@ -79,6 +87,15 @@ export async function runControlCommand(
   if (args.length === 1 && command === 'advance') {
     server.advance(args[0] ?? '');
     return `advanced ${args[0]}\n`;
+  }
+  if (args.length === 1 && args[0] === 'registry' && (command === 'fault' || command === 'heal')) {
+    server.setRegistryAvailable(command === 'heal');
+    return command === 'heal' ? 'healed registry\n' : 'fault on registry: unavailable\n';
+  }
+  if (command === 'fault' && /^[a-z]/i.test(args[0] ?? '')) {
+    const fault = parseFaultArgs(args);
+    for (const { nodeId } of server.nodes) server.injectFault(nodeId, fault);
+    return `fault on all: ${formatFault(fault)}\n`;
   }
   if (!isBrokerCommand(command))
     throw new UsageError(`unknown command: ${line.trim()}. Enter help to list all commands`);
@@ -116,13 +133,21 @@ async function runBrokerCommand(
       return `slowed ${nodeId} by ${delayMs} ms\n`;
     }
     case 'fault': {
-      const fault = parseFault(args.slice(1));
+      const fault = parseFaultArgs(args.slice(1));
       server.injectFault(nodeId, fault);
       return `fault on ${nodeId}: ${formatFault(fault)}\n`;
     }
     case 'heal':
       server.healNode(nodeId);
       return `healed ${nodeId}\n`;
+  }
+}
+
+function parseFaultArgs(args: readonly string[]): Fault {
+  try {
+    return parseFault(args);
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
   }
 }
 
@@ -154,7 +179,8 @@ function formatStatus(server: ControllableServer): string {
     `memory log=${logBytes} resident=${residentBytes}`,
     `limit=${limitBytes} held=${heldBytes} dropped=${droppedBytes} refusing=${refusing ? 'yes' : 'no'}`,
   ];
-  return `${[...nodes, memory.join(' ')].join('\n')}\n`;
+  const registry = server.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
+  return `${[...nodes, ...registry, memory.join(' ')].join('\n')}\n`;
 }
 
 function formatNetworkFault(fault: NetworkFault): string {

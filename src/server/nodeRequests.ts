@@ -17,6 +17,12 @@ export async function applyNodeRequest(server: KafkaServer, request: NodeRequest
       return server.slowNode(request.nodeId, request.delayMs);
     case 'injectFault':
       return server.injectFault(request.nodeId, request.fault);
+    case 'injectFaultIntoAll':
+      for (const { nodeId } of server.nodes) server.injectFault(nodeId, request.fault);
+      return;
+    case 'failRegistry':
+    case 'healRegistry':
+      return server.setRegistryAvailable(request.type === 'healRegistry');
     case 'healNode':
       return server.healNode(request.nodeId);
     case 'healAll':

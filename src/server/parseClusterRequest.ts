@@ -4,25 +4,14 @@
  */
 import { isObject } from '../base/isObject.ts';
 import type { EddyControlRequest } from '../broker/handlers/eddyControl.ts';
-import type { ClusterRequest, FaultEffect } from './control.ts';
+import type { ClusterRequest } from './control.ts';
 
 const maxRequestBytes = 4_096;
 
 type FieldCheck = (value: unknown) => boolean;
 
-const effectKinds: Readonly<Record<FaultEffect['kind'], true>> = {
-  error: true,
-  disconnect: true,
-  dropResponse: true,
-  delay: true,
-};
-
 const nodeId: FieldCheck = Number.isInteger;
-const fault: FieldCheck = (value) => {
-  if (!isObject(value) || !isObject(value.effect)) return false;
-  const { kind, error = '' } = value.effect;
-  return typeof kind === 'string' && Object.hasOwn(effectKinds, kind) && typeof error === 'string';
-};
+const fault: FieldCheck = (value) => isObject(value) && isObject(value.effect);
 const condition: FieldCheck = (value) =>
   isObject(value) && typeof value.groupId === 'string' && typeof value.isCaughtUp === 'boolean';
 
@@ -38,6 +27,9 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   isolateNode: { nodeId },
   slowNode: { nodeId, delayMs: Number.isInteger },
   injectFault: { nodeId, fault },
+  injectFaultIntoAll: { fault },
+  failRegistry: {},
+  healRegistry: {},
   healNode: { nodeId },
   healAll: {},
 };

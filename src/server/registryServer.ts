@@ -43,6 +43,12 @@ export class RegistryServer {
     return this.#status;
   }
 
+  /** While the registry is unavailable, it responds to every request with 503. */
+  setAvailable(isAvailable: boolean): void {
+    const url = this.#status?.url;
+    if (url !== undefined) this.#status = isAvailable ? { url } : { url, isUnavailable: true };
+  }
+
   /**
    * Opens the port and sets `status`. It does not throw, because the brokers work without a registry.
    * @param port 0 selects a free port
@@ -85,14 +91,19 @@ export class RegistryServer {
     try {
       this.#rejectBrowserRequests(message);
       const request = await readRequest(message);
+      if (this.#status?.isUnavailable === true)
+        throw new RegistryApiError(
+          'unavailable',
+          'The schema registry is unavailable because of an injected fault. Clear the fault.',
+        );
       const tools = needsSchemaTools(request) ? await loadTools() : undefined;
       const storage = await this.#storage;
       send(response, 200, await storage.respond((store) => handleRegistryRequest(request, store, tools)));
     } catch (error) {
       const registryError =
         error instanceof RegistryApiError ? error : new RegistryApiError('internal', String(error));
-      // A 404 is routine for clients, so it is not logged.
-      if (registryError.status !== 404)
+      // A 404 is routine for clients, and a 503 is an injected fault, so they are not logged.
+      if (registryError.status !== 404 && registryError.status !== 503)
         this.#log(`the schema registry rejected ${message.method} ${message.url}: ${registryError.message}`);
       send(response, registryError.status, {
         error_code: registryError.code,

@@ -9,6 +9,7 @@ import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
+import { validateDelay, validateFault } from '../faults/faultValidation.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
 import { Clock } from './clock.ts';
@@ -25,7 +26,6 @@ import type {
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 import { parseClockAdvance } from './duration.ts';
-import { validateDelay, validateFault } from './faultValidation.ts';
 import { closeListener, listClientIds, listen, type NodeListener, openListeners } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
 import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
@@ -37,7 +37,14 @@ import { schemasTopic } from './schemasTopic.ts';
 import { serveControlRequest } from './serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
 import { writeSnapshot } from './snapshotFile.ts';
-import { getMemoryStatus, getNodeState, getNodeStatuses, isDisturbed, readyNodeIds } from './status.ts';
+import {
+  getMemoryStatus,
+  getNodeState,
+  getNodeStatuses,
+  isDisturbed,
+  noRegistryReason,
+  readyNodeIds,
+} from './status.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
@@ -108,7 +115,7 @@ export class KafkaServer {
       inspector: new ClusterInspector(this.#cluster),
       disabledRules: serverHost.disabledRules ?? [],
       now: () => this.#clock.now(),
-      isDisturbed: () => isDisturbed(this.nodes),
+      isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),
     });
     this.#sockets = new ClientSockets({
@@ -329,6 +336,14 @@ export class KafkaServer {
 
   healAll(): void {
     for (const nodeId of this.#listeners.keys()) this.healNode(nodeId);
+    this.#host.registry?.setAvailable(true);
+  }
+
+  /** @throws RangeError if the cluster has no registry */
+  setRegistryAvailable(isAvailable: boolean): void {
+    if (this.schemaRegistry?.url === undefined) throw new RangeError(noRegistryReason);
+    this.#host.registry?.setAvailable(isAvailable);
+    this.monitor.pause();
   }
 
   /** Closes all ports and connections, and finishes pending writes. Returns the nodes' in-memory data. */

@@ -1,7 +1,9 @@
 /** Collects the status of a cluster's nodes and its memory usage. */
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
-import type { BrokerAddress, MemoryStatus, NodeState, NodeStatus } from './control.ts';
+import type { BrokerAddress, MemoryStatus, NodeState, NodeStatus, RegistryStatus } from './control.ts';
+
+export const noRegistryReason = 'The cluster has no schema registry. Start the cluster with a registry.';
 
 export function getNodeStatuses(
   cluster: Cluster,
@@ -44,8 +46,9 @@ export function getMemoryStatus(cluster: Cluster): MemoryStatus {
 }
 
 /** Returns true if a fault is injected, or if too few nodes run to form a majority. */
-export function isDisturbed(nodes: readonly NodeStatus[]): boolean {
+export function isDisturbed(nodes: readonly NodeStatus[], registry?: RegistryStatus): boolean {
   return (
+    registry?.isUnavailable === true ||
     nodes.some(({ networkFault, faults }) => networkFault !== undefined || faults !== undefined) ||
     nodes.filter(({ state }) => state === 'running').length <= nodes.length / 2
   );

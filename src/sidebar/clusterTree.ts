@@ -8,7 +8,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
 import { type ClusterStatus, formatMemoryUsage } from '../clusters/embedded/clusterStatus.ts';
 import type { SecuritySettings } from '../clusters/embedded/embeddedSecurity.ts';
-import { hasFault } from '../clusters/embedded/hasFault.ts';
+import { hasAnyFault, hasFault } from '../clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../clusters/embedded/majority.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
 import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
@@ -272,6 +272,7 @@ function clusterNode(
   const description = joinLabels([
     owner,
     faultyBrokersText(faultyBrokerCount, l10n),
+    isEmbedded && status.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
     memoryWarning,
   ]);
@@ -288,7 +289,7 @@ function clusterNode(
         ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
       ].join('\n'),
       icon: isEmbedded ? 'database' : 'plug',
-      context: isEmbedded ? `cluster.running${faultyBrokerCount === 0 ? '' : '.drill'}` : 'cluster.attached',
+      context: isEmbedded ? `cluster.running${hasAnyFault(status) ? '.drill' : ''}` : 'cluster.attached',
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },

@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
-import { parseFault } from '../../src/server/faultArguments.ts';
+import { parseFault } from '../../src/faults/faultSyntax.ts';
 import { fetchBrokerViews } from './brokerViews.ts';
 import { type CleanUp, eventually } from './support.ts';
 

@@ -47,7 +47,7 @@ export const clusterTab: View = {
 };
 
 function renderToolbar(view: ClusterView, strings: DashboardStrings): TemplateResult {
-  const hasFaults = view.brokers.some(hasFault);
+  const hasFaults = view.brokers.some(hasFault) || view.isRegistryUnavailable === true;
   return html`<span class="fact"><span class="muted">${view.hasQuorum ? strings.quorumLeader : strings.controllerTag}</span> ${formatQuorumLeader(view, strings)}</span>
     ${view.epoch < 0 ? nothing : html`<span class="fact"><span class="muted">${strings.quorumEpoch}</span> ${view.epoch}</span>`}
     ${view.voters.length === 0 ? nothing : html`<span class="fact"><span class="muted">${strings.quorumVoters}</span> ${view.voters.join(', ')}</span>${renderMajority(view, strings)}`}

@@ -3,6 +3,7 @@
  * and reads the records. Consumers read up to the high watermark, followers up to the log end offset. An idle
  * partition is not checked again until it changes.
  */
+import type { Fault } from '../../faults/fault.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
@@ -35,38 +36,43 @@ export interface FetchReadResult {
   }[];
 }
 
+interface FetchReadOptions {
+  /** True if error responses should name the current leader, which only some clients support. */
+  readonly includesLeaderHints: boolean;
+  readonly permissions: ClientPermissions;
+  /** An injected error for the partitions of one topic. */
+  readonly fault?: Fault | undefined;
+}
+
 export class FetchRead {
   readonly #broker: Broker;
   readonly #request: FetchRequest;
   readonly #session: FetchSession;
   readonly #includesLeaderHints: boolean;
   readonly #permissions: ClientPermissions;
+  readonly #fault: Fault | undefined;
   /**
    * True for a full fetch, whose response lists every partition. An incremental response lists only changed
    * partitions.
    */
   readonly #isFull: boolean;
 
-  /**
-   * @param includesLeaderHints true if error responses should name the current leader, which only some
-   * clients support
-   */
   constructor(
     broker: Broker,
     request: FetchRequest,
     session: FetchSession,
-    {
-      includesLeaderHints,
-      permissions,
-    }: { readonly includesLeaderHints: boolean; readonly permissions: ClientPermissions },
+    { includesLeaderHints, permissions, fault }: FetchReadOptions,
   ) {
     this.#broker = broker;
     this.#request = request;
     this.#session = session;
     this.#includesLeaderHints = includesLeaderHints;
     this.#permissions = permissions;
+    this.#fault = fault;
     this.#isFull = request.sessionEpoch <= 0;
     const updated = session.update(request, broker.timers.now);
+    // An idle partition is not read, so it would not report the injected error.
+    if (fault !== undefined) for (const fetched of session.partitions) session.markDirty(fetched);
     if (!this.#isFollower) return;
     broker.replicas.recordFetchFrom(session.replicaId);
     broker.purgatory.batch(() => {
@@ -149,6 +155,8 @@ export class FetchRead {
     const isNameKnown = topic !== undefined || topicId === zeroUuid;
     if (isNameKnown && !mayRead)
       return { partition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
+    if (this.#fault?.effect.kind === 'error' && this.#fault.topic === (topic?.name ?? name))
+      return { partition: undefined, error: errorCodes[this.#fault.effect.error] };
     return findLeaderPartition(this.#broker, topic, topicId, request.partition, request.currentLeaderEpoch);
   }
 

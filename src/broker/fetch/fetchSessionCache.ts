@@ -2,7 +2,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { Purgatory } from '../purgatory.ts';
-import { type FetchRequest, FetchSession } from './fetchSession.ts';
+import { type FetchedPartition, type FetchRequest, FetchSession } from './fetchSession.ts';
 
 /**
  * A consumer session is evicted after this idle time (Kafka's MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS).
@@ -59,6 +59,13 @@ export class FetchSessionCache {
       this.#consumerSessions.set(sessionId, session);
     }
     return { session };
+  }
+
+  /** Returns the partitions of the session that a consumer's request continues. */
+  listPartitions({ sessionId, sessionEpoch }: FetchRequest): Iterable<FetchedPartition> {
+    return (
+      (sessionEpoch > initialEpoch ? this.#consumerSessions.get(sessionId)?.partitions : undefined) ?? []
+    );
   }
 
   end(session: FetchSession | undefined): void {

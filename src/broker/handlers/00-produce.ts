@@ -5,6 +5,7 @@
  *
  * v8 adds error messages, v10 leader hints (KIP-951), and v13 topic IDs.
  */
+import type { Fault } from '../../faults/fault.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { produceApi } from '../../protocol/messages/produce.ts';
 import {
@@ -20,6 +21,7 @@ import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
+import { appendCopy } from '../replica/appendCopy.ts';
 import type { Partition } from '../replica/partition.ts';
 import { aclOn, topicAcl } from '../security/requiredAcls.ts';
 import type { PartitionErrors, TransactionalWrite } from '../transaction/transactionalWrites.ts';
@@ -36,6 +38,7 @@ interface AppendOptions {
   readonly apiVersion: number;
   readonly clientId: string;
   readonly rejections: PartitionErrors;
+  readonly fault: Fault | undefined;
 }
 
 const noRejections: PartitionErrors = new Map();
@@ -103,7 +106,8 @@ function appendAll(
   rejections: PartitionErrors,
 ): void {
   const { acks } = request;
-  const options = { acks, apiVersion: context.apiVersion, clientId: context.clientId, rejections };
+  const { apiVersion, clientId, fault } = context;
+  const options = { acks, apiVersion, clientId, rejections, fault };
   const statuses = request.topicData.map((topicData) => {
     const topic = findTopic(broker, topicData.name, topicData.topicId);
     return topicData.partitionData.map(({ index, records }) =>
@@ -170,7 +174,7 @@ function toTransactionalWrite(
 
 function append(
   broker: Broker,
-  { acks, apiVersion, clientId, rejections }: AppendOptions,
+  { acks, apiVersion, clientId, rejections, fault }: AppendOptions,
   topic: TopicImage | undefined,
   topicId: string,
   index: number,
@@ -200,8 +204,10 @@ function append(
     logAppendTimeMs: result.logAppendTime,
     logStartOffset: partition.log.logStartOffset,
   };
-  const awaitsReplication = acks === -1;
   const { leaderEpoch } = partition;
+  const lastOffset = result.duplicate
+    ? result.lastOffset
+    : (appendCopy(partition, records, fault) ?? result.lastOffset);
   if (!result.duplicate) {
     broker.observer.batchAppended?.({
       topic: partition.topic.name,
@@ -209,13 +215,11 @@ function append(
       partition: index,
       leaderEpoch,
       firstOffset: result.firstOffset,
-      lastOffset: result.lastOffset,
+      lastOffset,
       clientId,
     });
   }
-  const pending = awaitsReplication
-    ? { partition, leaderEpoch, requiredOffset: result.lastOffset + 1 }
-    : undefined;
+  const pending = acks === -1 ? { partition, leaderEpoch, requiredOffset: lastOffset + 1 } : undefined;
   return { topic, response, pending };
 }
 

@@ -47,6 +47,7 @@ export const fetch = handler({
     const read = new FetchRead(broker, limitedRequest, session, {
       includesLeaderHints: context.apiVersion >= leaderHintVersion,
       permissions: context.permissions,
+      fault: context.fault,
     });
     const sendResponse = (): void => {
       const result = read.readAll();

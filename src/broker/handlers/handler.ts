@@ -3,6 +3,7 @@
  * request, and how to build an error response. It calls `respond` exactly once, with undefined if the request
  * has no response (a produce with acks=0).
  */
+import type { Fault } from '../../faults/fault.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { ClientAttributes } from '../config/clientPattern.ts';
@@ -35,6 +36,8 @@ export interface RequestContext {
    * Use this field for additional checks that depend on data that is not in the request.
    */
   readonly permissions: ClientPermissions;
+  /** An injected fault that the handler applies: duplicates in Produce, or one topic's error in Fetch. */
+  readonly fault?: Fault | undefined;
   /** Returns the processing time that the request has used so far. */
   processingMs(): number;
   /**

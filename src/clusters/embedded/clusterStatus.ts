@@ -90,16 +90,18 @@ function plainView(text: string, tooltip: string): StatusBarView {
 }
 
 function runningView(
-  { nodes, bootstrapServers, memory }: Extract<ClusterStatus, { readonly kind: 'running' }>,
+  { nodes, bootstrapServers, memory, schemaRegistry }: Extract<ClusterStatus, { readonly kind: 'running' }>,
   l10n: Localizer,
 ): StatusBarView {
   const runningCount = nodes.filter((node) => node.state === 'running').length;
+  const isRegistryUnavailable = schemaRegistry?.isUnavailable === true;
   const faultyCount = nodes.filter(hasFault).length;
   const servers = bootstrapServers.join(',');
   const tooltip = [
     l10n.t('Eddy: {0} of {1} brokers running at {2}', runningCount, nodes.length, servers),
     ...(hasRunningMajority(nodes) ? [] : [l10n.t('No majority: no leader can be elected')]),
     ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
+    ...(isRegistryUnavailable ? [l10n.t('Schema registry made unavailable')] : []),
     ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
   ].join('\n');
   if (runningCount < nodes.length)
@@ -112,6 +114,8 @@ function runningView(
       faultyCount === 1 ? l10n.t('Kafka: 1 faulty broker') : l10n.t('Kafka: {0} faulty brokers', faultyCount);
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
+  if (isRegistryUnavailable)
+    return { text: `$(warning) ${l10n.t('Kafka: registry unavailable')}`, tooltip, severity: 'warning' };
   return plainView(`$(server) Kafka ${runningCount}`, tooltip);
 }
 

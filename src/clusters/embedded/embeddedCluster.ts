@@ -168,9 +168,10 @@ export class EmbeddedCluster {
   async refreshNodes(): Promise<readonly number[] | undefined> {
     const status = await this.#channel?.request({ type: 'status' }, 'status');
     if (status === undefined || this.#state.kind !== 'running') return undefined;
-    const { nodes, memory, requests } = status;
+    const { nodes, memory, requests, schemaRegistry } = status;
     this.#clients = status.clients;
-    if (!isDeepStrictEqual(nodes, this.#state.nodes)) this.#setState({ ...this.#state, nodes, memory });
+    const next = { ...this.#state, nodes, ...(schemaRegistry && { schemaRegistry }) };
+    if (!isDeepStrictEqual(next, this.#state)) this.#setState({ ...next, memory });
     return requests;
   }
 

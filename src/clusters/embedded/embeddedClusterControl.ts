@@ -1,9 +1,10 @@
 /** The interface through which views inspect and control the running embedded cluster. */
-import type { MessagePosition, NodeRequest, NodeStatus } from '../../server/control.ts';
+import type { MessagePosition, NodeRequest, NodeStatus, RegistryStatus } from '../../server/control.ts';
 import type { ClusterEvents } from './clusterEvents.ts';
 
 export interface EmbeddedClusterControl {
   readonly nodes: readonly NodeStatus[];
+  readonly schemaRegistry?: RegistryStatus | undefined;
   readonly events: ClusterEvents;
   /** The IDs of the clients that were connected at the last `refreshNodes`. */
   readonly clients: readonly string[];

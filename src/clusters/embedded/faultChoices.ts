@@ -121,15 +121,27 @@ export function effectChoices(api: FaultableApi, l10n: Localizer): readonly Effe
       description: describeClientReaction(error, l10n),
     }),
   );
-  return [...errors, ...connectionEffects];
+  const duplicate: EffectChoice = {
+    effect: { kind: 'duplicate' },
+    label: l10n.t('Deliver messages twice'),
+    description: l10n.t('each message is written twice; shows whether consumers are idempotent'),
+  };
+  return [...errors, ...connectionEffects, ...(api === 'Produce' ? [duplicate] : [])];
 }
 
 /**
- * Describes an active fault in one line: its API, its effect and the number of requests that it will still
- * affect.
+ * Describes an active fault in one line: its API, effect, percentage and scope, and the number of requests
+ * that it will still affect.
  */
-export function describeFault({ api, effect, times }: Fault, l10n: Localizer): string {
-  const effectText = describeEffect(effect, l10n);
+export function describeFault(fault: Fault, l10n: Localizer): string {
+  const { api, effect, times, percent, topic, group, clientId } = fault;
+  const effectText = [
+    describeEffect(effect, l10n),
+    ...(percent === undefined ? [] : [l10n.t('{0}% of requests', percent)]),
+    ...(topic === undefined ? [] : [l10n.t('topic {0}', topic)]),
+    ...(group === undefined ? [] : [l10n.t('group {0}', group)]),
+    ...(clientId === undefined ? [] : [l10n.t('client ID {0}', clientId)]),
+  ].join(', ');
   return times === undefined
     ? `${api}: ${effectText}`
     : l10n.t('{0}: {1} ({2} left)', api, effectText, times);
@@ -143,6 +155,8 @@ function describeEffect(effect: FaultEffect, l10n: Localizer): string {
       return l10n.t('connection closed');
     case 'dropResponse':
       return l10n.t('response dropped');
+    case 'duplicate':
+      return l10n.t('messages written twice');
     case 'delay':
       return l10n.t('delayed {0} ms', effect.delayMs);
   }

@@ -14,6 +14,8 @@ export type ClusterUpdate =
 export interface ClusterView {
   /** True for the embedded cluster, the only one that supports faults, events and request tracing. */
   readonly embedded: boolean;
+  /** True while an injected fault makes the schema registry unavailable. */
+  readonly isRegistryUnavailable?: true;
   /**
    * False if the cluster uses ZooKeeper, and therefore has no quorum. Also false before Kafka 3.3, which
    * cannot describe its quorum.

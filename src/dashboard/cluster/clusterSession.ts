@@ -93,6 +93,7 @@ export class ClusterSession implements ViewSession {
     const embedded = this.#deps.embedded();
     const embeddedInfo = embedded && {
       nodes: embedded.nodes,
+      isRegistryUnavailable: embedded.schemaRegistry?.isUnavailable,
       requestsPerSecond: (index: number) => this.#rates.getRate(index),
       formatFault: this.#deps.formatFault,
     };

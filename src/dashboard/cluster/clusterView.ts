@@ -20,6 +20,7 @@ const voterTimeoutMs = 5_000;
 /** Information that only the embedded cluster provides. */
 export interface EmbeddedClusterInfo {
   readonly nodes: readonly NodeStatus[];
+  readonly isRegistryUnavailable?: true | undefined;
   /** Returns the request rate of the node at this index of `nodes`, or undefined if it is not known yet. */
   requestsPerSecond(index: number): number | undefined;
   formatFault(fault: Fault): string;
@@ -51,6 +52,7 @@ export function buildClusterView(
   const runningBrokerIds = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
   return {
     embedded: nodes !== undefined,
+    ...(embedded?.isRegistryUnavailable && { isRegistryUnavailable: true }),
     hasQuorum: cluster.hasQuorum !== false,
     leader: brokers.some((card) => card.id === leader && !isConnected(card)) ? -1 : leader,
     isLeaderForbidden: quorum === undefined && cluster.isControllerAccessDenied === true,

@@ -35,9 +35,16 @@ export function getHover(context: CursorContext, data: ServiceData): HoverInfo |
     case 'setting': {
       if (owner === 'topic') return data.topic && { span, sentences: describeTopic(data.topic) };
       const firstWord = (text: string) => text.split(/[\s(]/)[0];
-      const description = findTerm(owner)?.choices?.find(
-        ({ text }) => firstWord(text) === firstWord(span.text),
-      )?.description;
+      const choices =
+        findTerm(owner)?.choices?.filter(({ text }) => firstWord(text) === firstWord(span.text)) ?? [];
+      // Steps with the same verb differ in their next words. The values of options are only examples.
+      const words = span.text.toLowerCase().split(/\s+/);
+      const isMatch = (text: string) =>
+        text
+          .toLowerCase()
+          .split(' ')
+          .every((word) => word.includes('=') || words.includes(word));
+      const description = (choices.findLast(({ text }) => isMatch(text)) ?? choices[0])?.description;
       return description === undefined ? undefined : { span, sentences: [[description]] };
     }
     default:

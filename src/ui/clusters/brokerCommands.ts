@@ -17,6 +17,7 @@ export function brokerCommands(clusters: Clusters) {
     'eddy.broker.heal': (nodeId) => changeNode(clusters, { type: 'healNode', nodeId }),
     'eddy.broker.slow': (nodeId) => addLatency(clusters, nodeId),
     'eddy.broker.injectFault': (nodeId) => injectFault(clusters, nodeId),
+    'eddy.cluster.failRegistry': () => changeNode(clusters, { type: 'failRegistry' }),
     'eddy.cluster.healAll': () => changeNode(clusters, { type: 'healAll' }),
   } satisfies Handlers;
 }
@@ -36,10 +37,8 @@ async function addLatency(clusters: Clusters, nodeId: number): Promise<void> {
 }
 
 async function injectFault(clusters: Clusters, nodeId: number): Promise<void> {
-  const fault = await promptForFault(nodeId);
-  if (fault !== undefined) {
-    await changeNode(clusters, { type: 'injectFault', nodeId, fault });
-  }
+  const request = await promptForFault(nodeId);
+  if (request !== undefined) await changeNode(clusters, request);
 }
 
 async function changeNode(clusters: Clusters, request: NodeRequest): Promise<void> {

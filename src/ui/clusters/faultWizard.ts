@@ -1,33 +1,52 @@
 /**
- * The Inject Fault wizard. It prompts for the request type, the effect and the number of requests. The caller
- * injects the fault.
+ * The Inject Fault wizard. It prompts for the request type, the effect, the scope and the number of requests.
+ * The caller injects the fault.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/delay.ts';
 import { apiChoices, delayPlaceholder, effectChoices } from '../../clusters/embedded/faultChoices.ts';
-import type { Fault, FaultableApi, FaultEffect } from '../../server/control.ts';
+import { apisByScope, type FaultScope } from '../../faults/fault.ts';
+import { maxNameLength } from '../../faults/faultValidation.ts';
+import type { Fault, FaultableApi, FaultEffect, NodeRequest } from '../../server/control.ts';
 import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/wizard.ts';
+
+type Frequency = Pick<Fault, 'times' | 'percent'>;
 
 interface FaultDraft {
   readonly api?: FaultableApi;
   readonly effect?: FaultEffect;
-  /** The number of requests to affect. 0 means all requests until the fault is cleared. */
-  readonly times?: number;
+  /** `broker` selects all requests to the broker. The other scopes apply to all brokers. */
+  readonly scope?: keyof FaultScope | 'broker';
+  /** The name of the topic or group, or the client ID. */
+  readonly name?: string;
+  readonly frequency?: Frequency;
 }
 
-const timesChoices = [1, 3, 10, 0];
+const frequencies: readonly Frequency[] = [
+  { times: 1 },
+  { times: 3 },
+  { times: 10 },
+  {},
+  { percent: 10 },
+  { percent: 30 },
+  { percent: 50 },
+];
 
-/** Returns undefined if the user cancels. */
-export async function promptForFault(nodeId: number): Promise<Fault | undefined> {
+/** Returns the request that injects the fault, or undefined if the user cancels. */
+export async function promptForFault(nodeId: number): Promise<NodeRequest | undefined> {
   const draft = await runWizard<FaultDraft>(
     vscode.l10n.t('Inject Fault into Broker {0}', nodeId),
-    [apiStep, effectStep, delayStep, timesStep],
+    [apiStep, effectStep, delayStep, scopeStep, nameStep, frequencyStep],
     {},
   );
   if (draft?.api === undefined || draft.effect === undefined) return undefined;
-  const { api, effect, times = 0 } = draft;
-  return { api, effect, ...(times === 0 ? {} : { times }) };
+  const { api, effect, scope = 'broker', name, frequency } = draft;
+  const fault = { api, effect, ...frequency };
+  // A topic, a group or a client uses several brokers, and the user cannot know which one gets a request.
+  return scope === 'broker'
+    ? { type: 'injectFault', nodeId, fault }
+    : { type: 'injectFaultIntoAll', fault: { ...fault, [scope]: name } };
 }
 
 const apiStep: WizardStep<FaultDraft> = {
@@ -37,7 +56,7 @@ const apiStep: WizardStep<FaultDraft> = {
       description,
       value: api,
     }));
-    const placeholder = vscode.l10n.t('Select the client requests that fail on this broker');
+    const placeholder = vscode.l10n.t('Select the client requests that fail');
     return mapStepResult(await promptChoice(placeholder, items, draft.api ?? 'Produce', position), (api) => ({
       api,
     }));
@@ -78,20 +97,55 @@ const delayStep: WizardStep<FaultDraft> = {
   },
 };
 
-const timesStep: WizardStep<FaultDraft> = {
-  run: async ({ times: previous = 1 }, position) => {
-    const items = timesChoices.map((value) => ({ label: timesLabel(value), value }));
+const scopeStep: WizardStep<FaultDraft> = {
+  run: async ({ api = 'Produce', scope: previous = 'broker' }, position) => {
+    const description = vscode.l10n.t('on all brokers');
+    const scopes = [
+      { label: vscode.l10n.t('Requests for one topic…'), description, value: 'topic' },
+      { label: vscode.l10n.t('Requests of one group…'), description, value: 'group' },
+      { label: vscode.l10n.t('Requests of one client ID…'), description, value: 'clientId' },
+    ] as const;
+    const items = [
+      { label: vscode.l10n.t('All requests to this broker'), value: 'broker' } as const,
+      ...scopes.filter(({ value }) => apisByScope[value].includes(api)),
+    ];
+    const placeholder = vscode.l10n.t('Select which {0} requests are affected', api);
+    const result = await promptChoice<keyof FaultScope | 'broker'>(placeholder, items, previous, position);
+    return mapStepResult(result, (scope) => ({ scope }));
+  },
+};
+
+const nameStep: WizardStep<FaultDraft> = {
+  isNeeded: ({ scope = 'broker' }) => scope !== 'broker',
+  run: async ({ scope, name = '' }, position) => {
+    const groupOrClient = scope === 'group' ? vscode.l10n.t('Group ID') : vscode.l10n.t('Client ID');
+    const options = {
+      prompt: scope === 'topic' ? vscode.l10n.t('Topic name') : groupOrClient,
+      value: name,
+      validate: (text: string) =>
+        text.trim() === '' || text.length > maxNameLength
+          ? vscode.l10n.t('Enter 1 to {0} characters.', maxNameLength)
+          : undefined,
+    };
+    return mapStepResult(await promptText(options, position), (text) => ({ name: text.trim() }));
+  },
+};
+
+const frequencyStep: WizardStep<FaultDraft> = {
+  run: async ({ frequency: previous = frequencies[0] ?? {} }, position) => {
+    const items = frequencies.map((value) => ({ label: frequencyLabel(value), value }));
     const result = await promptChoice(
       vscode.l10n.t('Number of requests to affect'),
       items,
       previous,
       position,
     );
-    return mapStepResult(result, (times) => ({ times }));
+    return mapStepResult(result, (frequency) => ({ frequency }));
   },
 };
 
-function timesLabel(times: number): string {
-  if (times === 0) return vscode.l10n.t('All requests, until you clear the fault');
+function frequencyLabel({ times, percent }: Frequency): string {
+  if (percent !== undefined) return vscode.l10n.t('{0}% of the requests, until you clear the fault', percent);
+  if (times === undefined) return vscode.l10n.t('All requests, until you clear the fault');
   return times === 1 ? vscode.l10n.t('Once') : vscode.l10n.t('{0} times', times);
 }

@@ -101,6 +101,7 @@ export class LocalCluster implements vscode.Disposable {
     if (state.kind !== 'running') return undefined;
     return {
       nodes: state.nodes,
+      schemaRegistry: state.schemaRegistry,
       events,
       clients,
       changeNode: (request) => this.changeNode(request),

@@ -53,6 +53,7 @@ export class TestRuns {
     const { embedded } = clusters;
     const brokers = embedded && {
       nodes: () => clusters.embedded?.nodes ?? [],
+      isRegistryUnavailable: () => clusters.embedded?.schemaRegistry?.isUnavailable === true,
       changeNode: embedded.changeNode,
     };
     const run = controller.createTestRun(request);

@@ -1,4 +1,5 @@
 /** Scenario commands that produce records, fetch them and print each replica's log. */
+import { parseFault } from '../../../src/faults/faultSyntax.ts';
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -111,12 +112,20 @@ const reset: RunCommand = ({ cluster }) => {
   return [];
 };
 
+/** `fault Produce duplicate [topic=orders]` injects a request fault into all nodes. */
+const fault: RunCommand = ({ cluster: { cluster } }, { words, options }) => {
+  const parsed = parseFault([...words, ...[...options].map((option) => option.join('='))]);
+  for (const nodeId of cluster.nodeIds) cluster.faults(nodeId).inject(parsed);
+  return [];
+};
+
 export const recordCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['produce', produce],
   ['send', send],
   ['fetch', fetch],
   ['log', log],
   ['reset', reset],
+  ['fault', fault],
 ]);
 
 function describeLog(cluster: Scenario['cluster'], nodeId: number, topic: string, partition: number): string {

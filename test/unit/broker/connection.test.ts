@@ -4,10 +4,10 @@ import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import { Connection, type ConnectionHost } from '../../../src/broker/connection.ts';
 import { type Handler, handler } from '../../../src/broker/handlers/handler.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
-import type { FaultEffect } from '../../../src/broker/requestFaults.ts';
 import { ClientQuotaManager } from '../../../src/broker/security/clientQuotaManager.ts';
 import { Quotas } from '../../../src/broker/security/quotas.ts';
 import { Timers } from '../../../src/broker/timers.ts';
+import type { FaultEffect } from '../../../src/faults/fault.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
@@ -64,7 +64,7 @@ class ConnectionHarness {
         purgatory: new Purgatory(this.timers),
         quotaManager: new ClientQuotaManager(new Quotas(), new BrokerConfigs({})),
       } as never,
-      requestArrived: () => this.fault,
+      requestArrived: () => this.fault && { api: 'Heartbeat', effect: this.fault },
       maxRequestBytes: 10_000,
       write: (parts) => this.written.push(Buffer.concat(parts)),
       close: (reason) => {

@@ -1,16 +1,17 @@
 /** Tests that a run undoes its faults when it ends. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import { type FaultRequest, RunFaults } from '../../../src/run/faults.ts';
-import type { NodeStatus } from '../../../src/server/control.ts';
+import { RunFaults } from '../../../src/run/faults.ts';
+import type { NodeRequest, NodeStatus } from '../../../src/server/control.ts';
 
 describe('RunFaults', () => {
   it('restores the fault that a broker had before the run', async () => {
     let networkFault: NodeStatus['networkFault'] = { kind: 'slow', delayMs: 50 };
-    const requests: FaultRequest[] = [];
+    const requests: NodeRequest[] = [];
     const brokers = {
       nodes: () => [{ nodeId: 1, state: 'running', networkFault } as NodeStatus],
-      changeNode: async (request: FaultRequest) => {
+      isRegistryUnavailable: () => false,
+      changeNode: async (request: NodeRequest) => {
         requests.push(request);
         networkFault = { kind: 'isolated' };
       },
@@ -19,5 +20,40 @@ describe('RunFaults', () => {
     await faults.apply({ verb: 'isolate', broker: 1 }, new AbortController().signal);
     await faults.undo();
     assert.deepEqual(requests.slice(1), [{ type: 'slowNode', nodeId: 1, delayMs: 50 }]);
+  });
+
+  it('removes its request faults and its registry fault, and restores the faults that it replaced', async () => {
+    const replaced = { api: 'Produce', effect: { kind: 'disconnect' }, topic: 'orders' } as const;
+    const unrelated = { ...replaced, topic: 'payments' };
+    const injected = { ...replaced, effect: { kind: 'duplicate' } } as const;
+    const networkFault = { kind: 'isolated' } as const;
+    let node: NodeStatus = {
+      nodeId: 1,
+      port: 1,
+      state: 'running',
+      networkFault,
+      faults: [replaced, unrelated],
+    };
+    const requests: NodeRequest[] = [];
+    const brokers = {
+      nodes: () => [node],
+      isRegistryUnavailable: () => false,
+      changeNode: async (request: NodeRequest) => void requests.push(request),
+    };
+    const faults = new RunFaults(brokers, {} as ClusterService);
+    const { signal } = new AbortController();
+    await faults.apply({ verb: 'fault', broker: undefined, fault: injected }, signal);
+    await faults.apply({ verb: 'failRegistry' }, signal);
+    node = { ...node, faults: [unrelated, injected] };
+    await faults.undo();
+    assert.deepEqual(requests, [
+      { type: 'injectFaultIntoAll', fault: injected },
+      { type: 'failRegistry' },
+      { type: 'healRegistry' },
+      { type: 'healNode', nodeId: 1 },
+      { type: 'injectFault', nodeId: 1, fault: replaced },
+      { type: 'injectFault', nodeId: 1, fault: unrelated },
+      { type: 'isolateNode', nodeId: 1 },
+    ]);
   });
 });

@@ -35,6 +35,8 @@ describe('runControlCommand', () => {
       isolateNode: (id) => void calls.push(`isolate ${id}`),
       slowNode: (id, delayMs) => void calls.push(`slow ${id} ${delayMs}`),
       injectFault: (id, fault) => void calls.push(`fault ${id} ${JSON.stringify(fault)}`),
+      schemaRegistry: undefined,
+      setRegistryAvailable: (isAvailable) => void calls.push(`registry ${isAvailable}`),
       healNode: (id) => void calls.push(`heal ${id}`),
       healAll: () => void calls.push('heal all'),
       advance: (by) => void calls.push(`advance ${by}`),
@@ -44,6 +46,13 @@ describe('runControlCommand', () => {
 
   for (const [line, expectedCall, output] of [
     ['kill 1', 'kill 1', 'killed 1\n'],
+    ['fault registry', 'registry false', 'fault on registry: unavailable\n'],
+    ['heal registry', 'registry true', 'healed registry\n'],
+    [
+      'fault 1 Produce duplicate client-id=a 30% topic=b',
+      'fault 1 {"api":"Produce","effect":{"kind":"duplicate"},"clientId":"a","percent":30,"topic":"b"}',
+      'fault on 1: Produce duplicate 30% topic=b client-id=a\n',
+    ],
     ['reset', 'reset', 'reset\n'],
     ['stop 2', 'stop 2', 'stopped 2\n'],
     ['start 3', 'start 3', 'started 3\n'],
@@ -122,14 +131,19 @@ describe('runControlCommand', () => {
       ['slow 2 500 ms', /^slow 2: unexpected arguments: ms$/],
       ['fault 2', /^missing API\. Use one of: Produce, Fetch,/],
       ['fault 2 Vote cut', /missing API\./],
-      ['fault 2 Produce', /Use an error name, disconnect, drop-response, or delay=MS/],
+      ['fault 2 Produce', /Use an error name, disconnect, drop-response, duplicate, or delay=MS/],
       ['fault 2 Produce hiccup', /^unknown fault hiccup\. Use an error name/],
       ['fault 2 Produce none', /^Unknown Kafka error: NONE\.$/],
       ['fault 2 Produce delay=0', /The delay must be a whole number from 1 to/],
       ['fault 2 Produce cut 0', /The number of requests must be from 1 to/],
-      ['fault 2 Produce cut x', /The number of requests must be from 1 to/],
+      ['fault 2 Produce cut x', /^unknown option x\. Use a number of requests/],
       ['fault 2 Metadata UNKNOWN_SERVER_ERROR', /^Metadata responses cannot return an error/],
-      ['fault 2 Produce cut 1 2', /^fault 2: unexpected arguments: 2$/],
+      ['fault 2 Produce cut 1 2', /^2 repeats an option/],
+      ['fault Produce cut 101%', /percentage must be a whole number from 1 to 100/],
+      ['fault Produce cut topic=', /topic must have 1 to 255 characters/],
+      ['fault Fetch cut group=billing', /^Fetch faults cannot be limited to a group\. Use a client ID/],
+      ['fault Produce duplicate group=billing', /every group receives the copies/],
+      ['fault Fetch duplicate', /Use Produce/],
       ['destroy 2', /^unknown command: destroy 2\. Enter help to list all commands$/],
       ['status 2', /^unknown command: status 2\./],
     ] as const) {
@@ -139,6 +153,14 @@ describe('runControlCommand', () => {
       });
     }
     assert.deepEqual(calls, []);
+  });
+
+  it('injects a fault into all brokers if no broker is given', async () => {
+    assert.equal(await runControlCommand(server, 'fault Fetch cut'), 'fault on all: Fetch cut\n');
+    assert.deepEqual(
+      calls.map((call) => call.slice(0, 7)),
+      ['fault 1', 'fault 2', 'fault 3'],
+    );
   });
 
   it('ignores an empty line, and lists every command in the help', async () => {

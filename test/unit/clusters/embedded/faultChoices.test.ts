@@ -1,13 +1,13 @@
 /** Tests that the cluster accepts every fault that the UI offers. */
 import assert from 'node:assert/strict';
-import { faultableApis } from '../../../../src/broker/requestFaults.ts';
 import {
   apiChoices,
   delayPlaceholder,
   describeFault,
   effectChoices,
 } from '../../../../src/clusters/embedded/faultChoices.ts';
-import { validateFault } from '../../../../src/server/faultValidation.ts';
+import { faultableApis } from '../../../../src/faults/fault.ts';
+import { validateFault } from '../../../../src/faults/faultValidation.ts';
 import { l10n } from '../../sidebar/support.ts';
 
 describe('fault choices', () => {
