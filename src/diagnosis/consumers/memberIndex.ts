@@ -1,0 +1,111 @@
+/** Tracks heartbeats, and the members that lost their partitions although their process kept running. */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import type { ClientFamily } from '../clientFamily.ts';
+import type { ClientActivity, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
+
+/** The evictions of one consumer, which is identified by its connection to the coordinator. */
+export interface Evictions {
+  readonly groupId: string;
+  readonly client: ObservedClient;
+  readonly topic: string | undefined;
+  readonly count: number;
+  readonly cause: 'pollInterval' | 'sessionTimeout';
+  readonly at: number;
+  /** The time between the last two evictions, or from connecting to the first one. */
+  readonly periodMs: number;
+}
+
+interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client'> {
+  readonly connectedAt: number;
+  activeAt: number;
+  removedAt?: number;
+  /** One of the topics that were assigned to it. */
+  topic?: string;
+  /** It counts as an eviction if the same connection becomes active again. */
+  removal?: MemberRemoved | undefined;
+  evictions?: Evictions;
+}
+
+const maxConsumers = 5_000;
+/** Members send a heartbeat every 3 s, or every 5 s with the consumer protocol. */
+const maxHeartbeatAgeMs = 7_000;
+/** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
+const minAbsenceMs = 500;
+/** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
+const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafka', 'go'];
+
+export class MemberIndex {
+  readonly #byConnection = new BoundedMap<number, Consumer>(maxConsumers);
+  readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
+
+  observe(activity: ClientActivity): void {
+    if (activity.type === 'memberActive') this.#addActivity(activity);
+    else if (activity.type === 'disconnected') this.#byConnection.delete(activity.client.connectionId);
+    else if (activity.type === 'offsetRead') {
+      const consumer = this.#byConnection.get(activity.client.connectionId);
+      if (consumer !== undefined) consumer.topic = activity.topic;
+    } else if (activity.type === 'memberRemoved') {
+      const consumer = this.#byMemberId.get(activity.memberId);
+      if (consumer !== undefined) consumer.removedAt = activity.at;
+      if (consumer === undefined || !canBeEviction(activity, consumer)) return;
+      if (activity.clientReason) addEviction(consumer, activity);
+      else consumer.removal = activity;
+    }
+  }
+
+  /** Returns the member that uses this connection to the group's coordinator. */
+  findMemberId({ connectionId }: ObservedClient, groupId: string): string | undefined {
+    const consumer = this.#byConnection.get(connectionId);
+    return consumer?.groupId === groupId ? consumer.memberId : undefined;
+  }
+
+  hasLeft(memberId: string): boolean {
+    const consumer = this.#byMemberId.get(memberId);
+    return consumer?.removedAt !== undefined && consumer.removedAt >= consumer.activeAt;
+  }
+
+  /** Returns true if the member has stopped sending heartbeats, as it does at a breakpoint. */
+  isSilent(memberId: string, now: number): boolean {
+    return now - (this.#byMemberId.get(memberId)?.activeAt ?? now) > maxHeartbeatAgeMs;
+  }
+
+  /** Returns the evictions of connected consumers, unless the next one is overdue. */
+  listEvictions(now: number): readonly Evictions[] {
+    return [...this.#byConnection.values()]
+      .flatMap(({ evictions }) => evictions ?? [])
+      .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
+  }
+
+  #addActivity({ at, client, groupId, memberId }: MemberActive): void {
+    const previous = this.#byConnection.get(client.connectionId);
+    const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
+    const inherited = previous?.groupId === groupId ? previous : { connectedAt: at };
+    const consumer: Consumer = isKnown ? previous : { ...inherited, client, groupId, memberId, activeAt: at };
+    if (!isKnown) {
+      this.#byConnection.set(client.connectionId, consumer);
+      this.#byMemberId.set(memberId, consumer);
+    }
+    const { removal } = consumer;
+    if (removal !== undefined && at - removal.at >= minAbsenceMs) addEviction(consumer, removal);
+    consumer.removal = undefined;
+    consumer.activeAt = at;
+  }
+}
+
+function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, activeAt }: Consumer): boolean {
+  if (cause === 'left') return !clientReason || clientReason.includes('poll timeout');
+  return !backgroundHeartbeatFamilies.includes(client.family) || at - activeAt <= maxHeartbeatAgeMs / 2;
+}
+
+function addEviction(consumer: Consumer, { at, cause }: MemberRemoved): void {
+  const { groupId, client, topic, evictions, connectedAt } = consumer;
+  consumer.evictions = {
+    groupId,
+    client,
+    topic,
+    count: (evictions?.count ?? 0) + 1,
+    cause: cause === 'sessionTimeout' ? cause : 'pollInterval',
+    at,
+    periodMs: at - (evictions?.at ?? connectedAt),
+  };
+}

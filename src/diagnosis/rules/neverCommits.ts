@@ -1,0 +1,75 @@
+/**
+ * Reports a group that has never committed, and reads the same messages again after a restart. A consumer
+ * that stores its offsets elsewhere continues at a later offset, so it is not reported.
+ */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ClientFamily } from '../clientFamily.ts';
+import type { Reader } from '../consumers/readerIndex.ts';
+import { keepOnePerGroup, type Stall, StallIndex } from '../consumers/stallIndex.ts';
+import type { Rule } from '../rule.ts';
+import { findSymptom, isReplaying } from './stuckConsumer.ts';
+
+interface Evidence {
+  /** The position of the previous consumer. */
+  readonly previousOffset: number;
+  /** The offset at which its successor started. */
+  readonly restartOffset: number;
+}
+
+export const neverCommits: Rule<Evidence> = {
+  id: 'never-commits',
+  description: 'A consumer never commits, so it reads the same messages again after a restart.',
+  severity: 'warning',
+  needsActivity: true,
+  createCheck() {
+    const index = new StallIndex();
+    return {
+      observe: (activity) => index.observe(activity),
+      evaluate(state) {
+        const stalls = index.update(state);
+        const stuck = new Set(stalls.filter((stall) => findSymptom(stall, index, state.now)).map(({ group }) => group));
+        return keepOnePerGroup(
+          stalls.flatMap((stall) => {
+            const { groupId, topic, partition, readers, client, group } = stall;
+            const current = readers.at(-1);
+            if (current === undefined || stuck.has(group) || !isReplaying(stall, state.now)) return [];
+            const previous = findPredecessor(stall, current, index);
+            if (previous === undefined) return [];
+            const { clientId, family } = client;
+            const subject = { role: 'consumer', groupId, topic, partition, clientId, family } as const;
+            const evidence = { previousOffset: previous.position, restartOffset: current.firstOffset };
+            return [{ key: groupId, subject, evidence }];
+          }),
+        );
+      },
+    };
+  },
+  explain({ subject: { groupId = '', topic = '', partition = 0, family }, evidence }, l10n) {
+    const message = l10n.t('Group {0} has never committed an offset. It had read {1}, partition {2}, up to offset {3}, and started again at offset {4} after a restart.', groupId, topic, partition, evidence.previousOffset, evidence.restartOffset);
+    const exception = l10n.t('To read the whole topic at every start, assign the partitions without a group.');
+    return { label: l10n.t('never commits'), message, fix: `${describeFix(family, l10n)} ${exception}` };
+  },
+};
+
+/** Returns the reader of the group's previous member, if the current reader repeats its messages. */
+function findPredecessor({ previousClient, topic, partition }: Stall, current: Reader, index: StallIndex): Reader | undefined {
+  if (previousClient === undefined) return undefined;
+  return index.readers
+    .list({ topic, partition }, previousClient.clientId)
+    .findLast(({ connection, position }) => connection.isClosed && position > current.firstOffset);
+}
+
+function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
+  switch (family) {
+    case 'java':
+      return l10n.t('Call commitSync() after processing, or set enable.auto.commit to true. With a manual AckMode in Spring, call acknowledge().');
+    case 'librdkafka':
+      return l10n.t('Commit after processing, or set enable.auto.commit and enable.auto.offset.store to true.');
+    case 'kafkajs':
+      return l10n.t('Call commitOffsets() after processing, or remove autoCommit: false.');
+    case 'go':
+      return l10n.t('Call MarkMessage, CommitRecords or CommitMessages after processing.');
+    default:
+      return l10n.t('Commit after processing, or enable automatic commits.');
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Reports a group that cannot process a message. A slow consumer also commits nothing, so the rule needs more
+ * evidence: retries, restarts, or a message that differs from its neighbours.
+ */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ClientFamily } from '../clientFamily.ts';
+import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
+import { isFetching } from '../consumers/readerIndex.ts';
+import { keepOnePerGroup, type Stall, StallIndex } from '../consumers/stallIndex.ts';
+import { describePayload, describePayloads } from '../payloadKind.ts';
+import type { Problem, Rule } from '../rule.ts';
+
+interface Symptom {
+  /** `waiting`: the member is alive. `stopped`: it disconnected after it received the message. */
+  readonly symptom: 'retries' | 'restarts' | 'waiting' | 'stopped';
+  /** The number of deliveries or restarts. */
+  readonly count?: number;
+  readonly outlier?: Outlier | undefined;
+}
+
+interface Evidence extends Symptom {
+  readonly durationMs: number;
+  readonly hasCommitted: boolean;
+  readonly isLastMessage: boolean;
+}
+
+const minDeliveries = 4;
+const minRestarts = 2;
+const maxRetryAgeMs = 20_000;
+/** A consumer that has run this long since its last restart is not in a crash loop. */
+const maxRestartAgeMs = 60_000;
+/** A consumer that crashes on a message does not stay connected this long. */
+const minReplayMs = 12_000;
+/** Kafka Streams commits every 30 s by default. */
+const minStreamsStallMs = 45_000;
+
+export const stuckConsumer: Rule<Evidence> = {
+  id: 'stuck-consumer',
+  description: 'A consumer cannot process a message, so the later messages of the partition wait.',
+  severity: 'error',
+  needsActivity: false,
+  createCheck() {
+    const index = new StallIndex();
+    return {
+      observe: (activity) => index.observe(activity),
+      evaluate: (state) =>
+        keepOnePerGroup(
+          index
+            .update(state)
+            .flatMap((stall) => toProblem(stall, findSymptom(stall, index, state.now)))
+            .sort((a, b) => Number(!a.evidence.outlier) - Number(!b.evidence.outlier)),
+        ),
+    };
+  },
+  explain({ subject, evidence }, l10n) {
+    const { groupId = '', topic = '', partition = 0, offset = 0, family } = subject;
+    const { outlier, durationMs } = evidence;
+    const seconds = Math.round(durationMs / 1000);
+    const sentences = [
+      l10n.t('Group {0} is stuck at {1}, partition {2}, offset {3}, for {4} s.', groupId, topic, partition, offset, seconds),
+      outlier && describeDifference(outlier.difference, l10n),
+      outlier?.publisher && describePublisher(outlier.publisher, l10n),
+      describeSymptom(evidence, l10n),
+      outlier ? undefined : describeAlternative(evidence, l10n),
+    ];
+    const message = sentences.filter(Boolean).join(' ');
+    return { label: l10n.t('stuck on a message'), message, fix: describeFix(family, l10n) };
+  },
+};
+
+/** Returns undefined if a correct consumer could cause the stall. */
+export function findSymptom(stall: Stall, index: StallIndex, now: number): Symptom | undefined {
+  const { backlog, readers, restarts, restartedAt = 0 } = stall;
+  const [outlier] = backlog.outliers;
+  // A retry from a later offset can belong to another group with the same client ID.
+  const lastSuspect = outlier?.offset ?? backlog.firstOffset;
+  const retry = readers
+    .flatMap((reader) => reader.retry ?? [])
+    .findLast(
+      ({ offset, count, at }) =>
+        count >= minDeliveries && now - at <= maxRetryAgeMs && offset >= (stall.committed ?? 0) && offset <= lastSuspect,
+    );
+  if (retry !== undefined) return { symptom: 'retries', count: retry.count, outlier };
+  if (restarts >= minRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))
+    return { symptom: 'restarts', count: restarts + 1, outlier };
+  return findSilentFailure(stall, index, now);
+}
+
+/** Returns true if a group that has never committed keeps running after it has read the messages again. */
+export function isReplaying({ group, readers, backlog, isOwned }: Stall, now: number): boolean {
+  const current = readers.at(-1);
+  if (group.offsets.length > 0 || !isOwned || backlog.outliers.length > 0 || current === undefined) return false;
+  return isFetching(current, now) && current.position >= backlog.end && now - current.startedAt >= minReplayMs;
+}
+
+/** Finds an outlier that a consumer has neither retried nor committed. */
+function findSilentFailure(stall: Stall, index: StallIndex, now: number): Symptom | undefined {
+  const { backlog, readers, client, group } = stall;
+  const open = readers.filter(({ connection }) => !connection.isClosed);
+  const last = readers.at(-1);
+  if (last !== undefined && open.length === 0) {
+    const isSuspect = ({ offset }: Outlier) => offset === backlog.firstOffset || offset === last.delivery?.offset;
+    const outlier = last.delivery && backlog.outliers.find(isSuspect);
+    return outlier && { symptom: 'stopped', outlier };
+  }
+  const outlier = backlog.outliers.find(({ offset }) => offset === backlog.firstOffset);
+  if (outlier === undefined || !stall.isOwned || index.members.isSilent(client.memberId, now)) return undefined;
+  const isStreams = group.kind === 'streams' || client.clientId.includes('-StreamThread-');
+  if (isStreams && stall.durationMs < minStreamsStallMs) return undefined;
+  // Other clients fetch in the background, even while the application is blocked.
+  const fetchesOnDemand = client.family === 'java' || client.family === 'kafkajs';
+  const hasMovedOn = open.length > 0 && open.every((reader) => reader.position > outlier.offset && isFetching(reader, now));
+  // The consumer may store its offsets elsewhere if the group has never committed.
+  if (hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)) return undefined;
+  // A paused partition is not fetched.
+  if (last !== undefined && readers.every(({ delivery, position }) => position <= outlier.offset && (delivery?.offset ?? -1) < position))
+    return undefined;
+  return { symptom: 'waiting', outlier };
+}
+
+function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<Evidence>[] {
+  if (symptom === undefined) return [];
+  const { groupId, topic, partition, backlog, durationMs, committed } = stall;
+  const { clientId, family } = stall.client;
+  const offset = symptom.outlier?.offset ?? backlog.firstOffset;
+  const hasCommitted = committed !== undefined;
+  return [
+    {
+      key: groupId,
+      subject: { role: 'consumer', groupId, topic, partition, offset, clientId, family },
+      evidence: { ...symptom, durationMs, hasCommitted, isLastMessage: backlog.hasOneMessage },
+    },
+  ];
+}
+
+function describeDifference(difference: Difference, l10n: Localizer): string {
+  if (difference.type === 'missingTypeHeader')
+    return l10n.t('That message has no {0} header, while the other {1} have one.', typeHeader, difference.otherCount);
+  const { payload, usualKind, otherCount } = difference;
+  const usual = describePayloads({ side: payload.side, kind: usualKind }, l10n);
+  return l10n.t('That message has {0}, while the other {1} have {2}.', describePayload(payload, l10n), otherCount, usual);
+}
+
+function describePublisher({ clientId, family }: NonNullable<Outlier['publisher']>, l10n: Localizer): string {
+  return family === 'eddy'
+    ? l10n.t('It was published from the dashboard, a .kafka file or the command line.')
+    : l10n.t('It was published by the client {0}.', clientId);
+}
+
+function describeSymptom({ symptom, count = 0 }: Symptom, l10n: Localizer): string {
+  switch (symptom) {
+    case 'retries':
+      return l10n.t('The consumer has received the message {0} times.', count);
+    case 'restarts':
+      return l10n.t('The consumer has restarted {0} times without a commit.', count);
+    case 'stopped':
+      return l10n.t('The consumer disconnected after it received the message.');
+    case 'waiting':
+      return l10n.t('The consumer is still a member, so it probably fails on this message.');
+  }
+}
+
+function describeAlternative({ symptom, hasCommitted, isLastMessage }: Evidence, l10n: Localizer): string | undefined {
+  if (symptom === 'restarts' && !hasCommitted)
+    return l10n.t('It fails on this message or a later one, or it never commits.');
+  if (!isLastMessage) return l10n.t('The cause can also be a later message of the same batch.');
+  return symptom === 'restarts'
+    ? l10n.t('It fails on this last message, or it commits the processed offset instead of the next one.')
+    : undefined;
+}
+
+function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
+  switch (family) {
+    case 'java':
+      return l10n.t('Skip the message, and handle such failures: use ErrorHandlingDeserializer in Spring, a deserialization exception handler in Kafka Streams, or catch the exception and seek() past the message.');
+    case 'librdkafka':
+      return l10n.t('Skip the message, and handle such failures: catch the error in the poll loop, publish the message to a dead-letter topic, and commit it.');
+    case 'kafkajs':
+      return l10n.t('Skip the message, and catch errors in eachMessage or eachBatch. KafkaJS delivers a message again if the handler throws.');
+    case 'go':
+      return l10n.t('Skip the message, and handle the error instead of returning it: publish the message to a dead-letter topic, then mark or commit it.');
+    default:
+      return l10n.t('Skip the message, and handle such failures: publish the message to a dead-letter topic, and commit it.');
+  }
+}
