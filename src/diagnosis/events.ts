@@ -37,6 +37,26 @@ export interface Fetched extends ClientEvent, TopicPartition {
   readonly offset: number;
 }
 
+/** The broker has responded to a fetch. `at` is the time of the response. */
+export interface FetchCompleted extends ClientEvent {
+  readonly type: 'fetchCompleted';
+  /** The partitions for which the response contains data. */
+  readonly delivered: readonly TopicPartition[];
+}
+
+/** A member has sent a heartbeat, a commit or a SyncGroup request. It may no longer be in the group. */
+export interface MemberActive extends ClientEvent {
+  readonly type: 'memberActive';
+  readonly groupId: string;
+  readonly memberId: string;
+}
+
+/** A client has sent an offset commit, which can be part of a transaction. */
+export interface CommitSent extends ClientEvent, TopicPartition {
+  readonly type: 'commitSent';
+  readonly groupId: string;
+}
+
 /** A client has read a group's offset, usually because the partition was assigned to it. */
 export interface OffsetRead extends ClientEvent, TopicPartition {
   readonly type: 'offsetRead';
@@ -76,6 +96,9 @@ export type ClientActivity =
   | Disconnected
   | BatchSent
   | Fetched
+  | FetchCompleted
+  | MemberActive
+  | CommitSent
   | OffsetRead
   | Rejected
   | MemberRemoved

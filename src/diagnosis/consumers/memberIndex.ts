@@ -93,7 +93,9 @@ export class MemberIndex {
 }
 
 function canBeEviction({ at, cause, clientReason }: MemberRemoved, { client, activeAt }: Consumer): boolean {
-  if (cause === 'left') return !clientReason || clientReason.includes('poll timeout');
+  if (clientReason) return clientReason.includes('poll timeout');
+  // KafkaJS and the Go clients have no poll interval, so they leave only on purpose.
+  if (cause === 'left') return client.family !== 'kafkajs' && client.family !== 'go';
   return !backgroundHeartbeatFamilies.includes(client.family) || at - activeAt <= maxHeartbeatAgeMs / 2;
 }
 

@@ -4,7 +4,7 @@ import { formatPartition, type TopicPartition } from '../clusterState.ts';
 import type { ClientActivity, Fetched, ObservedClient } from '../events.ts';
 
 interface Connection {
-  /** The arrival time of the latest fetch that has completed. */
+  /** The time of the latest fetch response. */
   fetchedAt: number;
   isClosed: boolean;
 }
@@ -26,8 +26,8 @@ export interface Reader {
 const maxPartitions = 5_000;
 const maxReadersPerPartition = 16;
 const maxConnections = 5_000;
-/** An idle fetch waits up to 5 s in KafkaJS and franz-go, and the next one is in progress meanwhile. */
-const maxFetchAgeMs = 11_000;
+/** An idle fetch waits up to 5 s in KafkaJS and franz-go. */
+const maxFetchAgeMs = 7_000;
 
 export class ReaderIndex {
   readonly #partitions = new BoundedMap<string, BoundedMap<number, Reader>>(maxPartitions);

@@ -58,6 +58,7 @@ export class ClusterMonitor {
   readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
   readonly #sink: ActivitySink = {
     getTopicName: (name, id) => name || (id && this.#host.inspector.findTopicName(id)) || '',
+    now: () => this.#host.now(),
     emit: (activity) => this.#emit(activity),
   };
   readonly #timer = setInterval(() => this.#tick(), evaluationIntervalMs).unref();

@@ -3,6 +3,12 @@ import type { ClientRequest } from '../../broker/clusterObserver.ts';
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import type { ClientActivity, MemberRemoved, ObservedClient } from '../../diagnosis/events.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
+import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
+import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
+import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
+import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
+import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
+import { txnOffsetCommitApi } from '../../protocol/messages/txnOffsetCommit.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import { produceApi } from '../../protocol/messages/produce.ts';
@@ -12,8 +18,11 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 export interface ActivitySink {
   /** Returns the name of a topic that a message identifies by its name or by its ID. */
   getTopicName(name: string | null | undefined, id: string | undefined): string;
+  now(): number;
   emit(activity: ClientActivity): void;
 }
+
+const memberApis: ReadonlySet<ClientRequest['api']> = new Set([heartbeatApi, consumerGroupHeartbeatApi, streamsGroupHeartbeatApi, syncGroupApi, offsetCommitApi]);
 
 export function readRequest(
   { at, api, body }: ClientRequest,
@@ -48,7 +57,17 @@ export function readRequest(
       for (const { partition, fetchOffset: offset } of partitions)
         sink.emit({ type: 'fetched', at, client, topic, partition, offset });
     }
+  } else if (api === offsetCommitApi || api === txnOffsetCommitApi) {
+    const { groupId, topics } = body as Decoded<typeof offsetCommitApi.request>;
+    for (const { name, topicId, partitions } of topics) {
+      const topic = sink.getTopicName(name, topicId);
+      for (const { partitionIndex: partition } of partitions)
+        sink.emit({ type: 'commitSent', at, client, groupId, topic, partition });
+    }
   }
+  if (!memberApis.has(api)) return;
+  const { groupId, memberId } = body as Decoded<typeof heartbeatApi.request>;
+  if (memberId !== '') sink.emit({ type: 'memberActive', at, client, groupId, memberId });
 }
 
 export function readResponse(
@@ -63,6 +82,15 @@ export function readResponse(
     const error = errorByCode(code).name;
     sink.emit({ type: 'rejected', at, client, api: api.name, error, topic, groupId: groupId || undefined });
   });
+  if (api === fetchApi) {
+    const { responses } = response as Encodable<typeof fetchApi.response>;
+    const delivered = responses.flatMap(({ topic, topicId, partitions }) =>
+      partitions
+        .filter(({ records }) => (records?.length ?? 0) > 0)
+        .map(({ partitionIndex: partition }) => ({ topic: sink.getTopicName(topic, topicId), partition })),
+    );
+    sink.emit({ type: 'fetchCompleted', at: sink.now(), client, delivered });
+  }
   if (api !== offsetFetchApi) return;
   const { topics = [], groups = [] } = response as Encodable<typeof offsetFetchApi.response>;
   for (const group of groupId ? [{ groupId, topics }] : groups) {
