@@ -43,7 +43,9 @@ export function readNeighbourhood(
   const others = Array.from({ length: Math.min(partitionCount, maxSampledPartitions) }, (_, index) =>
     index === partition ? [] : read(index),
   );
-  return others.includes(undefined) ? undefined : { own, all: [own, ...others].flatMap((list) => list ?? []) };
+  return others.includes(undefined)
+    ? undefined
+    : { own, all: [own, ...others].flatMap((list) => list ?? []) };
 }
 
 /** Returns the difference if all other messages agree with each other. Null keys and values are ignored. */

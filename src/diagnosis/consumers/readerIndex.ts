@@ -62,7 +62,10 @@ export class ReaderIndex {
       .getOrCreate(formatPartition(fetch), () => new BoundedMap(maxReadersPerPartition))
       .getOrCreate(client.connectionId, () => ({
         client,
-        connection: this.#connections.getOrCreate(client.connectionId, () => ({ fetchedAt: at, isClosed: false })),
+        connection: this.#connections.getOrCreate(client.connectionId, () => ({
+          fetchedAt: at,
+          isClosed: false,
+        })),
         startedAt: at,
         firstOffset: offset,
         position: offset,

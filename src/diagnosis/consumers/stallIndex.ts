@@ -80,18 +80,21 @@ export class StallIndex {
       const key = toKey(groupId, activity);
       const progress = this.#progress.get(key);
       const owner = { memberId, clientId: client.clientId, family: client.family };
-      if (progress !== undefined && progress.committed === committed) this.#setOwner(progress, owner, activity.at);
+      if (progress !== undefined && progress.committed === committed)
+        this.#setOwner(progress, owner, activity.at);
       else this.#progress.set(key, createProgress(groupId, activity, committed, owner));
     }
   }
 
   /** Returns the stalls, except those of groups whose members exceed their poll interval. */
   update(state: ClusterState): readonly Stall[] {
-    const groups = new Map(state.groups.map((group) => [group.groupId, group]));
+    // Share groups commit no offsets, and the broker limits the deliveries of a message.
+    const groups = new Map(
+      state.groups.filter(({ kind }) => kind !== 'share').map((group) => [group.groupId, group]),
+    );
     const owners = new Map<string, MemberState>();
     const offsets = new Map<string, number>();
-    // Share groups commit no offsets, and the broker limits the deliveries of a message.
-    for (const { groupId, members, offsets: committed } of state.groups.filter(({ kind }) => kind !== 'share')) {
+    for (const { groupId, members, offsets: committed } of groups.values()) {
       for (const item of committed) offsets.set(toKey(groupId, item), item.offset);
       for (const member of members) {
         for (const partition of member.assignment) {
@@ -112,7 +115,9 @@ export class StallIndex {
       }
       const committed = offsets.get(key);
       const isCurrent = previous.committed === committed;
-      const progress = isCurrent ? previous : createProgress(group.groupId, previous, committed, previous.client);
+      const progress = isCurrent
+        ? previous
+        : createProgress(group.groupId, previous, committed, previous.client);
       if (!isCurrent) this.#progress.set(key, progress);
       const stall = this.#findStall(state, group, progress, owners.get(key), range);
       return stall === undefined || evicted.has(group.groupId) ? [] : [stall];
@@ -149,7 +154,12 @@ export class StallIndex {
     const isObsolete = backlog && (backlog.firstOffset ?? Number.POSITIVE_INFINITY) < position;
     const isEmpty = backlog !== undefined && backlog.firstOffset === undefined;
     if (position >= range.lastStable || isObsolete || (isEmpty && backlog.end < range.lastStable)) {
-      Object.assign(progress, { since: undefined, backlog: undefined, initialMembers: undefined, restarts: 0 });
+      Object.assign(progress, {
+        since: undefined,
+        backlog: undefined,
+        initialMembers: undefined,
+        restarts: 0,
+      });
       return undefined;
     }
     const hasReceived = readers.some(({ delivery }) => delivery !== undefined && delivery.offset >= position);
@@ -162,13 +172,26 @@ export class StallIndex {
     if (backlog === undefined || (backlog.end !== range.lastStable && backlog.hasOneMessage))
       progress.backlog = readBacklog(state, progress, position, range.lastStable);
     const firstOffset = progress.backlog?.firstOffset;
-    if (durationMs < minStallMs || progress.backlog === undefined || firstOffset === undefined) return undefined;
+    if (durationMs < minStallMs || progress.backlog === undefined || firstOffset === undefined)
+      return undefined;
     const isOwned = owner !== undefined;
-    return { ...progress, group, isOwned, durationMs, readers, backlog: { ...progress.backlog, firstOffset } };
+    return {
+      ...progress,
+      group,
+      isOwned,
+      durationMs,
+      readers,
+      backlog: { ...progress.backlog, firstOffset },
+    };
   }
 }
 
-function createProgress(groupId: string, { topic, partition }: TopicPartition, committed: number | undefined, client: Client): Progress {
+function createProgress(
+  groupId: string,
+  { topic, partition }: TopicPartition,
+  committed: number | undefined,
+  client: Client,
+): Progress {
   return { groupId, topic, partition, committed, client, restarts: 0 };
 }
 
@@ -181,7 +204,8 @@ function readBacklog(
   const waiting = state.readMessages(partition, position, 2);
   if (waiting === undefined) return undefined;
   const firstOffset = waiting[0]?.offset;
-  const sample = firstOffset === undefined ? { own: [], all: [] } : readNeighbourhood(state, partition, firstOffset);
+  const sample =
+    firstOffset === undefined ? { own: [], all: [] } : readNeighbourhood(state, partition, firstOffset);
   if (sample === undefined) return undefined;
   const outliers = sample.own
     .filter(({ offset }) => offset >= position)
@@ -194,7 +218,9 @@ export function toKey(groupId: string, partition: TopicPartition): string {
 }
 
 /** Keeps the first item of each group, because a group's partitions usually share one cause. */
-export function keepOnePerGroup<Item extends { readonly key: string }>(items: readonly Item[]): readonly Item[] {
+export function keepOnePerGroup<Item extends { readonly key: string }>(
+  items: readonly Item[],
+): readonly Item[] {
   const first = new Map<string, Item>();
   for (const item of items) if (!first.has(item.key)) first.set(item.key, item);
   return [...first.values()];

@@ -42,49 +42,80 @@ export const commitOffByOne: Rule<Evidence> = {
       },
       evaluate(state) {
         const stalls = index.update(state);
-        const stuck = new Set(stalls.filter((stall) => findSymptom(stall, index, state.now)).map(({ group }) => group));
-        const matches = stalls.filter(
-          (stall) => !stuck.has(stall.group) && isOneBehind(stall, commits.get(toKey(stall.groupId, stall)), state.now),
+        const stuck = new Set(
+          stalls.filter((stall) => findSymptom(stall, index, state.now)).map(({ group }) => group),
         );
-        return keepOnePerGroup(matches.map((stall) => ({ key: stall.groupId, stall }))).map(({ key, stall }) => {
-          const { groupId, topic, partition, backlog, client } = stall;
-          const partitionCount = matches.filter((other) => other.groupId === groupId).length;
-          const { clientId, family } = client;
-          return {
-            key,
-            subject: { role: 'consumer', groupId, topic, partition, clientId, family },
-            evidence: { committedOffset: backlog.firstOffset, partitionCount },
-          };
-        });
+        const matches = stalls.filter(
+          (stall) =>
+            !stuck.has(stall.group) &&
+            isOneBehind(stall, commits.get(toKey(stall.groupId, stall)), state.now),
+        );
+        return keepOnePerGroup(matches.map((stall) => ({ key: stall.groupId, stall }))).map(
+          ({ key, stall }) => {
+            const { groupId, topic, partition, backlog, client } = stall;
+            const partitionCount = matches.filter((other) => other.groupId === groupId).length;
+            const { clientId, family } = client;
+            return {
+              key,
+              subject: { role: 'consumer', groupId, topic, partition, clientId, family },
+              evidence: { committedOffset: backlog.firstOffset, partitionCount },
+            };
+          },
+        );
       },
     };
   },
   explain({ subject: { groupId = '', topic = '', partition = 0, family }, evidence }, l10n) {
     const { committedOffset, partitionCount } = evidence;
     const sentences = [
-      l10n.t('Group {0} has received the last message of {1}, partition {2}, but committed its offset, {3}, instead of {4}.', groupId, topic, partition, committedOffset, committedOffset + 1),
+      l10n.t(
+        'Group {0} has received the last message of {1}, partition {2}, but committed its offset, {3}, instead of {4}.',
+        groupId,
+        topic,
+        partition,
+        committedOffset,
+        committedOffset + 1,
+      ),
       l10n.t('After a restart, it receives that message again.'),
       partitionCount > 1
         ? l10n.t('The group is exactly one message behind in {0} partitions.', partitionCount)
         : l10n.t('The consumer can also be stuck on that message, or still be processing it.'),
     ];
-    return { label: l10n.t('commits one offset too low'), message: sentences.join(' '), fix: describeFix(family, l10n) };
+    return {
+      label: l10n.t('commits one offset too low'),
+      message: sentences.join(' '),
+      fix: describeFix(family, l10n),
+    };
   },
 };
 
-function isOneBehind({ backlog, committed, readers, isOwned }: Stall, commit: Commit | undefined, now: number): boolean {
-  if (!isOwned || commit === undefined || !backlog.hasOneMessage || committed !== backlog.firstOffset) return false;
+function isOneBehind(
+  { backlog, committed, readers, isOwned }: Stall,
+  commit: Commit | undefined,
+  now: number,
+): boolean {
+  if (!isOwned || commit === undefined || !backlog.hasOneMessage || committed !== backlog.firstOffset)
+    return false;
   const open = readers.filter(({ connection }) => !connection.isClosed);
   const hasPassed = open.every((reader) => reader.position > committed && isFetching(reader, now));
   // A commit before the delivery is correct, and the next one may be due much later.
-  return hasPassed && open.some(({ delivery }) =>
-    delivery !== undefined && delivery.at <= commit.at && commit.at - Math.max(delivery.at, commit.previousAt) <= maxCommitDelayMs);
+  return (
+    hasPassed &&
+    open.some(
+      ({ delivery }) =>
+        delivery !== undefined &&
+        delivery.at <= commit.at &&
+        commit.at - Math.max(delivery.at, commit.previousAt) <= maxCommitDelayMs,
+    )
+  );
 }
 
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
   switch (family) {
     case 'java':
-      return l10n.t('Commit new OffsetAndMetadata(record.offset() + 1), or call commitSync() without offsets.');
+      return l10n.t(
+        'Commit new OffsetAndMetadata(record.offset() + 1), or call commitSync() without offsets.',
+      );
     case 'librdkafka':
       return l10n.t('Pass the message itself to the commit call, or add 1 to its offset.');
     case 'kafkajs':

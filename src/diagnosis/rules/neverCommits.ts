@@ -27,7 +27,9 @@ export const neverCommits: Rule<Evidence> = {
       observe: (activity) => index.observe(activity),
       evaluate(state) {
         const stalls = index.update(state);
-        const stuck = new Set(stalls.filter((stall) => findSymptom(stall, index, state.now)).map(({ group }) => group));
+        const stuck = new Set(
+          stalls.filter((stall) => findSymptom(stall, index, state.now)).map(({ group }) => group),
+        );
         return keepOnePerGroup(
           stalls.flatMap((stall) => {
             const { groupId, topic, partition, readers, client, group } = stall;
@@ -45,14 +47,27 @@ export const neverCommits: Rule<Evidence> = {
     };
   },
   explain({ subject: { groupId = '', topic = '', partition = 0, family }, evidence }, l10n) {
-    const message = l10n.t('Group {0} has never committed an offset. It had read {1}, partition {2}, up to offset {3}, and started again at offset {4} after a restart.', groupId, topic, partition, evidence.previousOffset, evidence.restartOffset);
-    const exception = l10n.t('To read the whole topic at every start, assign the partitions without a group.');
+    const message = l10n.t(
+      'Group {0} has never committed an offset. It had read {1}, partition {2}, up to offset {3}, and started again at offset {4} after a restart.',
+      groupId,
+      topic,
+      partition,
+      evidence.previousOffset,
+      evidence.restartOffset,
+    );
+    const exception = l10n.t(
+      'To read the whole topic at every start, assign the partitions without a group.',
+    );
     return { label: l10n.t('never commits'), message, fix: `${describeFix(family, l10n)} ${exception}` };
   },
 };
 
 /** Returns the reader of the group's previous member, if the current reader repeats its messages. */
-function findPredecessor({ previousClient, topic, partition }: Stall, current: Reader, index: StallIndex): Reader | undefined {
+function findPredecessor(
+  { previousClient, topic, partition }: Stall,
+  current: Reader,
+  index: StallIndex,
+): Reader | undefined {
   if (previousClient === undefined) return undefined;
   return index.readers
     .list({ topic, partition }, previousClient.clientId)
@@ -62,9 +77,13 @@ function findPredecessor({ previousClient, topic, partition }: Stall, current: R
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
   switch (family) {
     case 'java':
-      return l10n.t('Call commitSync() after processing, or set enable.auto.commit to true. With a manual AckMode in Spring, call acknowledge().');
+      return l10n.t(
+        'Call commitSync() after processing, or set enable.auto.commit to true. With a manual AckMode in Spring, call acknowledge().',
+      );
     case 'librdkafka':
-      return l10n.t('Commit after processing, or set enable.auto.commit and enable.auto.offset.store to true.');
+      return l10n.t(
+        'Commit after processing, or set enable.auto.commit and enable.auto.offset.store to true.',
+      );
     case 'kafkajs':
       return l10n.t('Call commitOffsets() after processing, or remove autoCommit: false.');
     case 'go':

@@ -37,22 +37,39 @@ export const pollTimeout: Rule<Evidence> = {
   explain({ subject: { groupId = '', clientId = '', family }, evidence: { count, cause } }, l10n) {
     const sentences = [
       cause === 'sessionTimeout'
-        ? l10n.t('Group {0} has removed {1} {2} times, because it sent no heartbeat within its session timeout. Slow processing causes this, and so does a breakpoint.', groupId, clientId, count)
-        : l10n.t('{0} has left group {1} {2} times while it kept running. This happens when processing takes longer than the poll interval.', clientId, groupId, count),
+        ? l10n.t(
+            'Group {0} has removed {1} {2} times, because it sent no heartbeat within its session timeout. Slow processing causes this, and so does a breakpoint.',
+            groupId,
+            clientId,
+            count,
+          )
+        : l10n.t(
+            '{0} has left group {1} {2} times while it kept running. This happens when processing takes longer than the poll interval.',
+            clientId,
+            groupId,
+            count,
+          ),
       l10n.t('It cannot commit afterwards, so the group receives the same messages again.'),
     ];
-    return { label: l10n.t('processing takes too long'), message: sentences.join(' '), fix: describeFix(family, l10n) };
+    return {
+      label: l10n.t('processing takes too long'),
+      message: sentences.join(' '),
+      fix: describeFix(family, l10n),
+    };
   },
 };
 
 /** An evicted member has no assignment, so only a group with assigned partitions can be caught up. */
 function isCaughtUp(state: ClusterState, { members, offsets }: GroupState): boolean {
   const assigned = members.flatMap(({ assignment }) => assignment);
-  return assigned.length > 0 && assigned.every(({ topic, partition }) => {
-    const { start = 0, lastStable = 0 } = state.getRange({ topic, partition }) ?? {};
-    const committed = offsets.find((item) => item.topic === topic && item.partition === partition);
-    return (committed?.offset ?? start) >= lastStable;
-  });
+  return (
+    assigned.length > 0 &&
+    assigned.every(({ topic, partition }) => {
+      const { start = 0, lastStable = 0 } = state.getRange({ topic, partition }) ?? {};
+      const committed = offsets.find((item) => item.topic === topic && item.partition === partition);
+      return (committed?.offset ?? start) >= lastStable;
+    })
+  );
 }
 
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
@@ -60,7 +77,9 @@ function describeFix(family: ClientFamily | undefined, l10n: Localizer): string 
     case 'java':
       return l10n.t('Lower max.poll.records, or raise max.poll.interval.ms.');
     case 'librdkafka':
-      return l10n.t('Raise max.poll.interval.ms, or pause the partitions and keep polling while you process.');
+      return l10n.t(
+        'Raise max.poll.interval.ms, or pause the partitions and keep polling while you process.',
+      );
     case 'kafkajs':
       return l10n.t('Call heartbeat() while the handler runs, or raise sessionTimeout.');
     case 'go':

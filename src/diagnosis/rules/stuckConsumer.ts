@@ -57,7 +57,14 @@ export const stuckConsumer: Rule<Evidence> = {
     const { outlier, durationMs } = evidence;
     const seconds = Math.round(durationMs / 1000);
     const sentences = [
-      l10n.t('Group {0} is stuck at {1}, partition {2}, offset {3}, for {4} s.', groupId, topic, partition, offset, seconds),
+      l10n.t(
+        'Group {0} is stuck at {1}, partition {2}, offset {3}, for {4} s.',
+        groupId,
+        topic,
+        partition,
+        offset,
+        seconds,
+      ),
       outlier && describeDifference(outlier.difference, l10n),
       outlier?.publisher && describePublisher(outlier.publisher, l10n),
       describeSymptom(evidence, l10n),
@@ -78,7 +85,10 @@ export function findSymptom(stall: Stall, index: StallIndex, now: number): Sympt
     .flatMap((reader) => reader.retry ?? [])
     .findLast(
       ({ offset, count, at }) =>
-        count >= minDeliveries && now - at <= maxRetryAgeMs && offset >= (stall.committed ?? 0) && offset <= lastSuspect,
+        count >= minDeliveries &&
+        now - at <= maxRetryAgeMs &&
+        offset >= (stall.committed ?? 0) &&
+        offset <= lastSuspect,
     );
   if (retry !== undefined) return { symptom: 'retries', count: retry.count, outlier };
   if (restarts >= minRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))
@@ -89,8 +99,11 @@ export function findSymptom(stall: Stall, index: StallIndex, now: number): Sympt
 /** Returns true if a group that has never committed keeps running after it has read the messages again. */
 export function isReplaying({ group, readers, backlog, isOwned }: Stall, now: number): boolean {
   const current = readers.at(-1);
-  if (group.offsets.length > 0 || !isOwned || backlog.outliers.length > 0 || current === undefined) return false;
-  return isFetching(current, now) && current.position >= backlog.end && now - current.startedAt >= minReplayMs;
+  if (group.offsets.length > 0 || !isOwned || backlog.outliers.length > 0 || current === undefined)
+    return false;
+  return (
+    isFetching(current, now) && current.position >= backlog.end && now - current.startedAt >= minReplayMs
+  );
 }
 
 /** Finds an outlier that a consumer has neither retried nor committed. */
@@ -99,21 +112,29 @@ function findSilentFailure(stall: Stall, index: StallIndex, now: number): Sympto
   const open = readers.filter(({ connection }) => !connection.isClosed);
   const last = readers.at(-1);
   if (last !== undefined && open.length === 0) {
-    const isSuspect = ({ offset }: Outlier) => offset === backlog.firstOffset || offset === last.delivery?.offset;
+    const isSuspect = ({ offset }: Outlier) =>
+      offset === backlog.firstOffset || offset === last.delivery?.offset;
     const outlier = last.delivery && backlog.outliers.find(isSuspect);
     return outlier && { symptom: 'stopped', outlier };
   }
   const outlier = backlog.outliers.find(({ offset }) => offset === backlog.firstOffset);
-  if (outlier === undefined || !stall.isOwned || index.members.isSilent(client.memberId, now)) return undefined;
+  if (outlier === undefined || !stall.isOwned || index.members.isSilent(client.memberId, now))
+    return undefined;
   const isStreams = group.kind === 'streams' || client.clientId.includes('-StreamThread-');
   if (isStreams && stall.durationMs < minStreamsStallMs) return undefined;
   // Other clients fetch in the background, even while the application is blocked.
   const fetchesOnDemand = client.family === 'java' || client.family === 'kafkajs';
-  const hasMovedOn = open.length > 0 && open.every((reader) => reader.position > outlier.offset && isFetching(reader, now));
+  const hasMovedOn =
+    open.length > 0 && open.every((reader) => reader.position > outlier.offset && isFetching(reader, now));
   // The consumer may store its offsets elsewhere if the group has never committed.
   if (hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)) return undefined;
   // A paused partition is not fetched.
-  if (last !== undefined && readers.every(({ delivery, position }) => position <= outlier.offset && (delivery?.offset ?? -1) < position))
+  if (
+    last !== undefined &&
+    readers.every(
+      ({ delivery, position }) => position <= outlier.offset && (delivery?.offset ?? -1) < position,
+    )
+  )
     return undefined;
   return { symptom: 'waiting', outlier };
 }
@@ -135,10 +156,19 @@ function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem
 
 function describeDifference(difference: Difference, l10n: Localizer): string {
   if (difference.type === 'missingTypeHeader')
-    return l10n.t('That message has no {0} header, while the other {1} have one.', typeHeader, difference.otherCount);
+    return l10n.t(
+      'That message has no {0} header, while the other {1} have one.',
+      typeHeader,
+      difference.otherCount,
+    );
   const { payload, usualKind, otherCount } = difference;
   const usual = describePayloads({ side: payload.side, kind: usualKind }, l10n);
-  return l10n.t('That message has {0}, while the other {1} have {2}.', describePayload(payload, l10n), otherCount, usual);
+  return l10n.t(
+    'That message has {0}, while the other {1} have {2}.',
+    describePayload(payload, l10n),
+    otherCount,
+    usual,
+  );
 }
 
 function describePublisher({ clientId, family }: NonNullable<Outlier['publisher']>, l10n: Localizer): string {
@@ -160,7 +190,10 @@ function describeSymptom({ symptom, count = 0 }: Symptom, l10n: Localizer): stri
   }
 }
 
-function describeAlternative({ symptom, hasCommitted, isLastMessage }: Evidence, l10n: Localizer): string | undefined {
+function describeAlternative(
+  { symptom, hasCommitted, isLastMessage }: Evidence,
+  l10n: Localizer,
+): string | undefined {
   if (symptom === 'restarts' && !hasCommitted)
     return l10n.t('It fails on this message or a later one, or it never commits.');
   if (!isLastMessage) return l10n.t('The cause can also be a later message of the same batch.');
@@ -172,14 +205,24 @@ function describeAlternative({ symptom, hasCommitted, isLastMessage }: Evidence,
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {
   switch (family) {
     case 'java':
-      return l10n.t('Skip the message, and handle such failures: use ErrorHandlingDeserializer in Spring, a deserialization exception handler in Kafka Streams, or catch the exception and seek() past the message.');
+      return l10n.t(
+        'Skip the message, and handle such failures: use ErrorHandlingDeserializer in Spring, a deserialization exception handler in Kafka Streams, or catch the exception and seek() past the message.',
+      );
     case 'librdkafka':
-      return l10n.t('Skip the message, and handle such failures: catch the error in the poll loop, publish the message to a dead-letter topic, and commit it.');
+      return l10n.t(
+        'Skip the message, and handle such failures: catch the error in the poll loop, publish the message to a dead-letter topic, and commit it.',
+      );
     case 'kafkajs':
-      return l10n.t('Skip the message, and catch errors in eachMessage or eachBatch. KafkaJS delivers a message again if the handler throws.');
+      return l10n.t(
+        'Skip the message, and catch errors in eachMessage or eachBatch. KafkaJS delivers a message again if the handler throws.',
+      );
     case 'go':
-      return l10n.t('Skip the message, and handle the error instead of returning it: publish the message to a dead-letter topic, then mark or commit it.');
+      return l10n.t(
+        'Skip the message, and handle the error instead of returning it: publish the message to a dead-letter topic, then mark or commit it.',
+      );
     default:
-      return l10n.t('Skip the message, and handle such failures: publish the message to a dead-letter topic, and commit it.');
+      return l10n.t(
+        'Skip the message, and handle such failures: publish the message to a dead-letter topic, and commit it.',
+      );
   }
 }

@@ -4,14 +4,14 @@ import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import type { ClientActivity, MemberRemoved, ObservedClient } from '../../diagnosis/events.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
+import { fetchApi } from '../../protocol/messages/fetch.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
+import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../protocol/messages/produce.ts';
 import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
 import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
 import { txnOffsetCommitApi } from '../../protocol/messages/txnOffsetCommit.ts';
-import { fetchApi } from '../../protocol/messages/fetch.ts';
-import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
-import { produceApi } from '../../protocol/messages/produce.ts';
 import { batchHeaderSize, readProducerId, readRecordCount } from '../../protocol/recordBatch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 
@@ -22,7 +22,13 @@ export interface ActivitySink {
   emit(activity: ClientActivity): void;
 }
 
-const memberApis: ReadonlySet<ClientRequest['api']> = new Set([heartbeatApi, consumerGroupHeartbeatApi, streamsGroupHeartbeatApi, syncGroupApi, offsetCommitApi]);
+const memberApis: ReadonlySet<ClientRequest['api']> = new Set([
+  heartbeatApi,
+  consumerGroupHeartbeatApi,
+  streamsGroupHeartbeatApi,
+  syncGroupApi,
+  offsetCommitApi,
+]);
 
 export function readRequest(
   { at, api, body }: ClientRequest,
