@@ -2,6 +2,7 @@
  * Chooses partitions like Kafka's Java producer. Keyed records use murmur2, and records without a key stick
  * to one partition until a batch is full (KIP-480). The random source is injected.
  */
+import { murmur2 } from '../../protocol/murmur2.ts';
 
 /** Kafka's `batch.size`. After this many bytes, records without a key move to another partition. */
 const stickyBytes = 16_384;
@@ -44,25 +45,4 @@ export class StickyPartition {
     this.#current = (start + step) % partitions;
     this.#bytes = 0;
   }
-}
-
-/** murmur2 with Kafka's seed, as a signed 32-bit number. */
-export function murmur2(data: Uint8Array): number {
-  const multiplier = 0x5bd1e995;
-  const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
-  const alignedLength = data.length & ~3;
-  let hash = 0x9747b28c ^ data.length;
-  for (let index = 0; index < alignedLength; index += 4) {
-    let block = Math.imul(view.getInt32(index, true), multiplier);
-    block = Math.imul(block ^ (block >>> 24), multiplier);
-    hash = Math.imul(hash, multiplier) ^ block;
-  }
-  if (alignedLength < data.length) {
-    for (let index = data.length - 1; index >= alignedLength; index--) {
-      hash ^= (data[index] ?? 0) << (8 * (index - alignedLength));
-    }
-    hash = Math.imul(hash, multiplier);
-  }
-  hash = Math.imul(hash ^ (hash >>> 13), multiplier);
-  return hash ^ (hash >>> 15);
 }

@@ -1,0 +1,213 @@
+/**
+ * Reports a topic name that is probably misspelt. The topic either does not exist, or was created
+ * automatically and is used from one side only.
+ */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import { differByTypo, normalizeSpelling } from '../../naming/typos.ts';
+import type { ClientFamily } from '../clientFamily.ts';
+import type { ClusterState } from '../clusterState.ts';
+import type { ClientActivity, ObservedClient, Rejected } from '../events.ts';
+import { isDerivedTopic } from '../messageSampler.ts';
+import type { Check, Problem, Rule, Subject } from '../rule.ts';
+
+type Evidence =
+  | { readonly type: 'missing'; readonly errorCount: number; readonly similarTopic: string | undefined }
+  | { readonly type: 'autoCreated'; readonly similarTopic: string };
+
+type Role = Subject['role'];
+
+interface LastUse {
+  readonly at: number;
+  readonly client: Pick<ObservedClient, 'clientId' | 'family'>;
+  readonly groupId?: string;
+}
+
+type TopicUse = { [role in Role]?: LastUse };
+
+interface MissingTopic {
+  readonly firstAt: number;
+  last: Rejected;
+  errorCount: number;
+}
+
+const maxSuspects = 100;
+const maxUsedTopics = 10_000;
+/** The time in which a topic is usually created, or its other side starts. */
+const graceMs = 10_000;
+/** A client that has not used a topic for this long has stopped or has been fixed. */
+const idleMs = 60_000;
+/** Without a similar name, a producer must have retried this often and this long. */
+const minErrors = 5;
+const minRetryMs = 5_000;
+
+class TopicNameCheck implements Check<Evidence> {
+  readonly #missing = new BoundedMap<string, MissingTopic>(maxSuspects);
+  readonly #creationTimes = new BoundedMap<string, number>(maxSuspects);
+  readonly #uses = new BoundedMap<string, TopicUse>(maxUsedTopics);
+  readonly #similarNames = new BoundedMap<string, { at: number; names: readonly string[] }>(2 * maxSuspects);
+
+  observe(activity: ClientActivity): void {
+    if (activity.type === 'batchSent') this.#getUse(activity.topic).producer = activity;
+    else if (activity.type === 'fetched') this.#getUse(activity.topic).consumer = activity;
+    else if (activity.type === 'topicAutoCreated') this.#creationTimes.set(activity.topic, activity.at);
+    else if (activity.type === 'rejected' && activity.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
+      const { api, topic, at } = activity;
+      if (api !== 'Metadata' || topic === undefined) return;
+      const missing = this.#missing.getOrCreate(topic, () => ({
+        firstAt: at,
+        last: activity,
+        errorCount: 0,
+      }));
+      missing.last = activity;
+      missing.errorCount++;
+    }
+  }
+
+  evaluate(state: ClusterState): readonly Problem<Evidence>[] {
+    if (this.#missing.size === 0 && this.#creationTimes.size === 0) return [];
+    // A consumer with a fetch session sends no positions while its topic is empty.
+    for (const { groupId, members } of state.groups)
+      for (const client of members)
+        for (const topic of client.subscription)
+          this.#getUse(topic).consumer = { at: state.now, client, groupId };
+    const names = new Set(state.topics.map(({ name }) => name));
+    for (const [topic, { last }] of this.#missing)
+      if (names.has(topic) || state.now - last.at >= idleMs) this.#missing.delete(topic);
+    const problems = [...this.#missing].flatMap(
+      ([topic, missing]) => this.#checkMissing(topic, missing, names, state.now) ?? [],
+    );
+    // If both names of a pair were created automatically, only the newer one is reported.
+    for (const [topic, createdAt] of [...this.#creationTimes].reverse()) {
+      const isReported = problems.some(({ evidence }) => evidence.similarTopic === topic);
+      if (isReported || !names.has(topic) || state.now - createdAt < graceMs) continue;
+      const problem = this.#checkAutoCreated(topic, names, state.now);
+      if (problem !== undefined) problems.push(problem);
+    }
+    return problems;
+  }
+
+  #checkMissing(topic: string, missing: MissingTopic, names: ReadonlySet<string>, now: number) {
+    const { firstAt, last, errorCount } = missing;
+    const { producer, consumer } = this.#uses.get(topic) ?? {};
+    // A topic that has received messages was deleted, not misspelt.
+    if (producer !== undefined || errorCount < 2 || now - firstAt < graceMs) return undefined;
+    const [similarTopic] = this.#listSimilar(topic, names, now);
+    // A consumer may start long before its producer. Most consumers and all admin clients disable creation.
+    const isProducer = last.allowsTopicCreation === true && consumer === undefined;
+    const keepsRetrying = errorCount >= minErrors && last.at - firstAt >= minRetryMs;
+    if (similarTopic === undefined && !(isProducer && keepsRetrying)) return undefined;
+    const use = { ...consumer, ...last, groupId: consumer?.groupId };
+    return toProblem(topic, isProducer ? 'producer' : 'consumer', use, {
+      type: 'missing',
+      errorCount,
+      similarTopic,
+    });
+  }
+
+  #checkAutoCreated(topic: string, names: ReadonlySet<string>, now: number) {
+    const use = this.#uses.get(topic) ?? {};
+    const [role, otherRole] = use.producer
+      ? (['producer', 'consumer'] as const)
+      : (['consumer', 'producer'] as const);
+    const last = use[role];
+    if (last === undefined || use[otherRole] !== undefined || now - last.at >= idleMs) return undefined;
+    const similarTopic = this.#listSimilar(topic, names, now).find((name) => {
+      const other = this.#uses.get(name) ?? {};
+      // A client that uses both names has been fixed, or means both.
+      if (other[role]?.client.clientId === last.client.clientId) return false;
+      return other[otherRole] !== undefined || !this.#creationTimes.has(name);
+    });
+    return similarTopic === undefined
+      ? undefined
+      : toProblem(topic, role, last, { type: 'autoCreated', similarTopic });
+  }
+
+  #getUse(topic: string): TopicUse {
+    return this.#uses.getOrCreate(topic, () => ({}));
+  }
+
+  /** The result is cached, because comparing a name with all topics is slow. */
+  #listSimilar(topic: string, names: ReadonlySet<string>, now: number): readonly string[] {
+    let cached = this.#similarNames.get(topic);
+    if (cached === undefined || now - cached.at >= graceMs) {
+      cached = {
+        at: now,
+        names: isDerivedTopic(topic) ? [] : [...names].filter((name) => isSimilar(topic, name)),
+      };
+      this.#similarNames.set(topic, cached);
+    }
+    return cached.names.filter((name) => names.has(name));
+  }
+}
+
+/** Unlike the linter, this counts a plural as a typo, because the traffic is additional evidence. */
+function isSimilar(a: string, b: string): boolean {
+  if (a === b || Math.abs(a.length - b.length) > 3) return false;
+  if (a === `${b}s` || b === `${a}s` || normalizeSpelling(a) === normalizeSpelling(b)) return true;
+  return Math.abs(a.length - b.length) <= 1 && differByTypo(a, b);
+}
+
+function toProblem(
+  topic: string,
+  role: Role,
+  { client: { clientId, family }, groupId }: { client: LastUse['client']; groupId?: string | undefined },
+  evidence: Evidence,
+): Problem<Evidence> {
+  return { key: topic, subject: { role, topic, groupId, clientId, family }, evidence };
+}
+
+const topicArguments: Partial<Record<ClientFamily, Readonly<Record<Role, string>>>> = {
+  java: { producer: 'ProducerRecord / KafkaTemplate.send()', consumer: 'subscribe() / @KafkaListener' },
+  librdkafka: { producer: 'produce()', consumer: 'subscribe()' },
+  kafkajs: { producer: 'producer.send()', consumer: 'consumer.subscribe()' },
+  go: { producer: 'Topic', consumer: 'ConsumeTopics() / Consume() / ReaderConfig' },
+};
+
+function describeFix({ role, family }: Subject, { type }: Evidence, l10n: Localizer): string {
+  const place = family && topicArguments[family]?.[role];
+  return [
+    place === undefined ? l10n.t('Check the topic name.') : l10n.t('Check the topic name in {0}.', place),
+    type === 'missing'
+      ? l10n.t('If it is correct, create the topic.')
+      : l10n.t('Use the same name in producers and consumers, and delete the misspelt topic.'),
+  ].join(' ');
+}
+
+export const unknownTopic: Rule<Evidence> = {
+  id: 'unknown-topic',
+  description: 'A client uses a topic name that is misspelt or does not exist.',
+  severity: 'warning',
+  needsActivity: true,
+  createCheck: () => new TopicNameCheck(),
+  explain({ subject, evidence }, l10n) {
+    const { topic = '', clientId = '', role } = subject;
+    const sentences = [
+      evidence.type === 'missing'
+        ? l10n.t(
+            'Client {0} requested topic {1} {2} times, but it does not exist.',
+            clientId,
+            topic,
+            evidence.errorCount,
+          )
+        : role === 'producer'
+          ? l10n.t(
+              'Topic {0} was created automatically. Client {1} publishes to it, but it has no consumer.',
+              topic,
+              clientId,
+            )
+          : l10n.t(
+              'Topic {0} was created automatically. Client {1} reads it, but it has no producer.',
+              topic,
+              clientId,
+            ),
+    ];
+    if (evidence.similarTopic !== undefined)
+      sentences.push(l10n.t('Topic {0} has a similar name.', evidence.similarTopic));
+    return {
+      label: evidence.similarTopic === undefined ? l10n.t('unknown topic') : l10n.t('misspelt topic name'),
+      message: sentences.join(' '),
+      fix: describeFix(subject, evidence, l10n),
+    };
+  },
+};
