@@ -51,6 +51,7 @@ export interface ClientRequest {
   readonly connection: ClientConnection;
   readonly clientId: string;
   readonly api: Api;
+  readonly version: number;
   /** The decoded request of `api`. Its buffers are valid only during the callback. */
   readonly body: unknown;
 }

@@ -20,7 +20,14 @@ export function observeRequest(
 ): (response: object | null | undefined) => void {
   const at = timers.now;
   const { clientId } = connection;
-  const onResponse = observer.requestReceived?.({ at, connection, clientId, api, body: request });
+  const onResponse = observer.requestReceived?.({
+    at,
+    connection,
+    clientId,
+    api,
+    version: header.apiVersion,
+    body: request,
+  });
   const { requestCompleted } = observer;
   return (response) => {
     if (response) onResponse?.(response);

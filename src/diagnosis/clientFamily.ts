@@ -8,6 +8,8 @@ const softwareNames: readonly (readonly [RegExp, ClientFamily])[] = [
   [/^apache-kafka-java$/, 'java'],
   [/librdkafka|^confluent-kafka|^node-rdkafka|^rust-rdkafka|^kcat/, 'librdkafka'],
   [/^(?:kgo|sarama|kafka-go)$/, 'go'],
+  // KafkaJS reports no name. The embedded cluster infers this one.
+  [/^kafkajs$/, 'kafkajs'],
 ];
 
 /** The default client IDs, for libraries that report no name and for clusters that do not reveal it. */

@@ -64,6 +64,8 @@ export interface ClusterState {
   /** Without Kafka's internal topics. */
   readonly topics: readonly TopicState[];
   readonly openTransactions: readonly TransactionState[];
+  /** Returns false if the embedded registry has issued schema IDs, but not this one. */
+  readonly hasSchema?: ((id: number) => boolean | undefined) | undefined;
   /** Returns undefined if the partition does not exist or has no leader. */
   getRange(partition: TopicPartition): PartitionRange | undefined;
   /**

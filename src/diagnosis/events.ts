@@ -72,6 +72,8 @@ export interface Rejected extends ClientEvent {
   readonly error: ErrorName;
   readonly topic?: string | undefined;
   readonly groupId?: string | undefined;
+  /** The flag of a Metadata request. Most producers set it. */
+  readonly allowsTopicCreation?: boolean | undefined;
 }
 
 export interface MemberRemoved {

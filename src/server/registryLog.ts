@@ -73,6 +73,13 @@ export class RegistryLog {
     return result;
   }
 
+  /** Returns whether the ID has been issued, or undefined if the registry is unused or not loaded. */
+  hasSchema(id: number): boolean | undefined {
+    this.#catchUp();
+    const highestId = this.#store?.highestId ?? 0;
+    return highestId === 0 ? undefined : id <= highestId;
+  }
+
   #enqueue(change: () => Promise<unknown>): Promise<unknown> {
     const result = this.#lastChange.then(change);
     this.#lastChange = result.catch(() => {});

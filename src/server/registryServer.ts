@@ -32,6 +32,7 @@ export class RegistryServer {
   readonly #storage = new Promise<RegistryLog>((resolve) => {
     this.#onReady = resolve;
   });
+  #registryLog: RegistryLog | undefined;
   #status: RegistryStatus | undefined;
 
   constructor(advertisedHost: string | undefined, log: (message: string) => void) {
@@ -77,7 +78,12 @@ export class RegistryServer {
 
   /** Starts serving requests. Call it once the brokers are ready. */
   serve(brokers: Omit<RegistryLogHost, 'log'>): void {
-    this.#onReady?.(new RegistryLog({ ...brokers, log: this.#log }));
+    this.#registryLog = new RegistryLog({ ...brokers, log: this.#log });
+    this.#onReady?.(this.#registryLog);
+  }
+
+  hasSchema(id: number): boolean | undefined {
+    return this.#registryLog?.hasSchema(id);
   }
 
   close(): void {

@@ -114,6 +114,7 @@ export class KafkaServer {
     this.monitor = new ClusterMonitor({
       inspector: new ClusterInspector(this.#cluster),
       disabledRules: serverHost.disabledRules ?? [],
+      hasSchema: (id) => serverHost.registry?.hasSchema(id),
       now: () => this.#clock.now(),
       isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),

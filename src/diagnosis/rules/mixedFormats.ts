@@ -70,7 +70,8 @@ class FormatCheck implements Check<Evidence> {
     const uses = this.#topics.getOrCreate(topic.id, () => new BoundedMap(maxUsesPerTopic));
     for (const [aspect, variant] of listVariants(sample)) {
       const use = uses.getOrCreate(`${aspect} ${variant} ${publisher?.clientId}`, () => {
-        const { kind } = classifyPayload(sample, aspect === 'key' ? 'key' : 'value');
+        const kind =
+          variant === 'framed' ? variant : classifyPayload(sample, aspect === 'key' ? 'key' : 'value').kind;
         return { aspect, variant, kind, partition, offset, publisher, firstAt: at, lastAt: at, count: 0 };
       });
       use.lastAt = Math.max(use.lastAt, at);

@@ -15,6 +15,7 @@ import type {
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import { type ClientFamily, getClientFamily } from '../../diagnosis/clientFamily.ts';
 import type { ClientList } from '../../diagnosis/clientList.ts';
+import type { ClusterState } from '../../diagnosis/clusterState.ts';
 import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
@@ -25,6 +26,7 @@ import type { GroupCondition, MessagePosition } from '../control.ts';
 import { ClientRegistry } from './clientRegistry.ts';
 import { FetchIndex } from './fetchIndex.ts';
 import { findGroupObstacle } from './groupReadiness.ts';
+import { KafkaJsRecognizer } from './kafkaJsRecognizer.ts';
 import { PublisherIndex } from './publisherIndex.ts';
 import { type ActivitySink, listRemovedMembers, readRequest, readResponse } from './readActivity.ts';
 import { readClusterState } from './readClusterState.ts';
@@ -37,6 +39,7 @@ const maxClientIds = 10_000;
 interface MonitorHost {
   readonly inspector: ClusterInspector;
   readonly disabledRules: readonly string[];
+  readonly hasSchema?: ClusterState['hasSchema'];
   now(): number;
   /** Returns true while a fault is injected or the brokers have no majority. */
   isDisturbed(): boolean;
@@ -55,6 +58,7 @@ export class ClusterMonitor {
       this.#fetches.listTopics(connection).map((topic) => this.#host.inspector.findTopicName(topic) ?? topic),
     listTopicNames: () => this.#host.inspector.listTopics().map(({ name }) => name),
   });
+  readonly #recognizer = new KafkaJsRecognizer();
   readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
   readonly #sink: ActivitySink = {
     getTopicName: (name, id) => name || (id && this.#host.inspector.findTopicName(id)) || '',
@@ -112,6 +116,7 @@ export class ClusterMonitor {
 
   onRequest(request: ClientRequest): ResponseListener | undefined {
     this.#fetches.addRequest(request);
+    this.#recognizer.addRequest(request);
     // The library's name is known only after ApiVersions.
     if (request.api === apiVersionsApi) return undefined;
     const client = this.#clients.get(request.connection) ?? this.#addClient(request.connection);
@@ -142,7 +147,7 @@ export class ClusterMonitor {
 
   #addClient(connection: ClientConnection): ObservedClient {
     const { clientId, software } = connection;
-    const family = getClientFamily(clientId, software.name);
+    const family = getClientFamily(clientId, software.name || this.#recognizer.getSoftwareName(clientId));
     const client = { connectionId: ++this.#connectionCount, clientId, family };
     this.#clients.set(connection, client);
     this.#registry.addConnection(client, connection, this.#host.now());
@@ -185,6 +190,7 @@ export class ClusterMonitor {
     const sources = {
       inspector,
       publishers: this.#publishers,
+      hasSchema: this.#host.hasSchema,
       getFamily: (id: string) => this.#getFamily(id),
     };
     try {

@@ -82,11 +82,23 @@ export function readResponse(
   client: ObservedClient,
   sink: ActivitySink,
 ): void {
-  const { groupId } = body as { readonly groupId?: string | null };
+  const { groupId, allowAutoTopicCreation: allowsTopicCreation } = body as {
+    readonly groupId?: string | null;
+    readonly allowAutoTopicCreation?: boolean;
+  };
   visitErrors(response, {}, (code, { name, topic: fetchedName, topicId }) => {
     const topic = sink.getTopicName(name ?? fetchedName, topicId) || undefined;
     const error = errorByCode(code).name;
-    sink.emit({ type: 'rejected', at, client, api: api.name, error, topic, groupId: groupId || undefined });
+    sink.emit({
+      type: 'rejected',
+      at,
+      client,
+      api: api.name,
+      error,
+      topic,
+      groupId: groupId || undefined,
+      allowsTopicCreation,
+    });
   });
   if (api === fetchApi) {
     const { responses } = response as Encodable<typeof fetchApi.response>;

@@ -13,11 +13,12 @@ const maxBytesPerRead = 256 * 1024;
 interface StateSources {
   readonly inspector: ClusterInspector;
   readonly publishers: PublisherIndex;
+  readonly hasSchema: ClusterState['hasSchema'];
   getFamily(clientId: string): ClientFamily;
 }
 
 export function readClusterState(
-  { inspector, publishers, getFamily }: StateSources,
+  { inspector, publishers, hasSchema, getFamily }: StateSources,
   now: number,
 ): ClusterState {
   let remainingBytes = maxBytesPerEvaluation;
@@ -65,5 +66,6 @@ export function readClusterState(
       };
     },
     readMessages,
+    hasSchema,
   };
 }
