@@ -1,9 +1,10 @@
 /**
  * The `apply` command: shows how a cluster differs from the project's cluster file, and applies the changes.
  */
+
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../project/applyClusterFile.ts';
-import { type ClusterFile, clusterFilePath } from '../project/clusterFile.ts';
+import { clusterFilePath } from '../project/clusterFile.ts';
 import { ApplyError, type ClusterPlan, formatChange } from '../project/clusterPlan.ts';
 import {
   ClusterFileError,
@@ -14,9 +15,10 @@ import {
 import { checkSeeds, SeedError, type SeedTarget, seedCluster } from '../project/seedCluster.ts';
 import { SchemaError } from '../schema/schema.ts';
 import { UsageError } from '../server/usageError.ts';
-import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
+import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { confirm } from './confirm.ts';
 import { parseFormat } from './formats.ts';
+import { getLocalAddresses } from './localAddresses.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from './output.ts';
 
 const options = {
@@ -72,15 +74,6 @@ async function apply(
   if (seed) await seedCluster(file, target);
   if (!isJson) await writeStdout('Applied the plan.\n');
   return 0;
-}
-
-/** Returns the addresses of the project's own cluster, as far as the file sets its ports. */
-function getLocalAddresses({ port, schemaRegistry }: ClusterFile): ClusterArguments {
-  const registryPort = typeof schemaRegistry === 'object' ? schemaRegistry.port : undefined;
-  return {
-    'bootstrap-servers': port === undefined ? undefined : `127.0.0.1:${port}`,
-    'schema-registry': registryPort === undefined ? undefined : `http://127.0.0.1:${registryPort}`,
-  };
 }
 
 /** Prints an error that has a complete message, and returns its exit code. Other errors are thrown again. */

@@ -12,6 +12,7 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
   ['read', async (args) => (await import('./readCommand.ts')).readCommand(args)],
   ['trace', async (args) => (await import('./traceCommand.ts')).traceCommand(args)],
   ['groups', async (args) => (await import('./groupsCommand.ts')).groupsCommand(args)],
+  ['doctor', async (args) => (await import('./doctorCommand.ts')).doctorCommand(args)],
   ['topic', async (args) => (await import('./admin/topicCommand.ts')).topicCommand(args)],
   ['group', async (args) => (await import('./admin/groupCommand.ts')).groupCommand(args)],
   ['schema', async (args) => (await import('./admin/schemaCommand.ts')).schemaCommand(args)],

@@ -1,10 +1,12 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
+
 import { findSimilarName } from '../kafkaFile/typos.ts';
 import { controlCommandHelp } from '../server/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './help/adminHelp.ts';
 import { applyHelp } from './help/applyHelp.ts';
 import { type CommandHelp, connectionOptions } from './help/commandHelp.ts';
 import { completionHelp } from './help/completionHelp.ts';
+import { doctorHelp } from './help/doctorHelp.ts';
 import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
 import { initHelp } from './help/initHelp.ts';
 
@@ -170,6 +172,7 @@ ${connectionOptions}
 ${exitCodes}`,
     examples: ['billing'],
   },
+  doctor: doctorHelp,
   topic: topicHelp,
   group: groupHelp,
   schema: schemaHelp,

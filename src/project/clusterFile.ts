@@ -25,6 +25,8 @@ export interface ClusterFile {
   readonly containers?: ClusterFileContainers;
   /** If true, the editor's new terminals get the cluster's addresses as environment variables. */
   readonly terminalVariables?: boolean;
+  /** The IDs of the diagnosis rules that do not run. */
+  readonly disabledRules?: readonly string[];
 }
 
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;

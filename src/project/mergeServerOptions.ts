@@ -70,6 +70,7 @@ export function mergeServerOptions(file: ClusterFile, explicit: ExplicitOptions)
     topics: mergeTopics(file, explicit, Number(configs['num.partitions'] ?? defaultPartitions)),
     ...(Object.keys(configs).length > 0 && { configs }),
     ...(security && { security }),
+    ...(file.disabledRules && { disabledRules: file.disabledRules }),
   };
 }
 

@@ -2,9 +2,11 @@
  * Parses and validates the text of `.eddy/cluster.json`, without reading any file.
  * `media/cluster.schema.json` defines the same rules for completion and for other editors.
  */
+
 import { LineIndex } from '../base/lineIndex.ts';
 import { englishLocalizer, type Localizer } from '../base/localizer.ts';
 import { aclOperationNames } from '../client/admin/aclOperations.ts';
+import { ruleIds } from '../diagnosis/ruleIds.ts';
 import { validateTopicName } from '../naming/validity.ts';
 import { getMember, type JsonNode, type JsonString, parseJsonWithComments } from '../schema/exactJson.ts';
 import type { ClusterFile } from './clusterFile.ts';
@@ -150,6 +152,7 @@ const clusterFile = objectOf(
     superUsers: listOf(userName, '["admin"]'),
     containers,
     terminalVariables: boolean,
+    disabledRules: listOf(oneOf(ruleIds), '["skipped-messages"]'),
   },
   '{ "topics": { "orders": {} } }',
 );

@@ -73,6 +73,8 @@ export function findRestartReason(
   const [before, after] = [resolveOptions(sources), resolveOptions({ ...sources, file })];
   if (before.ports.length !== after.ports.length) return 'brokers';
   if (before.ports[0] !== after.ports[0]) return 'ports';
+  // A rule that is turned off needs no restart, because the editor and `doctor` hide its findings.
+  if (before.disabledRules?.some((rule) => !after.disabledRules?.includes(rule))) return 'options';
   // A running registry that the file does not mention does no harm.
   const ignoresRegistry = after.schemaRegistryPort === undefined && file?.content.schemaRegistry !== false;
   const select = ({ configs, security = {}, containers, schemaRegistryPort }: ServerOptions) => [
@@ -89,7 +91,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
   const configured = toServerOptions(settings, dataDirectory);
   const { schemaRegistryPort } = configured;
   // The previous run may have had a cluster file.
-  const { configs: _, containers: __, ...base } = previous ?? configured;
+  const { configs: _, containers: __, disabledRules: ___, ...base } = previous ?? configured;
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
   const ifSet = <Value>(name: keyof ClusterSettings, value: Value): Value | undefined =>
     explicitSettings.has(name) ? value : undefined;

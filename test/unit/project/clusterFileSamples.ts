@@ -21,6 +21,7 @@ export const completeClusterFile: ClusterFile = {
   ],
   superUsers: ['admin'],
   terminalVariables: true,
+  disabledRules: ['skipped-messages'],
   containers: { host: 'kafka', port: 29092, schemaRegistry: { host: 'registry', port: 8081 } },
 };
 
@@ -28,6 +29,7 @@ const acl = { user: 'alice', operations: ['Read'] };
 
 /** Each file has one problem. */
 export const invalidClusterFiles: readonly (readonly [content: unknown, message: RegExp])[] = [
+  [{ disabledRules: ['stuck-consumers'] }, /Did you mean "stuck-consumer"/],
   [[], /^The file must be an object/],
   [{ topic: {} }, /^Unknown key "topic"\. Did you mean "topics"\?$/],
   [{ constructor: 1 }, /^Unknown key "constructor"\. The allowed keys are: brokers, port,/],

@@ -127,6 +127,7 @@ describe('usesDefaultRegistryPort', () => {
 describe('findRestartReason', () => {
   const cases: readonly (readonly [ClusterFile, string | undefined])[] = [
     [{ topics: { orders: {} }, seed: ['a.kafka'], terminalVariables: true }, undefined],
+    [{ disabledRules: ['stuck-consumer'] }, undefined],
     [{ brokers: 1 }, 'brokers'],
     [{ port: 9192 }, 'ports'],
     [{ configs: { 'num.partitions': 1 } }, 'options'],

@@ -1,0 +1,107 @@
+/** The `doctor` command: checks the connection, and prints the findings of the diagnosis rules. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseDuration } from '../base/duration.ts';
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { FindingsReader, type FindingsReport } from '../client/diagnosis/findingsReader.ts';
+import { diagnose } from '../client/doctor.ts';
+import { formatFinding } from '../connection/formatFinding.ts';
+import { type ExplainedFinding, toExplainedFinding } from '../diagnosis/explainedFinding.ts';
+import type { ClusterFile } from '../project/clusterFile.ts';
+import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
+import { UsageError } from '../server/usageError.ts';
+import { parseClusterArguments, withCluster } from './clusterCommand.ts';
+import { parseFormat } from './formats.ts';
+import { getLocalAddresses } from './localAddresses.ts';
+import { ignoreBrokenPipe, printError, writeStdout } from './output.ts';
+
+const options = {
+  duration: { type: 'string' },
+  file: { type: 'string' },
+  format: { type: 'string' },
+} as const;
+
+/** Rules report a state only after it has lasted for up to 20 seconds. */
+const defaultDurationMs = 30_000;
+const maxDurationMs = 3_600_000;
+const pollIntervalMs = 2_000;
+
+export async function doctorCommand(args: readonly string[]): Promise<number> {
+  ignoreBrokenPipe();
+  const { values, positionals } = parseClusterArguments(args, options);
+  if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
+  const isJson = parseFormat(values.format, ['text', 'json']) === 'json';
+  const durationMs = values.duration === undefined ? undefined : parseDurationOption(values.duration);
+  const file = await readClusterFile(values.file);
+  const isLocal = (values['bootstrap-servers'] ?? values.config) === undefined;
+  return await withCluster({ ...(isLocal && getLocalAddresses(file)), ...values }, async (service) => {
+    if (!(await checkConnection(service))) return 3;
+    const reader = new FindingsReader(service, { disabledRules: () => file.disabledRules ?? [] });
+    const report = await observe(reader, durationMs);
+    for (const note of describeGaps(report)) printError(note);
+    const findings = report.findings.map(toExplainedFinding);
+    if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
+    else await writeStdout(`${findings.map(formatText).join('')}${formatSummary(report)}\n`);
+    return findings.length === 0 ? 0 : 1;
+  });
+}
+
+function parseDurationOption(text: string): number {
+  const durationMs = parseDuration(text);
+  if (durationMs !== undefined && durationMs <= maxDurationMs) return durationMs;
+  throw new UsageError(`--duration ${text}: expected a time from 0s to 1h, such as 45s`);
+}
+
+async function readClusterFile(option: string | undefined): Promise<ClusterFile> {
+  const path = option ?? (await findClusterFile(process.cwd()));
+  try {
+    return path === undefined ? {} : (await loadClusterFile(path)).content;
+  } catch (error) {
+    throw error instanceof ClusterFileError ? new UsageError(error.message) : error;
+  }
+}
+
+/** Prints the result of the check. Returns true if a client can reach at least one broker. */
+async function checkConnection(service: ClusterService): Promise<boolean> {
+  const results = await diagnose(service.profile);
+  for (const result of results) printError(formatFinding(result, englishLocalizer));
+  if (results.some(({ kind }) => kind === 'connected')) return true;
+  const unreachableCount = results.filter(({ kind }) => kind === 'advertised').length;
+  return unreachableCount > 0 && unreachableCount < (await service.metadata()).brokers.length;
+}
+
+/** Returns the report at the end of the duration. */
+async function observe(reader: FindingsReader, option: number | undefined): Promise<FindingsReport> {
+  let report = await reader.read();
+  const durationMs = option ?? (report.isPolled ? defaultDurationMs : 0);
+  if (durationMs > 0)
+    printError(`observing the cluster for ${durationMs / 1_000} s. To change that, use --duration`);
+  const endMs = performance.now() + durationMs;
+  for (let leftMs = durationMs; leftMs > 0; leftMs = endMs - performance.now()) {
+    await sleep(Math.min(pollIntervalMs, leftMs));
+    report = await reader.read();
+  }
+  return report;
+}
+
+function describeGaps({ unavailableRules, omittedTopicCount, isPaused }: FindingsReport): readonly string[] {
+  return [
+    unavailableRules.length > 0 &&
+      `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
+    omittedTopicCount > 0 &&
+      `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
+    isPaused &&
+      'the diagnosis is paused, because a fault is active or a broker has just failed. Heal the cluster, and try again after 5 s',
+  ].filter((note) => note !== false);
+}
+
+function formatText({ severity, rule, message, fix }: ExplainedFinding): string {
+  const lines = [`${severity} ${rule}`, `  ${message}`, `  Fix: ${fix}`, ''];
+  return lines.map((line) => `${escapeUnprintable(line)}\n`).join('');
+}
+
+function formatSummary({ findings: { length }, isPaused }: FindingsReport): string {
+  if (isPaused) return 'No rules were checked.';
+  return length === 1 ? '1 finding.' : `${length || 'No'} findings.`;
+}

@@ -1,0 +1,19 @@
+/** The help of the `doctor` command. */
+import { type CommandHelp, connectionOptions } from './commandHelp.ts';
+
+export const doctorHelp: CommandHelp = {
+  summary: 'check the connection, and find mistakes in producers and consumers',
+  usage: '[options]',
+  text: `Checks the connection, then prints what is wrong with the applications on the cluster, and how to fix it.
+An Eddy cluster reports its findings immediately. Any other cluster is observed first, and only some rules can run.
+It joins no group and changes nothing.
+
+  --duration TIME           how long to observe, such as 45s or 2m; default: 0s for Eddy, otherwise 30s
+  --file FILE               cluster file with "disabledRules"; default: the nearest .eddy/cluster.json
+  --format text|json        json prints one object per line for each finding
+${connectionOptions}
+
+Without --bootstrap-servers and --config, the ports that the file sets are used, on 127.0.0.1.
+Exit codes: 0 no findings, 1 findings, 2 invalid arguments or an invalid file, 3 the connection failed.`,
+  examples: ['--format json', '--config client.properties --duration 1m'],
+};

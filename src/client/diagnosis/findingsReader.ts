@@ -1,0 +1,95 @@
+/**
+ * Reads the findings of any cluster. An Eddy cluster runs all rules itself. For another cluster, this class
+ * runs the rules that need only offsets, groups, transactions and messages.
+ */
+import { Diagnoser } from '../../diagnosis/diagnoser.ts';
+import type { DiagnosisReport } from '../../diagnosis/report.ts';
+import type { Rule } from '../../diagnosis/rule.ts';
+import { rules as allRules } from '../../diagnosis/ruleTable.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { MessageSampler } from './messageSampler.ts';
+import { type KnownState, loadRemoteState, unlessForbidden } from './remoteState.ts';
+
+interface FindingsReaderOptions {
+  /** Called for each read, because the project's file can change. */
+  readonly disabledRules?: () => readonly string[];
+  readonly rules?: readonly Rule[];
+  readonly now?: () => number;
+}
+
+export interface FindingsReport extends DiagnosisReport {
+  /** True if the rules ran in this process. Those that measure a duration then need repeated reads. */
+  readonly isPolled: boolean;
+  /** The number of topics that were not checked, because the cluster has too many partitions. */
+  readonly omittedTopicCount: number;
+}
+
+/** After a longer gap between reads, an unchanged value does not prove that nothing has happened. */
+const maxGapMs = 60_000;
+/** A rule can request further messages when it has seen the first ones. */
+const maxSamplingRounds = 2;
+
+/** It retains the state of the rules, so each connection needs its own reader. */
+export class FindingsReader {
+  readonly #service: ClusterService;
+  readonly #options: Required<FindingsReaderOptions>;
+  readonly #sampler: MessageSampler;
+  #polling: { readonly diagnoser: Diagnoser; readonly ruleIds: string; readonly at: number } | undefined;
+  #pending: Promise<FindingsReport> | undefined;
+
+  constructor(service: ClusterService, options: FindingsReaderOptions = {}) {
+    this.#service = service;
+    this.#options = { disabledRules: () => [], rules: allRules, now: Date.now, ...options };
+    this.#sampler = new MessageSampler(service);
+  }
+
+  /**
+   * Concurrent calls share one result.
+   * @param known data that the caller has just polled, which is then not requested again
+   * @throws {KafkaError} if the cluster does not respond. Missing permissions only reduce the findings.
+   */
+  read(known: KnownState = {}): Promise<FindingsReport> {
+    this.#pending ??= this.#read(known).finally(() => {
+      this.#pending = undefined;
+    });
+    return this.#pending;
+  }
+
+  async #read(known: KnownState): Promise<FindingsReport> {
+    const disabledRules = this.#options.disabledRules();
+    const control = await this.#service.eddy();
+    const response = control && (await unlessForbidden(control.request({ type: 'diagnose' }, 'diagnosis')));
+    if (response === undefined)
+      return await this.#poll(
+        this.#options.rules.filter(({ id }) => !disabledRules.includes(id)),
+        known,
+      );
+    const findings = response.report.findings.filter(({ rule }) => !disabledRules.includes(rule));
+    return { ...response.report, findings, isPolled: false, omittedTopicCount: 0 };
+  }
+
+  async #poll(rules: readonly Rule[], known: KnownState): Promise<FindingsReport> {
+    const runnable = rules.filter(({ needsActivity }) => !needsActivity);
+    const unavailableRules = rules.filter(({ needsActivity }) => needsActivity).map(({ id }) => id);
+    const report = { findings: [], unavailableRules, isPaused: false, isPolled: true, omittedTopicCount: 0 };
+    if (runnable.length === 0) return report;
+    const { omittedTopicCount, ...loaded } = await loadRemoteState(this.#service, known);
+    const now = this.#options.now();
+    const sampling = this.#sampler.begin(loaded.getRange, now);
+    const state = { ...loaded, now, readMessages: sampling.readMessages };
+    const diagnoser = this.#getDiagnoser(runnable, now);
+    let findings = diagnoser.evaluate(state);
+    for (let round = 0; round < maxSamplingRounds && (await sampling.fetchRequested()); round++)
+      findings = diagnoser.evaluate(state);
+    return { ...report, findings, omittedTopicCount };
+  }
+
+  #getDiagnoser(rules: readonly Rule[], now: number): Diagnoser {
+    const ruleIds = rules.map(({ id }) => id).join();
+    const previous = this.#polling;
+    const canContinue = previous?.ruleIds === ruleIds && now - previous.at <= maxGapMs;
+    const diagnoser = canContinue ? previous.diagnoser : new Diagnoser(rules);
+    this.#polling = { diagnoser, ruleIds, at: now };
+    return diagnoser;
+  }
+}

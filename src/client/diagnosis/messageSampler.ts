@@ -1,0 +1,123 @@
+/**
+ * Provides messages of a remote cluster to the diagnosis rules, which read synchronously. A rule's first call
+ * only records its request. The requests are then fetched together, and the rules run again.
+ */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { type ClusterState, formatPartition, type SampledMessage } from '../../diagnosis/clusterState.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ClusterService } from '../clusterService.ts';
+import type { BoundedRange } from '../consume/readRanges.ts';
+
+interface SampleRequest extends BoundedRange {
+  readonly key: string;
+  readonly maxCount: number;
+}
+
+interface Sampling {
+  readonly readMessages: ClusterState['readMessages'];
+  /** Returns true if it has fetched messages that a rule requested. */
+  fetchRequested(): Promise<boolean>;
+}
+
+/** The limits of one fetch round. A broker exceeds the size only to return a single larger batch. */
+const maxPartitions = 32;
+const maxPartitionBytes = 64 * 1024;
+const timeoutMs = 3_000;
+/** A partition that cannot be read, usually for lack of permission, must not use up the limits every time. */
+const retryDelayMs = 60_000;
+const maxFailedPartitions = 2_000;
+
+export class MessageSampler {
+  readonly #service: Pick<ClusterService, 'read'>;
+  readonly #retryTimes = new BoundedMap<string, number>(maxFailedPartitions);
+
+  constructor(service: Pick<ClusterService, 'read'>) {
+    this.#service = service;
+  }
+
+  /** Starts the sampling for one state of the cluster. The messages are released with the result. */
+  begin(getRange: ClusterState['getRange'], now: number): Sampling {
+    const samples = new Map<string, readonly SampledMessage[]>();
+    /** One request per partition, because a read has one position in each. */
+    const requests = new Map<string, SampleRequest>();
+    return {
+      readMessages: ({ topic, partition }, from, maxCount) => {
+        const range = getRange({ topic, partition });
+        if (range === undefined) return undefined;
+        const offset = Math.max(from, range.start);
+        if (offset >= range.lastStable) return [];
+        const name = formatPartition({ topic, partition });
+        const key = `${name} ${offset} ${maxCount}`;
+        const canRequest = requests.size < maxPartitions && now >= (this.#retryTimes.get(name) ?? 0);
+        if (canRequest && !samples.has(key) && !requests.has(name))
+          requests.set(name, { key, topic, partition, offset, until: range.lastStable, maxCount });
+        return samples.get(key);
+      },
+      fetchRequested: async () => {
+        if (requests.size === 0) return false;
+        const fetched = await this.#fetch(requests);
+        for (const [name, { key }] of requests) {
+          const messages = fetched.get(name);
+          if (messages === undefined) this.#retryTimes.set(name, now + retryDelayMs);
+          else samples.set(key, messages);
+        }
+        requests.clear();
+        return fetched.size > 0;
+      },
+    };
+  }
+
+  /** Returns the samples that are complete, by partition. */
+  async #fetch(
+    requests: ReadonlyMap<string, SampleRequest>,
+  ): Promise<ReadonlyMap<string, readonly SampledMessage[]>> {
+    const partial = new Map(
+      [...requests.keys()].map((name) => [name, { messages: [] as StoredRecord[], sizeBytes: 0 }]),
+    );
+    const complete = new Map<string, readonly SampledMessage[]>();
+    const errorNames = new Set<string>();
+    const finish = (name: string): void => {
+      const sample = partial.get(name);
+      if (sample !== undefined && isReliable(sample.messages, errorNames))
+        complete.set(name, sample.messages);
+      partial.delete(name);
+      if (partial.size === 0) void reading.close();
+    };
+    const add = (record: StoredRecord): void => {
+      const name = formatPartition(record);
+      const sample = partial.get(name);
+      if (sample === undefined) return;
+      sample.sizeBytes += record.storedSize;
+      const isFull = sample.messages.push(record) >= (requests.get(name)?.maxCount ?? 0);
+      if (isFull || sample.sizeBytes >= maxPartitionBytes) finish(name);
+    };
+    const reading = await this.#service.read(
+      {
+        ranges: [...requests.values()],
+        isolation: 'read_committed',
+        maxPartitionBytes,
+        maxBytes: maxPartitions * maxPartitionBytes,
+      },
+      {
+        onRecords: (records) => records.forEach(add),
+        shouldFetch: (partition) => partial.has(formatPartition(partition)),
+        onEnd: (partition) => finish(formatPartition(partition)),
+        onError: ({ retriable, name }) => {
+          if (!retriable) errorNames.add(name);
+        },
+      },
+    );
+    const timer = setTimeout(() => void reading.close(), timeoutMs);
+    await reading.done;
+    clearTimeout(timer);
+    return complete;
+  }
+}
+
+/**
+ * An error does not name its partition. A missing permission ends a partition without messages. After any
+ * other error, messages may have been skipped.
+ */
+function isReliable(messages: readonly StoredRecord[], errorNames: ReadonlySet<string>): boolean {
+  return [...errorNames].every((name) => name === 'TOPIC_AUTHORIZATION_FAILED' && messages.length > 0);
+}

@@ -1,0 +1,125 @@
+/** Loads the state that diagnosis rules read, with Kafka's own requests. */
+import { getClientFamily } from '../../diagnosis/clientFamily.ts';
+import {
+  type ClusterState,
+  formatPartition,
+  type GroupState,
+  type PartitionRange,
+  type TransactionState,
+} from '../../diagnosis/clusterState.ts';
+import type { OpenTransaction } from '../adminService.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { toKafkaError } from '../errors.ts';
+import type { ClusterInfo, GroupDetail, TopicInfo } from '../model.ts';
+
+export interface KnownState {
+  readonly cluster?: ClusterInfo | undefined;
+  /** All groups of the cluster. */
+  readonly groups?: readonly GroupDetail[] | undefined;
+}
+
+interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
+  readonly omittedTopicCount: number;
+}
+
+/** Limits the offsets that one read requests. */
+const maxPartitions = 2_000;
+/** A busy cluster has many younger transactions, and no rule reports them. */
+const minTransactionAgeMs = 5_000;
+
+/** @throws {KafkaError} if the cluster does not respond */
+export async function loadRemoteState(service: ClusterService, known: KnownState): Promise<RemoteState> {
+  const [cluster, details = [], transactions = []] = await Promise.all([
+    known.cluster ?? service.metadata(),
+    known.groups ?? unlessForbidden(service.describeGroups()),
+    unlessForbidden(service.admin.describeOpenTransactions(minTransactionAgeMs)),
+  ]);
+  const groups = details
+    .filter(({ failure }) => failure === undefined)
+    .map(toGroupState)
+    .filter(({ members }) => members.length === 0 || members.some(({ family }) => family !== 'eddy'));
+  const userTopics = cluster.topics.filter(({ internal }) => !internal);
+  const topics = selectTopics(userTopics, groups);
+  const ranges = await loadRanges(service, topics);
+  return {
+    groups,
+    topics: topics.map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length })),
+    openTransactions: transactions.map(toTransactionState),
+    getRange: (partition) => ranges.get(formatPartition(partition)),
+    omittedTopicCount: userTopics.length - topics.length,
+  };
+}
+
+/** Returns undefined if the user lacks a permission, or if the broker is too old for the request. */
+export async function unlessForbidden<Result>(request: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    const { name } = toKafkaError(error);
+    if (name === 'UNSUPPORTED' || name.endsWith('_AUTHORIZATION_FAILED')) return undefined;
+    throw error;
+  }
+}
+
+/** Prefers the topics that have consumers. The order is stable, because rules compare consecutive reads. */
+function selectTopics(topics: readonly TopicInfo[], groups: readonly GroupState[]): readonly TopicInfo[] {
+  const consumed = new Set(
+    groups
+      .flatMap(({ members }) => members)
+      .flatMap(({ subscription, assignment }) => [...subscription, ...assignment.map(({ topic }) => topic)]),
+  );
+  const ranked = topics.toSorted(
+    (a, b) => Number(consumed.has(b.name)) - Number(consumed.has(a.name)) || (a.name < b.name ? -1 : 1),
+  );
+  let remaining = maxPartitions;
+  return ranked.filter(({ partitions }) => {
+    if (partitions.length > remaining) return false;
+    remaining -= partitions.length;
+    return true;
+  });
+}
+
+async function loadRanges(
+  service: ClusterService,
+  topics: readonly TopicInfo[],
+): Promise<ReadonlyMap<string, PartitionRange>> {
+  const names = topics.map(({ name }) => name);
+  // In the other order, a message that arrives between the requests would look like an open transaction.
+  const all = await service.offsets(names);
+  const stable = await service.offsets(names, { isolation: 'read_committed' });
+  const stableEnds = new Map(stable.map((range) => [formatPartition(range), range.high]));
+  const ranges = new Map<string, PartitionRange>();
+  for (const range of all) {
+    const key = formatPartition(range);
+    const lastStable = stableEnds.get(key);
+    if (lastStable !== undefined)
+      ranges.set(key, { start: range.low, end: range.high, lastStable: Math.min(lastStable, range.high) });
+  }
+  return ranges;
+}
+
+function toGroupState({ groupId, type = 'classic', state, members, partitions }: GroupDetail): GroupState {
+  return {
+    groupId,
+    kind: type,
+    state,
+    members: members.map(({ memberId, clientId, subscribedTopics = [], assignment }) => ({
+      memberId,
+      clientId,
+      family: getClientFamily(clientId),
+      subscription: subscribedTopics,
+      assignment: flattenPartitions(assignment),
+    })),
+    offsets: partitions.flatMap(({ topic, partition, committed }) =>
+      committed === undefined ? [] : { topic, partition, offset: committed },
+    ),
+  };
+}
+
+function toTransactionState({ transactionalId, startedAt, topics }: OpenTransaction): TransactionState {
+  return { transactionalId, startedAt, partitions: flattenPartitions(topics) };
+}
+
+function flattenPartitions(topics: OpenTransaction['topics']): TransactionState['partitions'] {
+  return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
+}

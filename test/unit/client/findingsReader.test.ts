@@ -1,0 +1,168 @@
+/** Tests reading findings through the Eddy API, and running the rules on a cluster that lacks the API. */
+import assert from 'node:assert/strict';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
+import { readOnlyService } from '../../../src/client/readOnly.ts';
+import type { ClusterState } from '../../../src/diagnosis/clusterState.ts';
+import type { Rule } from '../../../src/diagnosis/rule.ts';
+import { ruleIds } from '../../../src/diagnosis/ruleIds.ts';
+import { rules } from '../../../src/diagnosis/ruleTable.ts';
+import type { KafkaServer } from '../../../src/server/server.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
+
+/** Creates a rule that always reports what `read` returns. */
+function createRule(id: string, read: (state: ClusterState) => unknown, needsActivity = false): Rule {
+  return {
+    id,
+    description: '',
+    severity: 'warning',
+    needsActivity,
+    createCheck: () => ({
+      evaluate: (state) => [{ key: '', subject: { role: 'consumer' }, evidence: read(state) }],
+    }),
+    explain: () => ({ label: '', message: '', fix: '' }),
+  };
+}
+
+function readValues(state: ClusterState, topic: string, offset: number, maxCount: number) {
+  return state.readMessages({ topic, partition: 0 }, offset, maxCount)?.map(({ value }) => String(value));
+}
+
+describe('FindingsReader', () => {
+  let server: KafkaServer;
+  let admin: ClusterClient;
+  let guest: ClusterClient;
+  let withoutEddyApi: ClusterService;
+
+  before(async () => {
+    const users = ['admin', 'guest'].map((name) => ({ name, password: 'secret' }));
+    server = await startCluster(
+      {
+        ports: [0],
+        autoCreateTopics: false,
+        defaultPartitions: 1,
+        defaultReplicationFactor: 1,
+        memoryLimitMebibytes: 64,
+        topics: ['orders', 'secrets'].map((name) => ({ name, partitions: 1 })),
+        security: {
+          sasl: { mechanisms: ['PLAIN'], users, maxReauthMs: 0 },
+          authorizer: { superUsers: ['User:admin'], allowsWithoutAcl: false },
+        },
+      },
+      { onFailure: (error) => assert.ifError(error), log: () => {}, memoryChanged: () => {} },
+    );
+    const logIn = (username: string) => {
+      const security = { sasl: { mechanism: 'PLAIN', username, password: 'secret' } } as const;
+      const bootstrapServers = [`127.0.0.1:${server.nodes[0]?.port}`];
+      return new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers, security } });
+    };
+    [admin, guest] = [logIn('admin'), logIn('guest')];
+    withoutEddyApi = { ...readOnlyService(admin, 'the reader must not write'), eddy: async () => undefined };
+    const target = {
+      type: 'topic',
+      isPrefix: false,
+      principal: 'User:guest',
+      host: '*',
+      isDenied: false,
+    } as const;
+    await admin.admin.createAcls({ ...target, name: 'orders' }, ['Read']);
+    await admin.admin.createAcls({ ...target, name: 'secrets' }, ['Describe']);
+    for (const topic of ['orders', 'secrets'])
+      await admin.produce(['a', 'b', 'c'].map((text) => ({ topic, value: Buffer.from(text), headers: [] })));
+    await admin.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 1 }]);
+  });
+
+  after(async () => {
+    await Promise.all([admin.close(), guest.close()]);
+    await server.close();
+  });
+
+  async function readEvidence(service: ClusterService, read: (state: ClusterState) => unknown) {
+    const { findings } = await new FindingsReader(service, { rules: [createRule('test', read)] }).read();
+    return findings[0]?.evidence;
+  }
+
+  it('lets an Eddy cluster run the rules', async () => {
+    const { isPolled, unavailableRules } = await new FindingsReader(admin).read();
+    assert.deepEqual({ isPolled, unavailableRules }, { isPolled: false, unavailableRules: [] });
+  });
+
+  it('provides offsets, groups and messages of another cluster to the rules', async () => {
+    const evidence = await readEvidence(withoutEddyApi, (state) => ({
+      topics: state.topics.map(({ name }) => name),
+      range: state.getRange({ topic: 'orders', partition: 0 }),
+      offsets: state.groups.map(({ offsets }) => offsets),
+      values: [
+        readValues(state, 'orders', 0, 2),
+        readValues(state, 'orders', 2, 5),
+        readValues(state, 'orders', 3, 1),
+      ],
+    }));
+    assert.deepEqual(evidence, {
+      topics: ['orders', 'secrets'],
+      range: { start: 0, end: 3, lastStable: 3 },
+      offsets: [[{ topic: 'orders', partition: 0, offset: 1 }]],
+      values: [['a', 'b'], ['c'], []],
+    });
+  });
+
+  it('lists the rules that cannot run, and omits disabled rules', async () => {
+    const { findings, unavailableRules } = await new FindingsReader(withoutEddyApi, {
+      rules: [
+        createRule('on', () => 1),
+        createRule('off', () => 1),
+        createRule('activity', () => 1, true),
+        createRule('activity-off', () => 1, true),
+      ],
+      disabledRules: () => ['off', 'activity-off'],
+    }).read();
+    assert.deepEqual([findings.map(({ rule }) => rule), unavailableRules], [['on'], ['activity']]);
+  });
+
+  it('uses what the user may read, and does not present a forbidden partition as empty', async () => {
+    const evidence = await readEvidence(guest, (state) => [
+      state.groups,
+      readValues(state, 'secrets', 0, 1),
+      readValues(state, 'orders', 0, 9),
+    ]);
+    assert.deepEqual(evidence, [[], undefined, ['a', 'b', 'c']]);
+  });
+
+  it('requests the offsets of at most 2,000 partitions', async () => {
+    const cluster = await admin.metadata();
+    const orders = cluster.topics.find(({ name }) => name === 'orders') ?? assert.fail();
+    const topics = Array.from({ length: 5_000 }, (_, index) => ({ ...orders, name: `topic-${index}` }));
+    const counts: number[] = [];
+    const offsets = async (names: readonly string[]) => {
+      counts.push(names.length);
+      return [];
+    };
+    const reader = new FindingsReader(
+      { ...withoutEddyApi, offsets },
+      { rules: [createRule('test', () => 1)] },
+    );
+    const { omittedTopicCount } = await reader.read({ cluster: { ...cluster, topics } });
+    assert.deepEqual([omittedTopicCount, counts], [3_000, [2_000, 2_000]]);
+  });
+
+  it('restarts the rules after a long gap between reads', async () => {
+    let now = 0;
+    const reader = new FindingsReader(withoutEddyApi, {
+      rules: [createRule('test', () => 1)],
+      now: () => now,
+    });
+    const startTimes = [];
+    for (now of [0, 5_000, 100_000]) startTimes.push((await reader.read()).findings[0]?.since);
+    assert.deepEqual(startTimes, [0, 0, 100_000]);
+  });
+});
+
+describe('ruleIds', () => {
+  it('contains the ID of every rule, so that the cluster file can turn it off', () => {
+    assert.deepEqual(
+      rules.map(({ id }) => id).filter((id) => !ruleIds.includes(id)),
+      [],
+    );
+  });
+});
