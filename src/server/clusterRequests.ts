@@ -15,6 +15,8 @@ export async function handleClusterRequest(
       return { type: 'groupChecked', obstacle: server.monitor.findGroupObstacle(request.condition) };
     case 'diagnose':
       return { type: 'diagnosis', report: server.monitor.diagnose() };
+    case 'listClients':
+      return { type: 'clients', list: server.monitor.listClients() };
     case 'status': {
       const { nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry } = server;
       return { type: 'status', nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry };

@@ -8,6 +8,7 @@ import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
+import type { ClientList } from '../diagnosis/clientList.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { Fault } from '../faults/fault.ts';
 import type { NamingPolicy } from '../naming/policy.ts';
@@ -269,6 +270,7 @@ export type ClusterRequest =
   | { readonly type: 'reset' }
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'diagnose' }
+  | { readonly type: 'listClients' }
   | { readonly type: 'status' };
 
 export type ClusterResponse =
@@ -276,6 +278,7 @@ export type ClusterResponse =
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'diagnosis'; readonly report: DiagnosisReport }
+  | { readonly type: 'clients'; readonly list: ClientList }
   | {
       readonly type: 'status';
       readonly nodes: readonly NodeStatus[];

@@ -18,6 +18,7 @@ const condition: FieldCheck = (value) =>
 const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<string, FieldCheck>>>> = {
   status: {},
   diagnose: {},
+  listClients: {},
   checkGroup: { condition },
   advance: { by: (value) => typeof value === 'string' || typeof value === 'number' },
   reset: {},

@@ -6,7 +6,11 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
-import { type ClusterStatus, formatMemoryUsage } from '../clusters/embedded/clusterStatus.ts';
+import {
+  type ClusterStatus,
+  formatMemoryUsage,
+  getServiceStatus,
+} from '../clusters/embedded/clusterStatus.ts';
 import type { SecuritySettings } from '../clusters/embedded/embeddedSecurity.ts';
 import { hasAnyFault, hasFault } from '../clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../clusters/embedded/majority.ts';
@@ -16,6 +20,7 @@ import type { FindingsState } from '../clusters/live/liveFindings.ts';
 import type { RegistrySnapshot } from '../clusters/live/registryWatcher.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../connection/savedLocation.ts';
+import type { ClientSummary } from '../diagnosis/clientList.ts';
 import type { NodeStatus } from '../server/control.ts';
 import { type AclsState, aclsNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
@@ -26,6 +31,7 @@ import { withFindings } from './findingItems.ts';
 import { asOfText, joinLabels, noMajorityText } from './labels.ts';
 import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noticeNode } from './notices.ts';
+import { topicPublisherNodes } from './publisherItems.ts';
 import { portInUseNode, schemasNode, topicSubjectNodes } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
@@ -52,6 +58,8 @@ export interface ExplorerState {
   readonly viewOptions: TreeViewOptions;
   readonly activities: readonly RunningActivity[];
   readonly acls: AclsState;
+  /** Only an Eddy cluster reports its clients. */
+  readonly clients?: readonly ClientSummary[];
   /** Undefined if the cluster has no schema registry. */
   readonly registry?: RegistrySnapshot | undefined;
   /** The security settings of the embedded cluster. */
@@ -106,8 +114,8 @@ function connectedTree(
     clusterNode(state, status, snapshot, l10n),
   );
   // After a failed read, the cluster data is outdated, but the status of the brokers is still current.
-  const hasLostMajority =
-    state.failure !== undefined && status.kind === 'running' && !hasRunningMajority(status.nodes);
+  const { nodes } = getServiceStatus(status);
+  const hasLostMajority = state.failure !== undefined && nodes.length > 0 && !hasRunningMajority(nodes);
   return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
 }
 
@@ -220,6 +228,10 @@ function clusterChildren(
 ): readonly TreeNode[] {
   const names = cluster.topics.map((topic) => topic.name);
   const shownTopics = cluster.topics.filter((topic) => state.showInternal || !topic.internal);
+  const rowSources = [
+    topicPublisherNodes(state.clients ?? [], l10n),
+    topicSubjectNodes(state.registry, l10n),
+  ];
   return [
     brokersNode(cluster, shownTopics, nodes, (owner) => state.configs(owner), l10n),
     ...aclsNodes(state.acls, l10n),
@@ -237,7 +249,7 @@ function clusterChildren(
         streamsTopics: state.streamsTopics,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
-        schemas: topicSubjectNodes(state.registry, l10n),
+        relatedRows: (topic) => rowSources.flatMap((getRows) => getRows(topic)),
         namingWarning: (name) => state.getNamingWarning(name, names),
       },
       l10n,
@@ -266,13 +278,14 @@ function clusterNode(
   const label = isEmbedded ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
   const owner = status.kind === 'attached' ? status.owner : undefined;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
-  const faultyBrokerCount = isEmbedded ? status.nodes.filter(hasFault).length : 0;
+  const services = getServiceStatus(status);
+  const faultyBrokerCount = services.nodes.filter(hasFault).length;
   const memory = status.kind === 'running' ? status.memory : undefined;
   const memoryWarning = memory?.refusing === true ? l10n.t('memory full') : undefined;
   const description = joinLabels([
     owner,
     faultyBrokersText(faultyBrokerCount, l10n),
-    isEmbedded && status.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
+    services.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
     memoryWarning,
   ]);
@@ -289,14 +302,14 @@ function clusterNode(
         ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
       ].join('\n'),
       icon: isEmbedded ? 'database' : 'plug',
-      context: isEmbedded ? `cluster.running${hasAnyFault(status) ? '.drill' : ''}` : 'cluster.attached',
+      context: `cluster.${status.kind}${hasAnyFault(services) ? '.drill' : ''}`,
       collapsible: 'expanded',
       accessibilityLabel: joinLabels([label, description]),
     },
     children: [
       ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
       ...securityNodes(state.security, l10n),
-      ...clusterChildren(state, snapshot, status.kind === 'running' ? status.nodes : [], l10n),
+      ...clusterChildren(state, snapshot, services.nodes, l10n),
     ],
   };
 }

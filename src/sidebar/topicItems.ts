@@ -48,8 +48,8 @@ export interface TopicsInput {
   readonly viewOptions: TreeViewOptions;
   /** Returns undefined if the configs have not been loaded. */
   configs(owner: ConfigOwner): ConfigsResult | undefined;
-  /** Returns the rows for a topic's subjects. */
-  schemas(topic: string): readonly TreeNode[];
+  /** Returns the rows for a topic's publishers and subjects. */
+  relatedRows(topic: string): readonly TreeNode[];
   /** Returns undefined if the name has no problem. */
   namingWarning(topic: string): NamingWarning | undefined;
 }
@@ -133,7 +133,7 @@ function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
 interface TopicContext
   extends Pick<
     TopicsInput,
-    'viewOptions' | 'unreachableBrokers' | 'blockedPartitions' | 'configs' | 'schemas' | 'namingWarning'
+    'viewOptions' | 'unreachableBrokers' | 'blockedPartitions' | 'configs' | 'relatedRows' | 'namingWarning'
   > {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
@@ -196,7 +196,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
         ),
       ),
       ...groups.map((group) => topicGroupNode(name, group, l10n)),
-      ...input.schemas(name),
+      ...input.relatedRows(name),
       configsNode(owner, input.configs(owner), l10n),
     ],
   };

@@ -22,7 +22,7 @@ const menuMarginPx = 4;
 
 export function renderBrokerCard(
   card: BrokerCard,
-  { embedded, hasQuorum }: Pick<ClusterView, 'embedded' | 'hasQuorum'>,
+  { isControllable, hasQuorum }: Pick<ClusterView, 'isControllable' | 'hasQuorum'>,
   strings: DashboardStrings,
 ): TemplateResult {
   const isRunning = card.state === 'running';
@@ -32,7 +32,7 @@ export function renderBrokerCard(
       ${card.controller ? html`<span class="fact">${icon('star-full')}${strings.controllerTag}</span>` : nothing}
       <span class="grow"></span>
       ${
-        embedded && !isRunning
+        isControllable && !isRunning
           ? button({
               label: strings.startBroker,
               icon: 'play',
@@ -41,14 +41,14 @@ export function renderBrokerCard(
             })
           : nothing
       }
-      ${embedded && isRunning ? renderMenu(card, strings) : nothing}
+      ${isControllable && isRunning ? renderMenu(card, strings) : nothing}
     </header>
     <p class="where"><span class="muted cut">${card.address}</span>${renderFaultTags(card, strings)}</p>
     <dl>
       ${hasQuorum ? html`<div><dt>${strings.cardQuorum}</dt><dd>${formatQuorumRole(card, strings)}</dd></div>` : nothing}
       <div><dt>${strings.cardLeads}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.leads, card.replicas)}</dd></div>
       <div><dt>${strings.cardInSync}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.inSync, card.replicas)}</dd></div>
-      ${embedded ? html`<div><dt>${strings.cardRequests}</dt><dd>${formatRequestRate(card)}</dd></div>` : nothing}
+      ${isControllable ? html`<div><dt>${strings.cardRequests}</dt><dd>${formatRequestRate(card)}</dd></div>` : nothing}
     </dl>
     <div class="topics" tabindex="0" role="group" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
       ${card.topics.length === 0 ? html`<p class="muted">${strings.noReplicas}</p>` : card.topics.map((topic) => renderTopicRow(topic, strings))}

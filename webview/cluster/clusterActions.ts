@@ -49,13 +49,14 @@ export function openEventTarget(target: EventLinkTarget): void {
 }
 
 /**
- * Switches the section below the broker cards. The host traces requests, or updates the ZooKeeper comparison,
- * only while the corresponding section is visible.
+ * Switches the section below the broker cards. The host traces requests, lists clients, or updates the
+ * ZooKeeper comparison only while the corresponding section is visible.
  */
 export function showSection(section: typeof state.section.value): void {
-  state.section.value = section;
+  state.selectedSection.value = section;
   state.pausedLists.value = null;
   post({ type: 'traceRequests', on: section === 'requests' });
+  post({ type: 'watchClients', on: section === 'clients' });
   comparison.setVisible(section === 'zookeeper');
 }
 

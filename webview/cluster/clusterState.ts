@@ -1,6 +1,7 @@
 /** The state of the Cluster view, and the handler that updates it from the host's messages. */
 import { computed, signal } from '@preact/signals-core';
 import type {
+  ClientList,
   ClusterEvent,
   ClusterView,
   DashboardUpdate,
@@ -16,7 +17,11 @@ export const transactions = signal<TransactionList>({ rows: [], unavailableReaso
 /** Sorted oldest first. */
 export const events = signal<readonly ClusterEvent[]>([]);
 export const requests = signal<readonly RequestTrace[]>([]);
-export const section = signal<'timeline' | 'requests' | 'zookeeper'>('timeline');
+export const clients = signal<ClientList>({ clients: [], omittedCount: 0 });
+export const showsEddyClients = signal(false);
+export const selectedSection = signal<'timeline' | 'clients' | 'requests' | 'zookeeper'>('timeline');
+/** The section below the broker cards. An attached Eddy has only its clients. */
+export const section = computed(() => (view.value?.embedded === false ? 'clients' : selectedSection.value));
 export const filter = signal('');
 export const hidesRoutine = signal(true);
 /** The lists at the time when the user paused, or null while they are live. */
@@ -38,6 +43,9 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'transactions':
       transactions.value = message.transactions;
+      break;
+    case 'clients':
+      clients.value = message.list;
       break;
     case 'clusterEvents':
       events.value = [...(message.reset ? [] : events.value), ...message.events].slice(-maxEvents);

@@ -1,5 +1,6 @@
 /**
- * The Cluster tab: its quorum toolbar, broker cards, timeline, requests, status line and keyboard shortcuts.
+ * The Cluster tab: its quorum toolbar, broker cards, timeline, clients, requests, status line and keyboard
+ * shortcuts.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
@@ -12,6 +13,7 @@ import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import { hasFault, renderBrokerCard, renderChip } from './brokerCard.ts';
+import { renderClientTable } from './clientTable.ts';
 import { clusterModel, exportEvents, runBrokerAction, showSection, togglePause } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 import { renderRequestTable, renderTimeline } from './timeline.ts';
@@ -27,14 +29,14 @@ export const clusterTab: View = {
       : html`<div class="bar" role="toolbar" aria-label=${strings.clusterToolbar} data-region>${renderToolbar(view, strings)}</div>
           <div class="main cluster-view" id="view" role="tabpanel" aria-labelledby="tab-cluster">
             ${renderTransactions(strings)}
-            <section class="cards ${view.embedded ? '' : 'alone'}" aria-label=${strings.brokerCards} data-region>${view.brokers.map((card) => renderBrokerCard(card, view, strings))}</section>
-            <section class="story" aria-label=${strings.timeline} data-region>${view.embedded ? renderLowerSection(view, strings) : nothing}</section>
+            <section class="cards ${view.isControllable ? '' : 'alone'}" aria-label=${strings.brokerCards} data-region>${view.brokers.map((card) => renderBrokerCard(card, view, strings))}</section>
+            <section class="story" aria-label=${state.section.value === 'clients' ? strings.clients : strings.timeline} data-region>${view.isControllable ? renderLowerSection(view, strings) : nothing}</section>
           </div>`;
   },
   status: renderStatus,
   onKey(event) {
     if (state.section.value === 'zookeeper') return false;
-    if (event.key === ' ') {
+    if (event.key === ' ' && state.section.value !== 'clients') {
       togglePause();
       return true;
     }
@@ -56,7 +58,7 @@ function renderToolbar(view: ClusterView, strings: DashboardStrings): TemplateRe
       return html`<span class="fact">${renderChip(index, role, strings)}<span class="muted">${labels[index]}</span></span>`;
     })}</span>
     ${
-      view.embedded
+      view.isControllable
         ? html`<span class="end">${button({
             label: strings.clearAllFaults,
             icon: 'sync',
@@ -96,35 +98,55 @@ function renderMajority(
 
 function renderLowerSection(view: ClusterView, strings: DashboardStrings): TemplateResult {
   const section = state.section.value;
-  const lists = { timeline: renderTimeline, requests: renderRequestTable };
+  const lists = { timeline: renderTimeline, clients: renderClientTable, requests: renderRequestTable };
   return html`<div class="story-bar ${section}">
-      ${radioGroup({
-        label: strings.whatToShow,
-        options: [
-          { value: 'timeline', label: strings.timeline },
-          { value: 'requests', label: strings.requests },
-          { value: 'zookeeper', label: strings.zookeeper },
-        ],
-        value: state.section.value,
-        onChoose: showSection,
-      })}
-      ${section === 'zookeeper' ? renderFaultPicker(strings) : renderListTools(section, strings)}
+      ${view.embedded ? renderSectionPicker(strings) : html`<h2>${strings.clients}</h2>`}
+      ${section === 'zookeeper' ? renderFaultPicker(strings) : section === 'clients' ? renderClientTools(strings) : renderListTools(section, strings)}
     </div>
     ${section === 'zookeeper' ? renderComparison(view, strings, runBrokerAction) : lists[section](strings)}`;
 }
 
+function renderSectionPicker(strings: DashboardStrings): TemplateResult {
+  return radioGroup({
+    label: strings.whatToShow,
+    options: [
+      { value: 'timeline', label: strings.timeline },
+      { value: 'requests', label: strings.requests },
+      { value: 'clients', label: strings.clients },
+      { value: 'zookeeper', label: strings.zookeeper },
+    ],
+    value: state.section.value,
+    onChoose: showSection,
+  });
+}
+
+function renderFilter(placeholder: string, strings: DashboardStrings): TemplateResult {
+  return html`<span class="field">${icon('filter')}<input
+    id="cluster-filter"
+    aria-label=${strings.filterLabel}
+    placeholder=${placeholder}
+    spellcheck="false"
+    .value=${live(state.filter.value)}
+    @input=${(event: Event) => {
+      state.filter.value = (event.target as HTMLInputElement).value;
+    }}
+  /></span>`;
+}
+
+function renderClientTools(strings: DashboardStrings): TemplateResult {
+  return html`${renderFilter(strings.filterClients, strings)}
+    ${checkbox({
+      label: strings.showEddyClients,
+      checked: state.showsEddyClients.value,
+      onChange: (checked) => {
+        state.showsEddyClients.value = checked;
+      },
+    })}`;
+}
+
 function renderListTools(list: 'timeline' | 'requests', strings: DashboardStrings): TemplateResult {
   const isTimeline = list === 'timeline';
-  return html`<span class="field">${icon('filter')}<input
-        id="cluster-filter"
-        aria-label=${strings.filterLabel}
-        placeholder=${isTimeline ? strings.filterEvents : strings.filterRequests}
-        spellcheck="false"
-        .value=${live(state.filter.value)}
-        @input=${(event: Event) => {
-          state.filter.value = (event.target as HTMLInputElement).value;
-        }}
-      /></span>
+  return html`${renderFilter(isTimeline ? strings.filterEvents : strings.filterRequests, strings)}
       ${
         isTimeline
           ? html`<span class="muted cut spare">${strings.newestFirst}</span>`
@@ -170,8 +192,10 @@ function renderStatus(strings: DashboardStrings): TemplateResult {
     <span class="grow"></span><span class="spare">${getFootnote(view, strings)}</span>`;
 }
 
-function getFootnote({ embedded }: ClusterView, strings: DashboardStrings): string {
-  if (!embedded) return strings.faultsNeedEmbedded;
+function getFootnote({ embedded, isControllable }: ClusterView, strings: DashboardStrings): string {
+  if (!isControllable) return strings.clientsNeedEddy;
+  if (!embedded) return strings.timelineNeedsEmbedded;
+  if (state.section.value === 'clients') return strings.keepsClients;
   return state.section.value === 'zookeeper' ? strings.defaultTimeouts : strings.keepsEvents;
 }
 

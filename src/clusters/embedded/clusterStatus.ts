@@ -3,6 +3,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
+import type { ServiceStatus } from './clusterControl.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
 
@@ -18,10 +19,20 @@ export type ClusterStatus =
       readonly schemaRegistry?: RegistryStatus;
     }
   /** A cluster that another process runs: another window, or a Kafka broker on the configured port. */
-  | ({ readonly kind: 'attached' } & AttachedCluster)
+  | (AttachedCluster & {
+      readonly kind: 'attached';
+      /** Only an Eddy cluster reports its nodes. */
+      readonly services?: ServiceStatus | undefined;
+    })
   /** The attached cluster has been stopped by its owner. */
   | { readonly kind: 'gone'; readonly owner: string }
   | { readonly kind: 'failed'; readonly reason: string };
+
+/** Returns no nodes unless an Eddy cluster runs in this window or is attached. */
+export function getServiceStatus(status: ClusterStatus): ServiceStatus {
+  if (status.kind === 'running') return status;
+  return (status.kind === 'attached' && status.services) || { nodes: [] };
+}
 
 export interface StatusBarView {
   readonly text: string;
@@ -38,13 +49,8 @@ export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBar
       );
     case 'starting':
       return plainView('$(loading~spin) Kafka', l10n.t('Eddy: Starting the Kafka cluster…'));
-    case 'attached': {
-      const servers = status.bootstrapServers.join(',');
-      return plainView(
-        '$(plug) Kafka',
-        l10n.t('Eddy: Attached to the Kafka cluster at {1}, run by {0}', status.owner, servers),
-      );
-    }
+    case 'attached':
+      return attachedView(status, l10n);
     case 'gone':
       return {
         text: '$(debug-disconnect) Kafka',
@@ -89,8 +95,30 @@ function plainView(text: string, tooltip: string): StatusBarView {
   return { text, tooltip, severity: 'none' };
 }
 
+interface RunningCluster extends ServiceStatus {
+  readonly bootstrapServers: readonly string[];
+  readonly memory?: MemoryStatus | undefined;
+}
+
+function attachedView(
+  {
+    owner,
+    bootstrapServers,
+    services = { nodes: [] },
+  }: Extract<ClusterStatus, { readonly kind: 'attached' }>,
+  l10n: Localizer,
+): StatusBarView {
+  const servers = bootstrapServers.join(',');
+  const tooltip = l10n.t('Eddy: Attached to the Kafka cluster at {1}, run by {0}', owner, servers);
+  const { nodes, schemaRegistry } = services;
+  const view = runningView({ nodes, schemaRegistry, bootstrapServers }, l10n);
+  return view.severity === 'none'
+    ? plainView('$(plug) Kafka', tooltip)
+    : { ...view, tooltip: `${tooltip}\n${view.tooltip}` };
+}
+
 function runningView(
-  { nodes, bootstrapServers, memory, schemaRegistry }: Extract<ClusterStatus, { readonly kind: 'running' }>,
+  { nodes, bootstrapServers, memory, schemaRegistry }: RunningCluster,
   l10n: Localizer,
 ): StatusBarView {
   const runningCount = nodes.filter((node) => node.state === 'running').length;

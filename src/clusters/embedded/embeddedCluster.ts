@@ -21,7 +21,10 @@ import type {
   RegistryStatus,
   ServerOptions,
 } from '../../server/control.ts';
+import { noClients } from './clientWatcher.ts';
+import type { ClusterControl } from './clusterControl.ts';
 import { ClusterEvents } from './clusterEvents.ts';
+import type { EmbeddedClusterControl } from './embeddedClusterControl.ts';
 
 type EmbeddedState =
   | { readonly kind: 'stopped' }
@@ -68,6 +71,23 @@ export class EmbeddedCluster {
   /** The IDs of the clients that were connected at the last `refreshNodes`. */
   get clients(): readonly string[] {
     return this.#clients;
+  }
+
+  /** The interface for views. Undefined unless the cluster is running. */
+  get control(): (EmbeddedClusterControl & ClusterControl) | undefined {
+    if (this.#state.kind !== 'running') return undefined;
+    return {
+      nodes: this.#state.nodes,
+      schemaRegistry: this.#state.schemaRegistry,
+      events: this.events,
+      clients: this.#clients,
+      changeNode: (request) => this.changeNode(request),
+      traceRequests: (on) => this.traceRequests(on),
+      findPublishers: (positions) => this.findPublishers(positions),
+      refreshNodes: () => this.refreshNodes(),
+      listClients: async () =>
+        (await this.#channel?.request({ type: 'listClients' }, 'clients'))?.list ?? noClients,
+    };
   }
 
   /** The `host:port` of every node, including stopped ones. Empty unless the cluster is running. */
@@ -126,6 +146,7 @@ export class EmbeddedCluster {
 
   /** @throws {Error} if the worker rejects the request */
   async changeNode(request: NodeRequest): Promise<void> {
+    this.#onLog(JSON.stringify(request), undefined);
     await this.#channel?.request(request, 'done');
     await this.refreshNodes();
   }

@@ -24,8 +24,8 @@ export interface WatchedCluster {
   readonly current: { readonly service: ReadableCluster } | undefined;
   /** Set if a remote cluster is selected. */
   readonly remote: object | undefined;
-  /** Set if the embedded cluster is selected. */
-  readonly embedded: { readonly nodes: readonly NodeStatus[] } | undefined;
+  /** Set if the embedded cluster or an attached Eddy is selected. */
+  readonly control: { readonly nodes: readonly NodeStatus[] } | undefined;
   onDidChange(listener: () => void): Disposable;
   /** Fires when the embedded cluster or one of its nodes starts or stops. */
   onDidChangeStatus(listener: () => void): Disposable;
@@ -236,7 +236,7 @@ export class LiveCluster {
   }
 
   #fireChange(): void {
-    const { nodes } = this.#clusters.embedded ?? {};
+    const { nodes } = this.#clusters.control ?? {};
     const cluster = this.#metadata && withoutDeadBrokers(this.#metadata.cluster, nodes ?? []);
     this.#cluster = cluster;
     this.#snapshot = cluster &&

@@ -1,19 +1,24 @@
 /** The messages that the host sends to the Cluster view. The view's requests are in `clusterRequests.ts`. */
+import type { ClientList } from '../../diagnosis/clientList.ts';
 import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
+export type { ClientList, ClientSummary } from '../../diagnosis/clientList.ts';
 export type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
 /** A message from the host to the Cluster view. */
 export type ClusterUpdate =
   | { readonly type: 'clusterView'; readonly view: ClusterView }
   | { readonly type: 'transactions'; readonly transactions: TransactionList }
+  | { readonly type: 'clients'; readonly list: ClientList }
   /** Events are sorted oldest first. If `reset` is true, they replace the events that the webview has. */
   | { readonly type: 'clusterEvents'; readonly events: readonly ClusterEvent[]; readonly reset: boolean }
   | { readonly type: 'requests'; readonly requests: readonly RequestTrace[]; readonly reset: boolean };
 
 export interface ClusterView {
-  /** True for the embedded cluster, the only one that supports faults, events and request tracing. */
+  /** True for the embedded cluster, the only one that supports events and request tracing. */
   readonly embedded: boolean;
+  /** True for the embedded cluster and an attached Eddy, which support faults and report their clients. */
+  readonly isControllable: boolean;
   /** True while an injected fault makes the schema registry unavailable. */
   readonly isRegistryUnavailable?: true;
   /**

@@ -13,7 +13,7 @@ const brokerAction = z.discriminatedUnion('type', [
 
 export type ClusterRequest = Infer<typeof clusterRequest>;
 export const clusterRequest = z.discriminatedUnion('type', [
-  // Has an effect only on the embedded cluster.
+  // Has an effect only on the embedded cluster or an attached Eddy.
   request('brokerAction', { request: brokerAction }),
   // Prompts for a fault on requests to this broker, and injects it.
   request('chooseFault', { broker: nodeId }),
@@ -21,6 +21,8 @@ export const clusterRequest = z.discriminatedUnion('type', [
   request('abortTransaction', { transactionalId: z.string().check(z.minLength(1)) }),
   // Opens the retained events or requests as a JSON document.
   request('exportEvents', { what: z.enum(['timeline', 'requests']) }),
+  // Turns the polling of the embedded cluster's clients on or off.
+  request('watchClients', { on: z.boolean() }),
   // Turns the reporting of every client request on or off.
   request('traceRequests', { on: z.boolean() }),
 ]);

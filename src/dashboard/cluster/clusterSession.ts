@@ -1,9 +1,11 @@
 /**
- * The host side of the Cluster view. Reports broker status, injects faults, and forwards the embedded
+ * The host side of the Cluster view. Reports brokers and clients, injects faults, and forwards the embedded
  * cluster's events.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
+import { ClientWatcher } from '../../clusters/embedded/clientWatcher.ts';
+import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -20,6 +22,7 @@ import { RequestRates } from './requestRates.ts';
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'refreshTopics'>;
   embedded(): EmbeddedClusterControl | undefined;
+  control(): ClusterControl | undefined;
   /** Prompts for a fault and injects it. */
   chooseFault(broker: number): Promise<void>;
   /** Prompts for confirmation, then aborts the transaction. */
@@ -39,6 +42,8 @@ export class ClusterSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: ClusterDependencies;
   readonly #rates = new RequestRates();
+  readonly #clients = new ClientWatcher();
+  #watchesClients = false;
   /** The last DescribeQuorum result. */
   #quorum: QuorumInfo | undefined;
   #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
@@ -69,6 +74,7 @@ export class ClusterSession implements ViewSession {
     this.#postedCounts = undefined;
     this.#tracing = false;
     this.#rates.clear();
+    this.#clients.clear();
     this.#quorum = undefined;
     this.#quorumRequest = undefined;
   }
@@ -88,12 +94,14 @@ export class ClusterSession implements ViewSession {
   async pollLocal(): Promise<void> {
     const { cluster, view } = this.#frame;
     if (cluster === undefined || view !== 'cluster') return;
-    const counts = await this.#deps.embedded()?.refreshNodes();
+    const counts = await this.#deps.control()?.refreshNodes();
     if (counts !== undefined) this.#rates.add(this.#frame.now(), counts);
     const embedded = this.#deps.embedded();
-    const embeddedInfo = embedded && {
-      nodes: embedded.nodes,
-      isRegistryUnavailable: embedded.schemaRegistry?.isUnavailable,
+    const control = this.#deps.control();
+    const embeddedInfo = control && {
+      isAttached: embedded === undefined,
+      nodes: control.nodes,
+      isRegistryUnavailable: control.schemaRegistry?.isUnavailable,
       requestsPerSecond: (index: number) => this.#rates.getRate(index),
       formatFault: this.#deps.formatFault,
     };
@@ -106,6 +114,9 @@ export class ClusterSession implements ViewSession {
       transactions: toTransactionList(this.#deps.live.snapshot?.transactions, this.#frame.now()),
     });
     this.#postEvents(embedded?.events);
+    // An attached cluster has no timeline, so its clients are always visible.
+    if (this.#watchesClients || embedded === undefined) await this.#clients.refresh(control);
+    this.#frame.postIfChanged({ type: 'clients', list: this.#clients.list });
   }
 
   async close(): Promise<void> {
@@ -133,6 +144,9 @@ export class ClusterSession implements ViewSession {
     switch (request.type) {
       case 'traceRequests':
         return await this.#setTracing(request.on);
+      case 'watchClients':
+        this.#watchesClients = request.on;
+        return await this.pollLocal();
       case 'exportEvents':
         return await this.#export(request.what);
       case 'chooseFault':
@@ -142,7 +156,7 @@ export class ClusterSession implements ViewSession {
         await this.#deps.abortTransaction(request.transactionalId);
         break;
       case 'brokerAction':
-        await this.#deps.embedded()?.changeNode(request.request);
+        await this.#deps.control()?.changeNode(request.request);
         break;
     }
     this.#frame.clearActionError();

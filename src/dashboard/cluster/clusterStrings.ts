@@ -8,6 +8,7 @@ export function clusterStrings(l10n: Localizer) {
     ...cards(l10n),
     ...faults(l10n),
     ...timeline(l10n),
+    ...clients(l10n),
     ...reasons(l10n),
   };
 }
@@ -33,7 +34,12 @@ function quorum(l10n: Localizer) {
     moving: l10n.t('partitions being moved: {0}'),
     withoutLeader: l10n.t('partitions without a leader: {0}'),
     allHealthy: l10n.t('every partition has a leader and all replicas in sync'),
-    faultsNeedEmbedded: l10n.t('Faults, events, and requests are available only for the embedded cluster'),
+    clientsNeedEddy: l10n.t(
+      'Kafka does not report its clients. Clients and faults need an embedded or attached Eddy cluster.',
+    ),
+    timelineNeedsEmbedded: l10n.t(
+      'The timeline and requests are available only in the window that runs the cluster',
+    ),
     keepsEvents: l10n.t('Shows the latest 2,000 events and 5,000 requests'),
   };
 }
@@ -126,6 +132,32 @@ function timeline(l10n: Localizer) {
     columnWaited: l10n.t('Wait time'),
     columnError: l10n.t('Error'),
     noError: l10n.t('none'),
+  };
+}
+
+function clients(l10n: Localizer) {
+  return {
+    clients: l10n.t('Clients'),
+    filterClients: l10n.t('Filter by client or topic'),
+    showEddyClients: l10n.t('Show clients of Eddy'),
+    noClients: l10n.t('No clients yet. Applications appear here when they connect.'),
+    noMatchingClients: l10n.t('No client matches the filter.'),
+    clientsOmitted: l10n.t('Clients that are not listed: {0}'),
+    keepsClients: l10n.t('Publishers stay listed for an hour after they disconnect'),
+    columnTopics: l10n.t('Topics'),
+    columnPublishing: l10n.t('Publishing'),
+    columnBatch: l10n.t('Average batch'),
+    columnLastError: l10n.t('Last error'),
+    noClientId: l10n.t('(no client ID)'),
+    clientConnections: l10n.t('connections: {0}'),
+    clientDisconnected: l10n.t('disconnected'),
+    clientWrites: l10n.t('writes'),
+    clientReads: l10n.t('reads'),
+    clientRate: l10n.t('{0} messages/s'),
+    clientLastSent: l10n.t('last at {0}'),
+    clientIdempotent: l10n.t('idempotent'),
+    clientNotIdempotent: l10n.t('not idempotent'),
+    clientBatch: l10n.t('{0} per batch'),
   };
 }
 

@@ -17,8 +17,10 @@ const maxTopics = 200;
 /** A voter is unresponsive if it has not fetched for this long. */
 const voterTimeoutMs = 5_000;
 
-/** Information that only the embedded cluster provides. */
+/** Information that only an Eddy cluster provides. */
 export interface EmbeddedClusterInfo {
+  /** True if another process runs the cluster. */
+  readonly isAttached?: boolean;
   readonly nodes: readonly NodeStatus[];
   readonly isRegistryUnavailable?: true | undefined;
   /** Returns the request rate of the node at this index of `nodes`, or undefined if it is not known yet. */
@@ -28,7 +30,7 @@ export interface EmbeddedClusterInfo {
 
 /**
  * @param quorum undefined if the quorum is unknown or the cluster has none.
- * @param embedded undefined for an attached cluster.
+ * @param embedded undefined unless the cluster is embedded, or is an attached Eddy.
  */
 export function buildClusterView(
   cluster: ClusterInfo,
@@ -51,7 +53,8 @@ export function buildClusterView(
   );
   const runningBrokerIds = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
   return {
-    embedded: nodes !== undefined,
+    embedded: embedded !== undefined && embedded.isAttached !== true,
+    isControllable: embedded !== undefined,
     ...(embedded?.isRegistryUnavailable && { isRegistryUnavailable: true }),
     hasQuorum: cluster.hasQuorum !== false,
     leader: brokers.some((card) => card.id === leader && !isConnected(card)) ? -1 : leader,

@@ -1,4 +1,4 @@
-/** Commands that kill, stop and start a broker of the embedded cluster, and that inject and clear faults. */
+/** Commands that kill, stop and start a broker of an Eddy cluster, and that inject and clear faults. */
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
@@ -42,11 +42,8 @@ async function injectFault(clusters: Clusters, nodeId: number): Promise<void> {
 }
 
 async function changeNode(clusters: Clusters, request: NodeRequest): Promise<void> {
-  if (clusters.local.status.kind !== 'running') {
-    return;
-  }
   try {
-    await clusters.local.changeNode(request);
+    await clusters.local.control?.changeNode(request);
   } catch (error) {
     const reason = errorMessage(error);
     void vscode.window.showErrorMessage(

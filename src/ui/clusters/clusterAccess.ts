@@ -5,6 +5,7 @@ import type { Event } from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 
 export interface ClusterConnection {
@@ -40,6 +41,8 @@ export interface ClusterAccess {
   readonly topicDefaults: { readonly partitions: number; readonly replicationFactor: number };
   /** The embedded cluster, if it is running and selected. */
   readonly embedded: EmbeddedClusterControl | undefined;
+  /** The nodes and clients of the selected cluster, if it is the embedded cluster or an attached Eddy. */
+  readonly control: ClusterControl | undefined;
   /**
    * Opens a temporary connection to any cluster without changing the selection. Returns undefined for the
    * embedded cluster if it is not running.

@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { AsyncSelection } from '../../clusters/asyncSelection.ts';
+import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
@@ -78,6 +79,10 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
 
   get embedded(): EmbeddedClusterControl | undefined {
     return this.remote === undefined ? this.local.embedded : undefined;
+  }
+
+  get control(): ClusterControl | undefined {
+    return this.remote === undefined ? this.local.control : undefined;
   }
 
   /** Kafka's `auto.create.topics.enable` of the selected cluster. Known only for the embedded one. */

@@ -1,6 +1,7 @@
 /** Maintains the context keys with which the Command Palette hides the commands that do not apply. */
 
 import * as vscode from 'vscode';
+import { getServiceStatus } from '../../clusters/embedded/clusterStatus.ts';
 import { hasAnyFault } from '../../clusters/embedded/hasFault.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { Clusters } from './clusters.ts';
@@ -14,12 +15,12 @@ export function trackContextKeys(
   const lastValues = new Map<string, boolean>();
   const update = (): void => {
     const { status } = clusters.local;
-    const registry = clusters.embedded?.schemaRegistry;
+    const registry = clusters.control?.schemaRegistry;
     const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
     const values = {
       'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
       'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
-      'eddy.cluster.hasFaults': status.kind === 'running' && hasAnyFault(status),
+      'eddy.cluster.hasFaults': hasAnyFault(getServiceStatus(status)),
       'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,
       'eddy.cluster.hasSaved': remotes.list.length > 0,
       'eddy.example.isActive': kinds.has('example'),

@@ -9,6 +9,8 @@ import {
   type AttachedCluster,
   AttachedClusterMonitor,
 } from '../../clusters/embedded/attachedClusterMonitor.ts';
+import { AttachedControl } from '../../clusters/embedded/attachedControl.ts';
+import type { ClusterControl } from '../../clusters/embedded/clusterControl.ts';
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
@@ -26,7 +28,7 @@ import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import { withStartupMarker } from '../../project/startupMarker.ts';
-import type { NodeRequest, ServerOptions } from '../../server/control.ts';
+import type { ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRestored, notifyStartFailed, offerRestart } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
@@ -56,6 +58,7 @@ export class LocalCluster implements vscode.Disposable {
   /** The credentials for a cluster that another window or process runs. */
   #attachClient: ClusterSecurity = {};
   #attachment: AttachedClusterMonitor | undefined;
+  #attachedControl: AttachedControl | undefined;
   #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
   #pendingStart: Promise<void> | undefined;
   #lastStatusKind: ClusterStatus['kind'] | undefined;
@@ -90,25 +93,23 @@ export class LocalCluster implements vscode.Disposable {
     const state = this.#embedded.state;
     if (this.#attachment !== undefined) {
       const { cluster, isAlive } = this.#attachment;
-      return isAlive ? { kind: 'attached', ...cluster } : { kind: 'gone', owner: cluster.owner };
+      return isAlive
+        ? { kind: 'attached', ...cluster, services: this.#attachedControl }
+        : { kind: 'gone', owner: cluster.owner };
     }
     return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
   get embedded(): EmbeddedClusterControl | undefined {
-    const { state, events, clients } = this.#embedded;
-    if (state.kind !== 'running') return undefined;
-    return {
-      nodes: state.nodes,
-      schemaRegistry: state.schemaRegistry,
-      events,
-      clients,
-      changeNode: (request) => this.changeNode(request),
-      traceRequests: (on) => this.#embedded.traceRequests(on),
-      findPublishers: (positions) => this.#embedded.findPublishers(positions),
-      refreshNodes: () => this.#embedded.refreshNodes(),
-    };
+    return this.#embedded.control;
+  }
+
+  /** The nodes and clients. Undefined unless an Eddy cluster runs in this window or is attached. */
+  get control(): ClusterControl | undefined {
+    return (
+      this.#embedded.control ?? (this.#attachedControl?.nodes.length ? this.#attachedControl : undefined)
+    );
   }
 
   /** The broker configs from the cluster file. Undefined unless the cluster runs in this window. */
@@ -206,12 +207,6 @@ export class LocalCluster implements vscode.Disposable {
   /** Saves and stops the embedded cluster, so that another window can start it with the same data. */
   handOver(): Promise<void> {
     return this.#embedded.stop(true);
-  }
-
-  /** Kills, stops or starts a broker, or injects or clears a fault. */
-  async changeNode(request: NodeRequest): Promise<void> {
-    this.#log.info(JSON.stringify(request));
-    await this.#embedded.changeNode(request);
   }
 
   /** Sets the naming convention that the cluster enforces, now and after each start. Never rejects. */
@@ -359,6 +354,7 @@ export class LocalCluster implements vscode.Disposable {
   #detach(): void {
     this.#attachment?.close();
     this.#attachment = undefined;
+    this.#attachedControl?.dispose();
   }
 
   /** Opens or closes the connection to match the status, and notifies the listeners. */
@@ -372,8 +368,11 @@ export class LocalCluster implements vscode.Disposable {
     if (status.kind !== 'running') this.project.cancel();
     if (reconnects || key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();
-      const hasMajority = status.kind === 'running' ? () => this.#hasMajority : undefined;
-      this.#connection = profile && { key, value: createConnection(profile, hasMajority) };
+      this.#attachedControl?.dispose();
+      const hasMajority = () => this.embedded === undefined || hasRunningMajority(this.embedded.nodes);
+      const value = profile && createConnection(profile, status.kind === 'running' ? hasMajority : undefined);
+      this.#connection = value && { key, value };
+      this.#attachedControl = value && status.kind === 'attached' ? this.#controlAttached(value) : undefined;
       this.#connectionChanged.fire();
     }
     if (status.kind !== this.#lastStatusKind) {
@@ -389,8 +388,10 @@ export class LocalCluster implements vscode.Disposable {
     this.#statusChanged.fire();
   }
 
-  get #hasMajority(): boolean {
-    const { state } = this.#embedded;
-    return state.kind !== 'running' || hasRunningMajority(state.nodes);
+  #controlAttached({ service }: ClusterConnection): AttachedControl {
+    return new AttachedControl(service, {
+      onChange: () => this.#statusChanged.fire(),
+      onError: (reason) => this.#log.warn(`could not read the attached cluster's nodes: ${reason}`),
+    });
   }
 }

@@ -262,6 +262,7 @@ function createSession(
     largeValueStore,
     exampleAction: async (action) => await runCommand(exampleCommands[action]),
     embedded: () => dependencies.clusters.embedded,
+    control: () => dependencies.clusters.control,
     chooseFault: async (broker) => await runCommand('eddy.broker.injectFault', { broker }),
     abortTransaction: async (transactionalId) =>
       await runCommand('eddy.transaction.abort', { transactionalId }),

@@ -9,6 +9,7 @@ import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/
 import { pollUntil } from '../../base/retry.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
+import { ClientWatcher } from '../../clusters/embedded/clientWatcher.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
@@ -45,6 +46,7 @@ const pinnedKey = 'eddy.explorer.pinned';
 
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
+  readonly #clients = new ClientWatcher();
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
   readonly #findings: LiveFindings;
@@ -99,6 +101,7 @@ export class Explorer implements vscode.Disposable {
       this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       clusters.onDidChange(() => {
         this.#configs.clear();
+        this.#clients.clear();
         this.#streamsTopics = new Map();
         this.#acls = noAclsLoaded;
       }),
@@ -106,6 +109,7 @@ export class Explorer implements vscode.Disposable {
         this.#pollRegistry();
         this.#render();
         void this.#readAcls();
+        void this.#readClients();
       }),
       findings.onDidChange(() => this.#render()),
       naming.onDidChange(() => this.#render()),
@@ -242,6 +246,10 @@ export class Explorer implements vscode.Disposable {
     this.#render();
   }
 
+  async #readClients(): Promise<void> {
+    if (this.isVisible && (await this.#clients.refresh(this.#clusters.control))) this.#render();
+  }
+
   #pollRegistry(): void {
     const { snapshot } = this.#live;
     this.registry.connect(this.#clusters.current?.registry);
@@ -296,6 +304,7 @@ export class Explorer implements vscode.Disposable {
       viewOptions: this.#viewOptions,
       activities: this.#activities.running,
       acls: this.#acls.result,
+      clients: this.#clients.list.clients,
       registry: this.registry.snapshot,
       security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),

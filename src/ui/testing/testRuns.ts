@@ -50,11 +50,11 @@ export class TestRuns {
     const { controller, clusters } = this.#dependencies;
     const connection = await clusters.ensureConnection();
     if (connection === undefined || !(await this.#confirmCluster(connection))) return;
-    const { embedded } = clusters;
-    const brokers = embedded && {
-      nodes: () => clusters.embedded?.nodes ?? [],
-      isRegistryUnavailable: () => clusters.embedded?.schemaRegistry?.isUnavailable === true,
-      changeNode: embedded.changeNode,
+    const { control } = clusters;
+    const brokers: BrokerControl | undefined = control && {
+      nodes: () => clusters.control?.nodes ?? [],
+      isRegistryUnavailable: () => clusters.control?.schemaRegistry?.isUnavailable === true,
+      changeNode: (change) => control.changeNode(change),
     };
     const run = controller.createTestRun(request);
     const abortController = new AbortController();

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { KafkaError, localError } from '../../../src/client/errors.ts';
+import { noClients } from '../../../src/clusters/embedded/clientWatcher.ts';
 import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../../src/clusters/embedded/embeddedClusterControl.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
@@ -91,7 +92,7 @@ describe('DashboardSession', () => {
         return running ? cluster.connection : undefined;
       },
       remote: {},
-      embedded: undefined,
+      control: undefined,
       onDidChange: (listener) => {
         fireConnectionChange = listener;
         return { dispose: () => undefined };
@@ -149,6 +150,7 @@ describe('DashboardSession', () => {
         return isAllowed;
       },
       embedded: () => (isEmbedded ? embedded : undefined),
+      control: () => (isEmbedded ? { ...embedded, listClients: async () => noClients } : undefined),
       shown: new DashboardViewState(),
       chooseFault: async () => undefined,
       abortTransaction: async () => undefined,

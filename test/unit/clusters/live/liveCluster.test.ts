@@ -54,7 +54,7 @@ describe('LiveCluster', () => {
     const clusters = {
       current: { service } as { readonly service: ReadableCluster } | undefined,
       remote: {},
-      get embedded() {
+      get control() {
         return nodes && { nodes };
       },
       onDidChange: (listener: () => void) => {

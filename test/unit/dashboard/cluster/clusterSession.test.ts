@@ -13,6 +13,8 @@ import { createSnapshot } from '../../sidebar/support.ts';
 
 const nodes: readonly NodeStatus[] = [{ nodeId: 1, port: 9092, state: 'running' }];
 
+const clientList = { clients: [], omittedCount: 7 };
+
 describe('ClusterSession', () => {
   let posted: DashboardUpdate[];
   let calls: unknown[];
@@ -21,12 +23,14 @@ describe('ClusterSession', () => {
   let quorumHangs: boolean;
   let events: ClusterEvents;
   let snapshot: ClusterSnapshot | undefined;
+  let isAttached: boolean;
   let session: ClusterSession;
 
   beforeEach(() => {
     [posted, calls, requestCounts, clock] = [[], [], [0], 1_000];
     events = new ClusterEvents();
     quorumHangs = false;
+    isAttached = false;
     snapshot = undefined;
     const embedded = {
       nodes,
@@ -61,7 +65,8 @@ describe('ClusterSession', () => {
         },
         refreshTopics: async () => undefined,
       },
-      embedded: () => embedded,
+      embedded: () => (isAttached ? undefined : embedded),
+      control: () => ({ ...embedded, listClients: async () => clientList }),
       chooseFault: async (broker) => void calls.push(['fault', broker]),
       abortTransaction: async (transactionalId) => void calls.push(['abort', transactionalId]),
       openJson: async (data) => void calls.push(data),
@@ -87,6 +92,22 @@ describe('ClusterSession', () => {
     session.setActiveView('cluster');
     await new Promise(setImmediate);
     assert.equal(view().brokers.length, 3);
+  });
+
+  it('lists the clients of the embedded cluster only while their section is visible', async () => {
+    await session.poll();
+    assert.deepEqual(posted.at(-1), { type: 'clients', list: { clients: [], omittedCount: 0 } });
+    await session.receive({ type: 'watchClients', on: true });
+    assert.deepEqual(posted.at(-1), { type: 'clients', list: clientList });
+  });
+
+  it('lists the clients and changes the nodes of an attached Eddy', async () => {
+    isAttached = true;
+    await session.poll();
+    assert.deepEqual([view().embedded, view().isControllable], [false, true]);
+    assert.deepEqual(posted.at(-1), { type: 'clients', list: clientList });
+    await session.receive({ type: 'brokerAction', request: { type: 'killNode', nodeId: 1 } });
+    assert.deepEqual(calls, [{ type: 'killNode', nodeId: 1 }]);
   });
 
   it('does not wait for a quorum request that hangs', async () => {
