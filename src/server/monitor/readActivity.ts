@@ -132,12 +132,14 @@ interface TopicFields {
 
 /** Calls `report` for each error code at any level, with the closest enclosing part that has a topic. */
 function visitErrors(
-  part: TopicFields & { readonly errorCode?: number },
+  part: TopicFields & { readonly errorCode?: number; readonly partitionErrorCode?: number },
   enclosing: TopicFields,
   report: (code: number, topic: TopicFields) => void,
 ): void {
   const topic = (part.name ?? part.topic ?? part.topicId) === undefined ? enclosing : part;
-  if (part.errorCode) report(part.errorCode, topic);
+  // AddPartitionsToTxn has its own name for the field.
+  const code = part.errorCode ?? part.partitionErrorCode;
+  if (code) report(code, topic);
   for (const field in part) {
     const items: unknown = part[field as keyof typeof part];
     if (!Array.isArray(items)) continue;
