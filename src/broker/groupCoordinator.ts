@@ -38,6 +38,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
           newMemberId: (prefix) => `${prefix}-${newUuid()}`,
           createTopics: (topics, clientId, retryAfterMs) =>
             host.autoTopics.createWithSettings(topics, clientId, retryAfterMs),
+          usesFastRejoin: host.configs.boolean('eddy.fast.rejoin'),
           onEvent: (event) => host.observer.groupEvent?.(event),
         }),
     });

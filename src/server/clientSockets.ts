@@ -80,10 +80,18 @@ export class ClientSockets {
     });
     if (this.#isStarting) socket.pause();
     socket.on('drain', () => this.#resume(socket, connection));
-    socket.on('error', () => socket.destroy());
+    // Neither event occurs if the server destroys the socket, for example after the idle timeout.
+    let isClosedByClient = false;
+    socket.on('end', () => {
+      isClosedByClient = true;
+    });
+    socket.on('error', () => {
+      isClosedByClient = true;
+      socket.destroy();
+    });
     socket.on('close', () => {
       listener.sockets.delete(socket);
-      run(() => cluster.disconnect(nodeId, connection));
+      run(() => cluster.disconnect(nodeId, connection, isClosedByClient));
     });
   }
 

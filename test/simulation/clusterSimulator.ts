@@ -6,12 +6,14 @@ import { createHash } from 'node:crypto';
 import { Cluster } from '../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../src/broker/config/configs.ts';
 import { coordinatorPartition, offsetsTopicName } from '../../src/broker/group/coordinatorPartition.ts';
+import type { GroupEvent } from '../../src/broker/group/groupEvents.ts';
 import type { MessageSerializer } from '../../src/broker/peers.ts';
 import { Timers } from '../../src/broker/timers.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
 import { ClusterInspector } from './checkers/clusterInspector.ts';
 import { CompactionChecker } from './checkers/compactionChecker.ts';
 import { DeletionTracker } from './checkers/deletionTracker.ts';
+import { FastRejoinChecker } from './checkers/fastRejoinChecker.ts';
 import { LeadershipChecker } from './checkers/leadershipChecker.ts';
 import { MetadataChecker } from './checkers/metadataChecker.ts';
 import { OffsetsChecker } from './checkers/offsetsChecker.ts';
@@ -152,6 +154,7 @@ class ClusterSimulator {
   readonly #inspector: ClusterInspector;
   readonly #records: RecordsChecker;
   readonly #owners = new OwnerChecker();
+  readonly #fastRejoin = new FastRejoinChecker();
   readonly #offsets: OffsetsChecker;
   readonly #compaction: CompactionChecker;
   readonly #leadership: LeadershipChecker;
@@ -184,6 +187,7 @@ class ClusterSimulator {
         'offsets.topic.replication.factor': String(Math.min(3, this.#profile.nodes)),
         'share.coordinator.state.topic.replication.factor': String(Math.min(3, this.#profile.nodes)),
         'share.coordinator.state.topic.min.isr': String(Math.min(2, this.#profile.nodes)),
+        ...(options.fastRejoin ? { 'eddy.fast.rejoin': 'true' } : {}),
         ...(isCapped ? { 'log.roll.ms': '500' } : {}),
         ...(this.#profile.powerCuts ? { 'min.insync.replicas': '2' } : {}),
       }),
@@ -191,10 +195,13 @@ class ClusterSimulator {
       random: stream(2),
       network: this.#network,
       messageSerializer: this.#createCountingCarrier(),
+      observer: { groupEvent: (event) => this.#onGroupEvent(event) },
       ...(isCapped ? { memoryLimitBytes } : {}),
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.#clients = new ClientNetwork({ cluster: this.#cluster, timers: this.#timers, random: stream(3) });
+    this.#clients.onGroupClientClosed = (groupId, clientId, cause) =>
+      this.#fastRejoin.onClientClosed(groupId, clientId, cause, this.#timers.now);
     this.#inspector = new ClusterInspector(this.#cluster);
     this.#records = new RecordsChecker(
       this.#inspector,
@@ -357,6 +364,12 @@ class ClusterSimulator {
               this.#inspector.image?.partition(partition.topic.id, partition.index)?.leaderEpoch,
         ),
     );
+  }
+
+  #onGroupEvent(event: GroupEvent): void {
+    if (event.type !== 'fastRejoin') return;
+    this.#note(`fast rejoin removes ${event.clientId} of ${event.groupId}`);
+    this.#fastRejoin.onRemoved(event.groupId, event.clientId, this.#timers.now);
   }
 
   #createCountingCarrier(): MessageSerializer {

@@ -19,13 +19,14 @@ const flags = {
 export function itSatisfiesInvariants(
   fixedSeeds: readonly number[],
   clients: keyof typeof flags,
+  { fastRejoin = false } = {},
 ): () => readonly (readonly string[])[] {
   const extraSeeds = runsExtraSeeds ? fixedSeeds.map((_, index) => firstExtraSeed + index) : [];
   const seeds = [...fixedSeeds, ...extraSeeds];
   const outcomes = new Map<number, HistoryOutcome>();
 
   before(async () => {
-    const histories = seeds.map((seed) => ({ seed, durationMs, trace: true, [clients]: true }));
+    const histories = seeds.map((seed) => ({ seed, durationMs, trace: true, [clients]: true, fastRejoin }));
     await runHistories(histories, availableParallelism(), (outcome) => {
       outcomes.set(outcome.history.seed, outcome);
       return false;
@@ -35,7 +36,8 @@ export function itSatisfiesInvariants(
   for (const seed of seeds) {
     it(`satisfies all invariants with seed ${seed}`, () => {
       const { failure } = outcomes.get(seed) ?? {};
-      const replay = `npm run simulate -- ${flags[clients]} --seed ${seed} --seconds ${durationMs / 1000} --trace`;
+      const options = fastRejoin ? `${flags[clients]} --fast-rejoin` : flags[clients];
+      const replay = `npm run simulate -- ${options} --seed ${seed} --seconds ${durationMs / 1000} --trace`;
       assert.ok(failure === undefined, `${failure?.stack ?? failure?.message}\nreplay with: ${replay}`);
     });
   }

@@ -2,7 +2,7 @@
  * `npm run simulate -- --seeds N --seconds S [--jobs J]` runs cluster histories in parallel and reports
  * failures. `--seed X` replays one history, and `--trace` prints its events. The seed selects the optional
  * clients, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or `--plain`
- * (none) is given.
+ * (none) is given. Every fourth of those seeds uses fast rejoin, and `--fast-rejoin` turns it on for all.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -20,6 +20,7 @@ const { values } = parseArgs({
     'consumer-group': { type: 'boolean', default: false },
     'share-group': { type: 'boolean', default: false },
     'streams-group': { type: 'boolean', default: false },
+    'fast-rejoin': { type: 'boolean', default: false },
     plain: { type: 'boolean', default: false },
     trace: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -55,7 +56,7 @@ function* histories(): Generator<History> {
     const extras = hasClientFlags
       ? { transactions, consumerGroup, shareGroup, streamsGroup }
       : defaultExtras(seed);
-    yield { seed, durationMs: seconds * 1000, trace, ...extras };
+    yield { seed, durationMs: seconds * 1000, trace, ...extras, ...(values['fast-rejoin'] && { fastRejoin: true }) };
   }
 }
 
@@ -67,7 +68,7 @@ function report(outcome: HistoryOutcome): void {
 }
 
 function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): void {
-  const clientFlags = (['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group'] as const)
+  const clientFlags = (['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group', 'fast-rejoin'] as const)
     .filter((flag) => values[flag])
     .map((flag) => `--${flag} `)
     .join('');

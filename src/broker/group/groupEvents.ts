@@ -3,6 +3,12 @@
  * rebalance. They are informational and never affect a group.
  */
 
+/** A member stopped without leaving its group. `disconnected` means that fast rejoin removed it. */
+export interface MemberLoss {
+  readonly type: 'sessionTimeout' | 'disconnected';
+  readonly memberId: string;
+}
+
 /** The cause of a rebalance. `clientReason` is the reason that the client sent (KIP-800), or null. */
 export type RebalanceReason =
   | {
@@ -16,7 +22,7 @@ export type RebalanceReason =
       readonly memberIds: readonly string[];
       readonly clientReason: string | null;
     }
-  | { readonly type: 'sessionTimeout'; readonly memberId: string }
+  | MemberLoss
   /** Members joined but did not send SyncGroup within the rebalance timeout. */
   | { readonly type: 'syncTimeout'; readonly memberIds: readonly string[] }
   /** A member rejoined with different subscriptions or assignors. */
@@ -64,5 +70,13 @@ export type GroupEvent =
     }
   /** The assignment was stored and sent to the members. */
   | { readonly type: 'stable'; readonly at: number; readonly groupId: string; readonly generation: number }
+  /** Fast rejoin is about to remove a member. Kafka would have waited `savedMs` longer for it. */
+  | {
+      readonly type: 'fastRejoin';
+      readonly at: number;
+      readonly groupId: string;
+      readonly clientId: string;
+      readonly savedMs: number;
+    }
   /** The group was deleted or expired. */
   | { readonly type: 'removed'; readonly at: number; readonly groupId: string };

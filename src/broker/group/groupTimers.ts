@@ -5,9 +5,13 @@
  */
 import type { Timer, Timers } from '../timers.ts';
 
+interface GroupTimer extends Timer {
+  readonly dueAtMs: number;
+}
+
 export class GroupTimers {
   readonly #timers: Timers;
-  readonly #byGroup = new Map<string, Map<string, Timer>>();
+  readonly #byGroup = new Map<string, Map<string, GroupTimer>>();
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -21,10 +25,12 @@ export class GroupTimers {
   /** Calls `run` once after `delayMs`, unless the timer is replaced or canceled first. */
   schedule(groupId: string, name: string, delayMs: number, run: () => void): void {
     this.cancel(groupId, name);
-    const timer = this.#timers.scheduleExpiry(this.#timers.now + delayMs, () => {
+    const dueAtMs = this.#timers.now + delayMs;
+    const expiry = this.#timers.scheduleExpiry(dueAtMs, () => {
       this.#remove(groupId, name);
       run();
     });
+    const timer = { dueAtMs, cancel: () => expiry.cancel() };
     const timers = this.#byGroup.get(groupId);
     if (timers === undefined) this.#byGroup.set(groupId, new Map([[name, timer]]));
     else timers.set(name, timer);
@@ -32,6 +38,11 @@ export class GroupTimers {
 
   isScheduled(groupId: string, name: string): boolean {
     return this.#byGroup.get(groupId)?.has(name) === true;
+  }
+
+  /** Returns the time until a timer is due, or 0. The result is too low if the machine slept in between. */
+  remainingMs(groupId: string, name: string): number {
+    return Math.max(0, (this.#byGroup.get(groupId)?.get(name)?.dueAtMs ?? 0) - this.now);
   }
 
   cancel(groupId: string, name: string): void {

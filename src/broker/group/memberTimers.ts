@@ -5,7 +5,7 @@
 
 import { memberDisplayName } from './changeEvents.ts';
 import { isWritten } from './coordinatorLog.ts';
-import type { RebalanceReason } from './groupEvents.ts';
+import type { MemberLoss, RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
 
 interface TimedMember {
@@ -71,7 +71,7 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     shard: ShardState,
     groupId: string,
     memberId: string,
-    cause: 'sessionTimeout' | 'revocationTimeout',
+    cause: MemberLoss['type'] | 'revocationTimeout',
   ): void {
     const { getGroups, removeMember, commit } = this.#operations;
     const group = getGroups(shard).get(groupId);
@@ -98,6 +98,10 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
 
 function sessionTimerName(memberId: string): string {
   return `session ${memberId}`;
+}
+
+export function remainingSessionMs({ timers }: ShardState, groupId: string, memberId: string): number {
+  return timers.remainingMs(groupId, sessionTimerName(memberId));
 }
 
 export function revocationTimerName(memberId: string): string {

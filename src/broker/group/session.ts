@@ -32,6 +32,10 @@ export function addPendingMember(
   schedule(shard, group, memberId, timeoutMs);
 }
 
+export function remainingHeartbeatMs(shard: ShardState, group: ClassicGroup, memberId: string): number {
+  return shard.timers.remainingMs(group.groupId, heartbeatTimerName(memberId));
+}
+
 export function cancelHeartbeat(shard: ShardState, group: ClassicGroup, memberId: string): void {
   shard.timers.cancel(group.groupId, heartbeatTimerName(memberId));
 }

@@ -28,6 +28,7 @@ import {
   listGroups,
 } from './describeGroups.ts';
 import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
+import { FastRejoin } from './fastRejoin.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
 import type { GroupEvent } from './groupEvents.ts';
 import { deleteGroups, removeExpiredOffsetsAndGroups } from './groupRemoval.ts';
@@ -85,11 +86,15 @@ interface GroupCoordinatorShardOptions {
   readonly newMemberId: (prefix: string) => string;
   /** Creates the internal topics of streams groups. If omitted, no topics are created. */
   readonly createTopics?: CreateTopics;
+  /** `eddy.fast.rejoin`. */
+  readonly usesFastRejoin?: boolean;
   /** Receives group events. It is not called during replay. */
   readonly onEvent?: (event: GroupEvent) => void;
 }
 
 export class GroupCoordinatorShard {
+  /** Undefined if fast rejoin is off. The handlers of members' requests call it. */
+  readonly fastRejoin: FastRejoin | undefined;
   readonly #state: ShardState;
   readonly #timers: Timers;
   #expirationTimer: Timer | undefined;
@@ -109,13 +114,20 @@ export class GroupCoordinatorShard {
       shareStates,
       offsets: new OffsetStore(),
       transactionalOffsets: new TransactionalOffsets(),
-      log: new CoordinatorLog(append),
+      log: new CoordinatorLog((records, done, writer) => {
+        const onDone = (error: number): void => {
+          if (error !== errorCodes.NONE) this.fastRejoin?.onWriteFailed();
+          done(error);
+        };
+        append(records, onDone, writer);
+      }),
       timers: new GroupTimers(timers),
       createTopics: createTopics ?? (() => new Map()),
       onEvent: onEvent ?? (() => {}),
       onSessionTimeout: (group, memberId) => expireSession(state, group, memberId),
     };
     this.#state = state;
+    this.fastRejoin = options.usesFastRejoin ? new FastRejoin(state) : undefined;
   }
 
   /**
@@ -143,6 +155,7 @@ export class GroupCoordinatorShard {
    */
   onUnloaded(): void {
     this.#expirationTimer?.cancel();
+    this.fastRejoin?.dispose();
     unloadGroups(this.#state);
   }
 
@@ -313,6 +326,7 @@ export class GroupCoordinatorShard {
       this.#timers.now + offsetsRetentionCheckIntervalMs,
       () => {
         removeExpiredOffsetsAndGroups(this.#state);
+        this.fastRejoin?.pruneAll();
         this.#scheduleExpiration();
       },
     );

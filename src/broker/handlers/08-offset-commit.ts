@@ -18,6 +18,7 @@ export const offsetCommit = handler({
   },
   handle(broker, request, context, respond) {
     const { shard, error } = broker.groups.find(request.groupId);
+    shard?.fastRejoin?.trackCommit(request, context);
     if (shard === undefined) respond(offsetCommitError(error, request));
     else shard.commitOffsets(request, context, respond);
   },

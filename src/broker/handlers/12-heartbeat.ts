@@ -5,6 +5,9 @@ import { groupHandler } from './groupHandler.ts';
 
 export const heartbeat = groupHandler({
   api: heartbeatApi,
-  handle: (shard, request, _context, respond) => shard.heartbeat(request, respond),
+  handle: (shard, request, context, respond) => {
+    shard.fastRejoin?.track(request, context);
+    shard.heartbeat(request, respond);
+  },
   failed: (_request, errorCode) => heartbeatResponse(errorCode),
 });

@@ -5,6 +5,9 @@ import { groupHandler } from './groupHandler.ts';
 
 export const syncGroup = groupHandler({
   api: syncGroupApi,
-  handle: (shard, request, context, respond) => shard.syncGroup(request, context, respond),
+  handle: (shard, request, context, respond) => {
+    shard.fastRejoin?.track(request, context);
+    shard.syncGroup(request, context, respond);
+  },
   failed: (_request, errorCode) => syncGroupError(errorCode),
 });

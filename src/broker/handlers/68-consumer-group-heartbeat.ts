@@ -6,6 +6,7 @@ import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroup
 import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
+import { handleMemberHeartbeat } from './memberHeartbeat.ts';
 
 export const consumerGroupHeartbeat = groupHandler({
   api: consumerGroupHeartbeatApi,
@@ -16,6 +17,6 @@ export const consumerGroupHeartbeat = groupHandler({
     ],
   },
   validate: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
-  handle: (shard, request, context, respond) => shard.consumerHeartbeat(request, context, respond),
+  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.consumerHeartbeat(request, context, done)),
   failed: (_request, errorCode) => consumerHeartbeatError(errorCode),
 });

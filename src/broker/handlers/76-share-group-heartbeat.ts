@@ -3,6 +3,7 @@ import { shareGroupHeartbeatApi } from '../../protocol/messages/shareGroupHeartb
 import { shareHeartbeatError } from '../group/share/heartbeat.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
+import { handleMemberHeartbeat } from './memberHeartbeat.ts';
 
 export const shareGroupHeartbeat = groupHandler({
   api: shareGroupHeartbeatApi,
@@ -12,6 +13,6 @@ export const shareGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
-  handle: (shard, request, context, respond) => shard.shareHeartbeat(request, context, respond),
+  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.shareHeartbeat(request, context, done)),
   failed: (_request, errorCode) => shareHeartbeatError(errorCode),
 });

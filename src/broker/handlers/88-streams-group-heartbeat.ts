@@ -4,6 +4,7 @@ import { streamsHeartbeatError, validateStreamsHeartbeat } from '../group/stream
 import { topologyTopicNames } from '../group/streams/topology.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
+import { handleMemberHeartbeat } from './memberHeartbeat.ts';
 
 export const streamsGroupHeartbeat = groupHandler({
   api: streamsGroupHeartbeatApi,
@@ -16,6 +17,6 @@ export const streamsGroupHeartbeat = groupHandler({
     ],
   },
   validate: (request) => validateStreamsHeartbeat(request),
-  handle: (shard, request, context, respond) => shard.streamsHeartbeat(request, context, respond),
+  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.streamsHeartbeat(request, context, done)),
   failed: (_request, errorCode) => streamsHeartbeatError(errorCode),
 });

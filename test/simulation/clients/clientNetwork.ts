@@ -36,6 +36,8 @@ export class ClientNetwork {
    * @param since The time at which the request was sent.
    */
   onRequestTimeout: (request: string, since: number) => void = () => {};
+  /** Called when a client that has sent requests for a group closes a connection itself. */
+  onGroupClientClosed: (groupId: string, clientId: string, cause: 'exit' | 'timeout') => void = () => {};
   readonly #sockets = new Set<Socket>();
   readonly #stalledUntil = new Map<number, number>();
 
@@ -130,18 +132,18 @@ class Socket implements ClientSocket {
     }
   }
 
-  close(): void {
+  close(isClosedByClient = true): void {
     if (!this.#open) return;
     this.#open = false;
     this.#unregister();
     const { cluster, timers } = this.#network.options;
-    timers.schedule(timers.now, () => cluster.disconnect(this.nodeId, this.#connection));
+    timers.schedule(timers.now, () => cluster.disconnect(this.nodeId, this.#connection, isClosedByClient));
   }
 
   /** Breaks the connection. The client notices after a short delay. */
   break(): void {
     if (!this.#open) return;
-    this.close();
+    this.close(false);
     const { timers } = this.#network.options;
     timers.schedule(this.#network.deliveryTime(this.nodeId, 0), () => this.#events.closed());
   }

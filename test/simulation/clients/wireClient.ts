@@ -42,6 +42,8 @@ export class WireClient {
   readonly #versionPolicy: 'old' | 'mixed' | 'new';
   #correlationId = 0;
   #closed = false;
+  /** The group of the last request that had one. */
+  #groupId: string | undefined;
 
   /** @param versions Fixed API versions, by API key. The seed chooses the others. */
   constructor(network: ClientNetwork, name: string, versions: ReadonlyMap<number, number> = new Map()) {
@@ -77,6 +79,7 @@ export class WireClient {
     reply: (response: Decoded<A['response']> | undefined) => void,
   ): void {
     const { timers } = this.#network.options;
+    this.#groupId = (body as { readonly groupId?: string }).groupId ?? this.#groupId;
     const connection = this.#connections.get(nodeId) ?? this.#connect(nodeId);
     if (connection === undefined) {
       timers.schedule(timers.now + 1, () => this.#unlessClosed(() => reply(undefined)));
@@ -100,6 +103,7 @@ export class WireClient {
     const since = timers.now;
     const timer = timers.schedule(since + timeoutMs, () => {
       this.#network.onRequestTimeout(`${api.name} of ${this.name} to ${nodeId}`, since);
+      this.#reportClose('timeout');
       this.#disconnect(nodeId, connection);
     });
     connection.waiting.push({ correlationId, onResponse, timer });
@@ -110,6 +114,7 @@ export class WireClient {
   /** Closes all connections. No callbacks run afterwards. */
   close(): void {
     this.#closed = true;
+    this.#reportClose('exit');
     for (const [nodeId, connection] of [...this.#connections]) {
       connection.socket.close();
       this.#failPending(nodeId, connection);
@@ -146,6 +151,10 @@ export class WireClient {
     if (first === undefined) throw new SafetyViolation(`${this.name} received a response without a request`);
     first.timer.cancel();
     first.onResponse(new Reader(frame), frame.readInt32BE(0));
+  }
+
+  #reportClose(cause: 'exit' | 'timeout'): void {
+    if (this.#groupId !== undefined) this.#network.onGroupClientClosed(this.#groupId, this.name, cause);
   }
 
   #disconnect(nodeId: number, connection: NodeConnection): void {

@@ -62,12 +62,14 @@ export interface WorkloadExtras {
   readonly shareGroup?: boolean;
   /** Adds a Kafka Streams application. With `transactions`, a second one processes messages exactly once. */
   readonly streamsGroup?: boolean;
+  /** Turns on `eddy.fast.rejoin`. */
+  readonly fastRejoin?: boolean;
 }
 
-/** Returns the default extras of a seed: transactions and one kind of group. */
+/** Returns the default extras of a seed: transactions, one kind of group, and sometimes fast rejoin. */
 export function defaultExtras(seed: number): WorkloadExtras {
   const kind = seed % 3;
-  return { transactions: true, consumerGroup: kind === 0, shareGroup: kind === 1, streamsGroup: kind === 2 };
+  return { transactions: true, consumerGroup: kind === 0, shareGroup: kind === 1, streamsGroup: kind === 2, fastRejoin: seed % 4 === 0 };
 }
 
 export class Workload {

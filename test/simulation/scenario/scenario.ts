@@ -4,6 +4,7 @@
  */
 import { clusterCommands } from './clusterCommands.ts';
 import { groupCommands } from './groupCommands.ts';
+import { processCommands, type ScenarioProcess } from './processCommands.ts';
 import { recordCommands } from './recordCommands.ts';
 import { ScenarioCluster } from './scenarioCluster.ts';
 import { type ShareSession, shareCommands } from './shareCommands.ts';
@@ -30,6 +31,8 @@ export interface Scenario {
   readonly threads: Map<string, ScenarioThread>;
   /** The sessions of share group members, by group and name. */
   readonly sessions: Map<string, ShareSession>;
+  /** Consumer processes with their own connections, by name. */
+  readonly processes: Map<string, ScenarioProcess>;
   /** The ID of the scenario's idempotent producer, which is created on first use. */
   producerId?: number | undefined;
 }
@@ -41,6 +44,7 @@ const commands: ReadonlyMap<string, RunCommand> = new Map([
   ...clusterCommands,
   ...recordCommands,
   ...groupCommands,
+  ...processCommands,
   ...shareCommands,
   ...streamsCommands,
 ]);
@@ -78,7 +82,7 @@ function startScenario({ words, options }: ScenarioCommand): Scenario {
     const cluster = new ScenarioCluster({ nodes, configs, seed, unclean, syncIntervalMs });
     cluster.waitFor('the cluster is ready', () => cluster.cluster.isReady);
     if (cluster.controllerId === controllerId)
-      return { cluster, members: new Map(), threads: new Map(), sessions: new Map() };
+      return { cluster, members: new Map(), threads: new Map(), sessions: new Map(), processes: new Map() };
   }
   throw new Error(`no seed up to ${maxSeeds} makes ${controllerId} the controller`);
 }

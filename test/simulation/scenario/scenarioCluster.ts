@@ -61,6 +61,12 @@ export class ScenarioCluster {
       random: seededRandom(seed),
       network: this.network,
       messageSerializer: serializingCarrier,
+      observer: {
+        groupEvent: (event) => {
+          if (event.type === 'fastRejoin')
+            this.note(`fast rejoin removes ${event.clientId}, ${Math.round(event.savedMs / 1000)} s early`);
+        },
+      },
       ...(disks === undefined ? {} : { memory: disks.memory, openDisk: (nodeId) => disks.open(nodeId) }),
     });
     this.clients = new ClientNetwork({ cluster: this.cluster, timers: this.#timers, random: fixedRandom });
@@ -95,6 +101,11 @@ export class ScenarioCluster {
   /** Returns the events since the last call, one per line, with relative times. */
   takeEvents(): readonly string[] {
     return this.#recorder.drain();
+  }
+
+  /** Adds an event to the transcript. */
+  note(event: string): void {
+    this.#recorder.note(event);
   }
 
   advance(ms: number): void {

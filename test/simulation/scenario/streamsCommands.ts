@@ -84,7 +84,7 @@ function heartbeat(
   return [...status, `${name} has [${formatTasks(tasks.activeTasks)}] in epoch ${response.memberEpoch}`];
 }
 
-function createWordCountTopology(
+export function createWordCountTopology(
   source: string,
   application: string,
 ): NonNullable<HeartbeatRequest['topology']> {
