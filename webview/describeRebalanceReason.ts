@@ -14,6 +14,8 @@ export function describeRebalanceReason(reason: Reason, strings: DashboardString
       return fillPlaceholders(strings.whyLeft, reason.memberIds.map(toClientId).join(', '));
     case 'sessionTimeout':
       return fillPlaceholders(strings.whySessionTimeout, toClientId(reason.memberId));
+    case 'disconnected':
+      return fillPlaceholders(strings.whyDisconnected, toClientId(reason.memberId));
     case 'syncTimeout':
       return fillPlaceholders(strings.whySyncTimeout, reason.memberIds.map(toClientId).join(', '));
     case 'metadataChanged':

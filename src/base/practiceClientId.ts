@@ -1,4 +1,6 @@
-/** The client IDs of practice consumers. Every VS Code window and the brokers recognize them by their format. */
+/**
+ * The client IDs of practice consumers. Every VS Code window and the brokers recognize them by their format.
+ */
 
 export function practiceClientId(number: number): string {
   return `practice-${number}`;

@@ -1,5 +1,5 @@
 /** Notifies handlers that a client connection has closed, and whether the client alone caused that. */
-import type { FaultEffect } from './requestFaults.ts';
+import type { Fault } from '../faults/fault.ts';
 
 /** A client that closes its connection within this time after an injected fault is reacting to that fault. */
 const faultReactionMs = 5_000;
@@ -16,8 +16,8 @@ export class CloseListeners {
     return () => this.#listeners.delete(listener);
   }
 
-  recordFault(fault: FaultEffect, now: number): void {
-    this.#faultEndMs = now + (fault.kind === 'delay' ? fault.delayMs : 0);
+  recordFault({ effect }: Fault, now: number): void {
+    this.#faultEndMs = now + (effect.kind === 'delay' ? effect.delayMs : 0);
   }
 
   /** Calls and removes all listeners. */

@@ -20,6 +20,7 @@ import { produceApi } from '../protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import { type AdvertisedEndpoints, withAdvertisedEndpoints } from './advertisedEndpoints.ts';
 import type { Broker } from './broker.ts';
+import { CloseListeners } from './closeListeners.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import { FaultableRequest } from './faultableRequest.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
@@ -84,7 +85,7 @@ export class Connection {
   #clientId = '';
   #software = { name: '', version: '' };
   #closed = false;
-  readonly #closeListeners = new Set<(isClosedByClient: boolean) => void>();
+  readonly #closeListeners = new CloseListeners();
   /** No request starts before this time, because the client has exceeded its quota. */
   #mutedUntilMs = 0;
 
@@ -140,8 +141,7 @@ export class Connection {
     this.#responses.cancelAll();
     this.#backlog.length = 0;
     this.#backlogBytes = 0;
-    for (const listener of [...this.#closeListeners]) listener(isClosedByClient);
-    this.#closeListeners.clear();
+    this.#closeListeners.notify(isClosedByClient, this.#host.broker.timers.now);
   }
 
   /**
@@ -225,6 +225,7 @@ export class Connection {
     const context = this.#createContext(header, slot, stopwatch.elapsedMs);
     const target = new FaultableRequest(broker, handler, request, context);
     const fault = this.#host.requestArrived?.(target);
+    if (fault !== undefined) this.#closeListeners.recordFault(fault, broker.timers.now);
     if (fault === undefined) {
       slot.canPipeline = api === produceApi;
       handleAuthorized(handler, broker, request, context, respond);
@@ -298,10 +299,8 @@ export class Connection {
       onClose: (cancel) => {
         slot.cancel = cancel;
       },
-      watchConnection: (listener) => {
-        this.#closeListeners.add(listener);
-        return () => this.#closeListeners.delete(listener);
-      },
+      connection: this,
+      watchConnection: (listener) => this.#closeListeners.add(listener),
       closeConnection: (reason = 'a request that expects no response failed') => this.#disconnect(reason),
     };
   }

@@ -16,6 +16,7 @@ export const sharedStartOptions = {
   topic: { type: 'string', multiple: true },
   schema: { type: 'string', multiple: true },
   set: { type: 'string', multiple: true },
+  'fast-rejoin': { type: 'boolean' },
 } as const;
 
 export interface FileArguments {
@@ -29,6 +30,7 @@ export interface StartArguments extends FileArguments {
   readonly topic?: readonly string[] | undefined;
   readonly schema?: readonly string[] | undefined;
   readonly set?: readonly string[] | undefined;
+  readonly 'fast-rejoin'?: boolean | undefined;
 }
 
 /** @throws {UsageError} */
@@ -37,6 +39,7 @@ export function parseStartArguments({
   brokers,
   topic = [],
   set = [],
+  'fast-rejoin': fastRejoin,
 }: StartArguments): ExplicitOptions {
   const count = brokers === undefined ? undefined : parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
   return {
@@ -44,6 +47,7 @@ export function parseStartArguments({
     port: parsePort(port, '--port', count),
     topics: topic.map(parseTopic),
     configs: Object.fromEntries(set.map(parseConfig)),
+    ...(fastRejoin !== undefined && { fastRejoin }),
   };
 }
 

@@ -6,7 +6,7 @@
 import type { Disposable } from '../base/disposable.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Localizer } from '../base/localizer.ts';
-import { isPracticeClientId } from '../client/consume/practiceConsumer.ts';
+import { isPracticeClientId } from '../base/practiceClientId.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';

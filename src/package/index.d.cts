@@ -23,6 +23,11 @@ export interface ClusterOptions {
   readonly schemaRegistry?: boolean;
   /** Creates a topic when a client first uses it (`auto.create.topics.enable`). Default: true. */
   readonly autoCreateTopics?: boolean;
+  /**
+   * When a consumer joins a group, removes the members that have closed their connections. Kafka waits for
+   * their session timeouts instead. Default: false.
+   */
+  readonly fastRejoin?: boolean;
   /** The number of partitions of a topic that does not specify one. Default: 3. */
   readonly defaultPartitions?: number;
   /** The replication factor of a topic that does not specify one. Default: the number of brokers, up to 3. */

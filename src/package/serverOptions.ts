@@ -13,7 +13,7 @@ const minMemoryMebibytes = 16;
 /** @throws RangeError if an option is invalid */
 export function parseClusterOptions(options: ClusterOptions, file: ClusterFile = {}): ServerOptions {
   const { brokers, topics = {}, defaultPartitions, defaultReplicationFactor, memoryLimit } = options;
-  const { schemaRegistry, dataDirectory, flush = 'os', advertisedHost } = options;
+  const { schemaRegistry, dataDirectory, flush = 'os', advertisedHost, fastRejoin } = options;
   checkRange('brokers', brokers, 1, maxBrokers);
   checkRange('defaultPartitions', defaultPartitions, 1);
   checkRange('memoryLimit', memoryLimit, minMemoryMebibytes);
@@ -23,6 +23,8 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     throw new RangeError('flush requires dataDirectory.');
   if (schemaRegistry !== undefined && typeof schemaRegistry !== 'boolean')
     throw new RangeError('schemaRegistry must be true or false.');
+  if (fastRejoin !== undefined && typeof fastRejoin !== 'boolean')
+    throw new RangeError('fastRejoin must be true or false.');
   return mergeServerOptions(file, {
     brokers,
     port: 0,
@@ -36,6 +38,7 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
     security: toListenerSecurity(options),
     ...(dataDirectory === undefined ? {} : { storage: { directory: dataDirectory, flush } }),
+    ...(fastRejoin === undefined ? {} : { fastRejoin }),
     ...(advertisedHost === undefined ? {} : { advertisedHost }),
   });
 }

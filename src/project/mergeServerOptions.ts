@@ -4,7 +4,7 @@
 import type { InitialTopic, ListenerSecurity, ServerOptions } from '../server/control.ts';
 import type { ClusterFile, ConfigValues } from './clusterFile.ts';
 
-type PassedOption = 'advertisedHost' | 'storage' | 'memoryFile' | 'naming';
+type PassedOption = 'advertisedHost' | 'storage' | 'memoryFile' | 'naming' | 'fastRejoin';
 
 /** The flags, options or settings that the user has set. Undefined means that the user has not set one. */
 export interface ExplicitOptions extends Pick<ServerOptions, PassedOption> {
@@ -87,6 +87,7 @@ function getRegistryPort({ schemaRegistry }: ClusterFile): number | undefined {
 function mergeConfigs(file: ClusterFile, explicit: ExplicitOptions): Record<string, string> {
   const configs = toStrings(file.configs);
   if (explicit.autoCreateTopics !== undefined) delete configs['auto.create.topics.enable'];
+  if (explicit.fastRejoin !== undefined) delete configs['eddy.fast.rejoin'];
   if (explicit.defaultPartitions !== undefined) delete configs['num.partitions'];
   const factorName = 'default.replication.factor';
   if (explicit.defaultReplicationFactor !== undefined) delete configs[factorName];

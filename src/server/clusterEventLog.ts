@@ -10,7 +10,7 @@ import type {
   PartitionRegistration,
   TopicImage,
 } from '../broker/controller/metadataImage.ts';
-import type { BrokerAbsenceReason, ClusterEvent, LeaderChangeReason } from './control.ts';
+import type { BrokerAbsenceReason, ClusterEvent, GroupEvent, LeaderChangeReason } from './control.ts';
 import { formatClusterEvent } from './formatClusterEvent.ts';
 
 /** The number of deleted topic names that are remembered, to detect recreation. */
@@ -74,6 +74,10 @@ export class ClusterEventLog {
   recordAutoCreate(name: string, clientId: string | undefined): void {
     if (clientId === undefined) this.#requestingClients.delete(name);
     else this.#requestingClients.set(name, clientId);
+  }
+
+  recordGroupEvent(event: GroupEvent): void {
+    this.#emit({ type: 'group', at: event.at, event });
   }
 
   #emit(event: ClusterEvent): void {

@@ -104,6 +104,8 @@ export interface ServerOptions {
   readonly schemaRegistryPort?: number | undefined;
   /** Kafka's `auto.create.topics.enable`. */
   readonly autoCreateTopics: boolean;
+  /** A new group member replaces the members that have closed their connections. Off if omitted. */
+  readonly fastRejoin?: boolean | undefined;
   /** Kafka's `num.partitions` and `default.replication.factor`. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;

@@ -40,6 +40,11 @@ export function formatClusterEvent(event: ClusterEvent): string | undefined {
       const change = event.change === 'shrinks' ? 'out of sync' : 'in sync again';
       return `${formatList(event.partitions)}: ${change}: broker ${event.replicas.join(', ')}`;
     }
+    case 'group': {
+      if (event.event.type !== 'fastRejoin') return undefined;
+      const { groupId, clientId, savedMs } = event.event;
+      return `group ${groupId}: fast rejoin removed ${clientId}, which had closed its connections; Kafka would have waited ${Math.ceil(savedMs / 1000)} s longer`;
+    }
     default:
       return undefined;
   }

@@ -65,7 +65,7 @@ export class KafkaServer {
     batchAppended: (batch) => this.monitor.onBatchAppended(batch),
     groupEvent: (event) => {
       this.monitor.onGroupEvent(event);
-      this.#host.event?.({ type: 'group', at: event.at, event });
+      this.#eventLog.recordGroupEvent(event);
     },
     topicAutoCreated: (name, clientId) => {
       this.#eventLog.recordAutoCreate(name, clientId);

@@ -85,6 +85,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
       // is included because Windows and WSL have the same host name.
       'eddy.machine': `${hostname()} (${platform()})`,
       ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
+      ...(options.fastRejoin === true && { 'eddy.fast.rejoin': 'true' }),
       'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),
       'auto.create.topics.enable': String(options.autoCreateTopics),
       'num.partitions': String(options.defaultPartitions),

@@ -4,7 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { isPracticeClientId } from '../client/consume/practiceConsumer.ts';
+import { isPracticeClientId } from '../base/practiceClientId.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';

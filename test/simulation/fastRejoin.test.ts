@@ -1,6 +1,6 @@
 /**
- * Simulates groups with fast rejoin under message loss, crashes and network partitions. Killed members must be
- * removed, and running members must not.
+ * Simulates groups with fast rejoin under message loss, crashes and network partitions. Killed members must
+ * be removed, and running members must not.
  */
 import assert from 'node:assert/strict';
 import { itSatisfiesInvariants } from './invariantTests.ts';

@@ -56,7 +56,13 @@ function* histories(): Generator<History> {
     const extras = hasClientFlags
       ? { transactions, consumerGroup, shareGroup, streamsGroup }
       : defaultExtras(seed);
-    yield { seed, durationMs: seconds * 1000, trace, ...extras, ...(values['fast-rejoin'] && { fastRejoin: true }) };
+    yield {
+      seed,
+      durationMs: seconds * 1000,
+      trace,
+      ...extras,
+      ...(values['fast-rejoin'] && { fastRejoin: true }),
+    };
   }
 }
 
@@ -68,7 +74,9 @@ function report(outcome: HistoryOutcome): void {
 }
 
 function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): void {
-  const clientFlags = (['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group', 'fast-rejoin'] as const)
+  const clientFlags = (
+    ['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group', 'fast-rejoin'] as const
+  )
     .filter((flag) => values[flag])
     .map((flag) => `--${flag} `)
     .join('');

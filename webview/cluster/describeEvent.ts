@@ -136,6 +136,11 @@ function describeGroupEvent(
         why:
           event.protocolName === null ? '' : fillPlaceholders(strings.generationAssignor, event.protocolName),
       };
+    case 'fastRejoin':
+      return {
+        what: fillPlaceholders(strings.eventFastRejoin, event.groupId, event.clientId),
+        why: fillPlaceholders(strings.fastRejoinWhy, Math.ceil(event.savedMs / 1000)),
+      };
     case 'stable':
       return { what: fillPlaceholders(strings.eventStable, event.groupId, event.generation), why: '' };
     case 'removed':

@@ -37,9 +37,8 @@ function isConsequence(
   // Each rebalance starts its own block, which contains only events of that group.
   if (event.type === 'group') {
     const isSameGroup = cause.type === 'group' && cause.event.groupId === event.event.groupId;
-    return (
-      isSameGroup && event.event.type !== 'rebalance' && event.event.type !== 'removed' && elapsedMs < 120_000
-    );
+    const isResult = event.event.type === 'generation' || event.event.type === 'stable';
+    return isSameGroup && isResult && elapsedMs < 120_000;
   }
   const last = consequences.at(-1)?.at ?? cause.at;
   return (

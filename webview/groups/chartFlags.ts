@@ -122,6 +122,8 @@ export function summarizeGroupEvent(event: GroupEvent, strings: DashboardStrings
       return fillPlaceholders(strings.eventJoined, event.names.join(', '));
     case 'left':
       return fillPlaceholders(strings.eventLeft, event.names.join(', '));
+    case 'fastRejoin':
+      return fillPlaceholders(strings.flagFastRejoin, event.name, Math.ceil(event.savedMs / 1000));
     case 'fault':
       return describeFaultRequest(event.request, strings);
     case 'rebalance': {

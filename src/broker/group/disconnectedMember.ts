@@ -33,7 +33,8 @@ export function removeDisconnectedMember(
   clientId: string,
 ): void {
   const group = findGroup(shard, groupId);
-  if (group === undefined || !hasMember(shard, groupId, memberId) || isStatic(shard, groupId, memberId)) return;
+  if (group === undefined || !hasMember(shard, groupId, memberId) || isStatic(shard, groupId, memberId))
+    return;
   const savedMs =
     group.kind === 'classic'
       ? getClassicWaitMs(shard, group, memberId)
@@ -47,7 +48,11 @@ export function removeDisconnectedMember(
   }
 }
 
-function isStatic({ groups, consumerGroups, streamsGroups }: ShardState, groupId: string, memberId: string): boolean {
+function isStatic(
+  { groups, consumerGroups, streamsGroups }: ShardState,
+  groupId: string,
+  memberId: string,
+): boolean {
   const modernMember = (consumerGroups.get(groupId) ?? streamsGroups.get(groupId))?.members.get(memberId);
   const classicMember = groups.get(groupId)?.members.get(memberId);
   return (modernMember?.metadata.instanceId ?? classicMember?.identity.groupInstanceId ?? null) !== null;
@@ -59,5 +64,8 @@ function getClassicWaitMs(shard: ShardState, group: ClassicGroup, memberId: stri
   const remainingMs = remainingHeartbeatMs(shard, group, memberId);
   if (member === undefined) return remainingMs;
   // The session of a member with a pending JoinGroup starts again when the join phase ends.
-  return Math.min(member.isAwaitingJoin ? member.terms.sessionTimeoutMs : remainingMs, group.rebalanceTimeoutMs);
+  return Math.min(
+    member.isAwaitingJoin ? member.terms.sessionTimeoutMs : remainingMs,
+    group.rebalanceTimeoutMs,
+  );
 }

@@ -17,6 +17,9 @@ export const consumerGroupHeartbeat = groupHandler({
     ],
   },
   validate: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
-  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.consumerHeartbeat(request, context, done)),
+  handle: (shard, request, context, respond) =>
+    handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) =>
+      shard.consumerHeartbeat(request, context, done),
+    ),
   failed: (_request, errorCode) => consumerHeartbeatError(errorCode),
 });

@@ -13,6 +13,9 @@ export const shareGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
-  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.shareHeartbeat(request, context, done)),
+  handle: (shard, request, context, respond) =>
+    handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) =>
+      shard.shareHeartbeat(request, context, done),
+    ),
   failed: (_request, errorCode) => shareHeartbeatError(errorCode),
 });

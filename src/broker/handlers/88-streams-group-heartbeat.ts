@@ -17,6 +17,9 @@ export const streamsGroupHeartbeat = groupHandler({
     ],
   },
   validate: (request) => validateStreamsHeartbeat(request),
-  handle: (shard, request, context, respond) => handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) => shard.streamsHeartbeat(request, context, done)),
+  handle: (shard, request, context, respond) =>
+    handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) =>
+      shard.streamsHeartbeat(request, context, done),
+    ),
   failed: (_request, errorCode) => streamsHeartbeatError(errorCode),
 });

@@ -45,8 +45,11 @@ export interface RequestContext {
    * requests from other nodes.
    */
   onClose(cancel: () => void): void;
+  /** Identifies the client's connection. Undefined for requests from other nodes. */
+  readonly connection?: object;
   /**
-   * Calls `listener` when the connection closes, even after the response was sent.
+   * Calls `listener` when the connection closes, even after the response was sent. `isClosedByClient` is
+   * false if the broker has closed it, or if the client reacts to an injected fault.
    * @returns a function that removes the listener
    */
   watchConnection(listener: (isClosedByClient: boolean) => void): () => void;

@@ -29,7 +29,10 @@ export function handleMemberHeartbeat<Response extends HeartbeatResponse>(
     handle((response) => {
       const member = { groupId: request.groupId, memberId: response.memberId || request.memberId };
       onResponse?.(member.memberId);
-      const heartbeatIntervalMs = fastRejoin.limitHeartbeatInterval(member, response.heartbeatIntervalMs ?? 0);
+      const heartbeatIntervalMs = fastRejoin.limitHeartbeatInterval(
+        member,
+        response.heartbeatIntervalMs ?? 0,
+      );
       respond({ ...response, heartbeatIntervalMs });
     });
   if (request.memberEpoch === 0) {

@@ -11,18 +11,6 @@ import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.t
 import { GroupReader } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 
-/**
- * Returns the client ID of a practice consumer. Every VS Code window recognizes a practice consumer by the
- * format of this ID.
- */
-export function practiceClientId(number: number): string {
-  return `practice-${number}`;
-}
-
-export function isPracticeClientId(clientId: string): boolean {
-  return /^practice-[1-9]\d*$/.test(clientId);
-}
-
 export interface PracticeConsumerOptions {
   readonly profile: ClusterProfile;
   readonly groupId: string;

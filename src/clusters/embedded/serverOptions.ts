@@ -11,6 +11,7 @@ export interface ClusterSettings {
   /** 0 disables the registry. */
   readonly schemaRegistryPort: number;
   readonly autoCreateTopics: boolean;
+  readonly fastRejoin: boolean;
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
   /** In MiB. */
@@ -37,6 +38,7 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
     ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
     ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),
     autoCreateTopics: settings.autoCreateTopics === true,
+    fastRejoin: settings.fastRejoin === true,
     defaultPartitions: clamp(settings.defaultPartitions, 1, maxPartitions),
     defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
     memoryLimitMebibytes: clamp(settings.memoryLimit, minMemoryMebibytes, maxMemoryMebibytes),

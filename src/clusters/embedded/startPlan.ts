@@ -89,7 +89,7 @@ export function findRestartReason(
 function resolveOptions(sources: StartSources, previous?: ServerOptions): ServerOptions {
   const { file, settings, explicitSettings, security, dataDirectory } = sources;
   const configured = toServerOptions(settings, dataDirectory);
-  const { schemaRegistryPort } = configured;
+  const { schemaRegistryPort, fastRejoin } = configured;
   // The previous run may have had a cluster file.
   const { configs: _, containers: __, disabledRules: ___, ...base } = previous ?? configured;
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
@@ -108,6 +108,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     schemaRegistry: ifSet('schemaRegistryPort', schemaRegistryPort !== undefined),
     schemaRegistryPort: ifSet('schemaRegistryPort', schemaRegistryPort),
     autoCreateTopics: ifSet('autoCreateTopics', configured.autoCreateTopics),
+    fastRejoin: ifSet('fastRejoin', fastRejoin),
     defaultPartitions: ifSet('defaultPartitions', configured.defaultPartitions),
     defaultReplicationFactor: ifSet('defaultReplicationFactor', defaultReplicationFactor),
     memoryLimitMebibytes: configured.memoryLimitMebibytes,
@@ -115,7 +116,12 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     ...(base.storage && { storage: base.storage }),
   });
   const ports = previous?.ports ?? merged.ports;
-  return { ...merged, ports, containers: containerListenerOptions(file.content, file.root, ports.length) };
+  return {
+    ...merged,
+    fastRejoin,
+    ports,
+    containers: containerListenerOptions(file.content, file.root, ports.length),
+  };
 }
 
 /** Adds the file's users to what the side bar and Show Client Configuration display. */

@@ -2,8 +2,9 @@
  * Builds the snapshot of one group on one topic from the group's description and its lag history. Rows are
  * sorted by partition number and by consumer name, so that they keep their positions during a rebalance.
  */
+
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
-import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { countRemoved } from '../../client/groups/lag.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';

@@ -47,6 +47,11 @@ class TimelineBuilder implements GroupTimeline {
       case 'generation':
         this.#completeRebalance(event);
         break;
+      case 'fastRejoin': {
+        const { at, clientId, savedMs } = event;
+        this.events.push({ at, kind: 'fastRejoin', name: shortClientId(clientId), savedMs });
+        break;
+      }
       case 'stable':
         this.rebalancingSince = null;
         break;

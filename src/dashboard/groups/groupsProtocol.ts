@@ -192,6 +192,8 @@ export type GroupEvent =
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
+  /** Fast rejoin removed a member. Kafka would have waited `savedMs` longer for it. */
+  | { readonly at: number; readonly kind: 'fastRejoin'; readonly name: string; readonly savedMs: number }
   | { readonly at: number; readonly kind: 'fault'; readonly request: NodeRequest };
 
 /** A rule-based interpretation of the group's state, lag and rates. The webview turns it into a sentence. */

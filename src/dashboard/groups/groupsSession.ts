@@ -1,7 +1,7 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 import type { Disposable } from '../../base/disposable.ts';
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { FindingAction } from '../../clusters/live/explainedFinding.ts';

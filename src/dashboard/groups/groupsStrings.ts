@@ -114,6 +114,7 @@ function groupState(l10n: Localizer) {
     rebalancingFor: l10n.t('{0}, {1}'),
     chartEvents: l10n.t('Events in this time span'),
     flagRebalance: l10n.t('rebalance {0} → {1}: {2}'),
+    flagFastRejoin: l10n.t('fast rejoin removed {0}; Kafka would have waited {1} s longer'),
     flagRebalanceOpen: l10n.t('rebalancing, generation {0}: {1}'),
     alsoJoined: l10n.t('joined: {0}'),
     alsoLeft: l10n.t('left: {0}'),

@@ -5,11 +5,11 @@
  */
 
 import { Emitter } from '../../base/emitter.ts';
-import {
-  type PracticeConsumer,
-  type ProcessedRange,
-  practiceClientId,
-  type StartPracticeConsumer,
+import { practiceClientId } from '../../base/practiceClientId.ts';
+import type {
+  PracticeConsumer,
+  ProcessedRange,
+  StartPracticeConsumer,
 } from '../../client/consume/practiceConsumer.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';

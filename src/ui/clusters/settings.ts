@@ -11,6 +11,7 @@ export function readClusterSettings(): ClusterSettings {
     port: section.get('port', 9092),
     schemaRegistryPort: section.get('schemaRegistry.port', 8081),
     autoCreateTopics: section.get('autoCreateTopics', true),
+    fastRejoin: section.get('fastRejoin', true),
     defaultPartitions: section.get('defaultPartitions', 3),
     defaultReplicationFactor: section.get('defaultReplicationFactor', 3),
     memoryLimit: section.get('memoryLimit', 1024),

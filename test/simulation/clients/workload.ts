@@ -69,7 +69,13 @@ export interface WorkloadExtras {
 /** Returns the default extras of a seed: transactions, one kind of group, and sometimes fast rejoin. */
 export function defaultExtras(seed: number): WorkloadExtras {
   const kind = seed % 3;
-  return { transactions: true, consumerGroup: kind === 0, shareGroup: kind === 1, streamsGroup: kind === 2, fastRejoin: seed % 4 === 0 };
+  return {
+    transactions: true,
+    consumerGroup: kind === 0,
+    shareGroup: kind === 1,
+    streamsGroup: kind === 2,
+    fastRejoin: seed % 4 === 0,
+  };
 }
 
 export class Workload {

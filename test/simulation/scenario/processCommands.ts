@@ -161,7 +161,9 @@ function sendHeartbeat(scenario: Scenario, process: ScenarioProcess): void {
   }
   process.epoch = response.memberEpoch;
   const assigned = 'activeTasks' in response ? response.activeTasks : response.assignment?.topicPartitions;
-  const change = assigned ? `has [${assigned.flatMap(({ partitions }) => partitions)}]` : 'has no new assignment';
+  const change = assigned
+    ? `has [${assigned.flatMap(({ partitions }) => partitions)}]`
+    : 'has no new assignment';
   scenario.cluster.note(`${name} ${change}, next heartbeat in ${response.heartbeatIntervalMs} ms`);
 }
 

@@ -89,7 +89,13 @@ export const node: readonly ConfigDefinition[] = [
     '30000',
     'Socket timeout of connections between brokers and the controller.',
   ),
-  config('eddy.fast.rejoin', 'BOOLEAN', 'false', 'Whether a new group member replaces members that have closed their connections.', { implemented: true }),
+  config(
+    'eddy.fast.rejoin',
+    'BOOLEAN',
+    'false',
+    'Whether a new group member replaces members that have closed their connections.',
+    { implemented: true },
+  ),
   config('eddy.machine', 'STRING', null, 'The machine that the cluster runs on.', { implemented: true }),
   config('eddy.schema.registry.url', 'STRING', null, 'The schema registry of the cluster.', {
     implemented: true,

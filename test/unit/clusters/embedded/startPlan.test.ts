@@ -22,6 +22,7 @@ const defaults: ClusterSettings = {
   port: 9092,
   schemaRegistryPort: 8081,
   autoCreateTopics: true,
+  fastRejoin: true,
   defaultPartitions: 3,
   defaultReplicationFactor: 3,
   memoryLimit: 1024,
