@@ -8,6 +8,7 @@ const defaults = {
   port: 9092,
   schemaRegistryPort: 8081,
   autoCreateTopics: true,
+  fastRejoin: true,
   defaultPartitions: 3,
   defaultReplicationFactor: 3,
   memoryLimit: 1024,

@@ -56,9 +56,19 @@ describe('planStart', () => {
     assert.deepEqual(planStart(sources(undefined)).options, expected);
   });
 
-  it('gives the options of eddy broker if no setting is set', () => {
-    const expected = { ...mergeServerOptions(file, {}), containers: containerListenerOptions(file, '/shop') };
+  it('gives the options of eddy broker --fast-rejoin if no setting is set', () => {
+    const expected = {
+      ...mergeServerOptions(file, { fastRejoin: true }),
+      containers: containerListenerOptions(file, '/shop'),
+    };
     assert.deepEqual(planStart(sources(file)).options, expected);
+  });
+
+  it('lets the file turn off fast rejoin, unless the setting is explicit', () => {
+    const strictFile = { configs: { 'eddy.fast.rejoin': false } };
+    assert.deepEqual(planStart(sources(strictFile)).options.configs, { 'eddy.fast.rejoin': 'false' });
+    assert.equal(planStart(sources(strictFile, { fastRejoin: true })).options.configs, undefined);
+    assert.equal(planStart(sources(file, { fastRejoin: false })).options.fastRejoin, false);
   });
 
   it('lets explicit settings override the file, even if they equal the defaults', () => {

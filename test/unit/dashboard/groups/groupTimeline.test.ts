@@ -41,6 +41,18 @@ function buildTimeline(events: readonly ClusterEvent[]): GroupTimeline {
 }
 
 describe('buildGroupTimeline', () => {
+  it('lists a member that fast rejoin removes during a rebalance', () => {
+    const { events } = buildTimeline([
+      rebalanceStarted(1, 1, secondMember),
+      groupEvent({ type: 'fastRejoin', at: 2, groupId, clientId: 'app-1', savedMs: 29_000 }),
+      generation(2, 2, secondMember),
+    ]);
+    assert.partialDeepStrictEqual(events, [
+      { kind: 'rebalance', from: 1, to: 2 },
+      { kind: 'fastRejoin', name: 'app-1', savedMs: 29_000 },
+    ]);
+  });
+
   it('lists each rebalance with its generations and the members that joined', () => {
     const events = [
       rebalanceStarted(1, 0, firstMember),
