@@ -13,6 +13,7 @@ import { type FileResults, formatJunitXml } from '../run/junit.ts';
 import { type ActionResult, countTests, resultLines } from '../run/outcome.ts';
 import { checkClusterGuard } from '../run/preconditions.ts';
 import type { RunInput } from '../run/readRunInput.ts';
+import { connectBrokerControl } from '../run/remoteBrokers.ts';
 import { notRunResult, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
@@ -81,7 +82,7 @@ async function run(args: readonly string[]): Promise<number> {
 async function runAll(
   inputs: readonly RunInput[],
   cluster: ClusterArguments,
-  brokers: BrokerControl | undefined,
+  embedded: BrokerControl | undefined,
 ): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
   const files: FileResults[] = [];
   const stop = new AbortController();
@@ -90,6 +91,7 @@ async function runAll(
     await service.metadata();
     for (const { path, file, ...input } of inputs) {
       await writeStdout(`${escapeUnprintable(path)}\n`);
+      const brokers = embedded ?? (await connectBrokerControl(service));
       const variables = { ...input.variables, now: Date.now() };
       const context = {
         ...input,

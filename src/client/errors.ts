@@ -133,3 +133,14 @@ const networkCodes: ReadonlySet<string> = new Set([
   'EAI_AGAIN',
   'EAI_FAIL',
 ]);
+
+/** Returns undefined if the user lacks a permission, or if the broker is too old for the request. */
+export async function unlessForbidden<Result>(request: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    const { name } = toKafkaError(error);
+    if (name === 'UNSUPPORTED' || name.endsWith('_AUTHORIZATION_FAILED')) return undefined;
+    throw error;
+  }
+}

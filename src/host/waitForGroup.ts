@@ -8,12 +8,14 @@ const pollIntervalMs = 20;
 
 /**
  * @param findObstacle returns the reason why the group does not meet the condition, or undefined
+ * @param listCauses returns further lines for the error
  * @throws an Error that describes the group's state at the timeout
  */
 export async function waitForGroup(
   findObstacle: (condition: GroupCondition) => Promise<string | undefined>,
   groupId: string,
   { lag, timeoutMs = defaultTimeoutMs }: { readonly lag?: number; readonly timeoutMs?: number },
+  listCauses: () => Promise<readonly string[]> = async () => [],
 ): Promise<void> {
   if (typeof groupId !== 'string' || groupId === '')
     throw new RangeError('waitForGroup requires a group ID.');
@@ -28,5 +30,6 @@ export async function waitForGroup(
   // No cancellation is needed: after the cluster has stopped, `findObstacle` rejects.
   const { signal } = new AbortController();
   if (await pollUntil(isReady, { timeoutMs, delayMs: pollIntervalMs, signal })) return;
-  throw new Error(`The group "${groupId}" was not ready within ${timeoutMs} ms. ${obstacle}`);
+  const summary = `The group "${groupId}" was not ready within ${timeoutMs} ms. ${obstacle}`;
+  throw new Error([summary, ...(await listCauses())].join('\n'));
 }

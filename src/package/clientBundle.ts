@@ -1,11 +1,13 @@
 /**
- * The parts of the package that need the Kafka client or the cluster file. They are a separate bundle, so
- * that a test without them starts faster.
+ * The parts of the package that need the Kafka client, the cluster file or the rules. They are a separate
+ * bundle, so that a test without them starts faster.
  */
 import { checkFileConfigs } from '../project/checkFileConfigs.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
 
+export { toExplainedFinding } from '../diagnosis/explainedFinding.ts';
+export { describeRelatedFindings } from '../diagnosis/relatedFindings.ts';
 export { addInternalUser } from '../project/internalUser.ts';
 export { prepareCluster } from '../project/prepareCluster.ts';
 export { resetCluster } from '../project/resetCluster.ts';

@@ -142,6 +142,25 @@ export interface WaitForGroupOptions {
   readonly timeoutMs?: number;
 }
 
+/** A mistake in a producer or consumer that the cluster has observed. */
+export interface Finding {
+  /** The ID of the rule, such as `stuck-consumer`. */
+  readonly rule: string;
+  readonly severity: 'error' | 'warning';
+  /** What happened, in English. */
+  readonly message: string;
+  /** What to change, in the terms of the client library. */
+  readonly fix: string;
+  readonly groupId?: string | undefined;
+  readonly topic?: string | undefined;
+  readonly partition?: number | undefined;
+  /** Set if one message is the cause. */
+  readonly offset?: number | undefined;
+  readonly clientId?: string | undefined;
+  /** The facts in `message` as JSON data. The fields depend on the rule. */
+  readonly evidence: unknown;
+}
+
 /** A running cluster. Brokers are numbered from 1. */
 export interface Cluster extends AsyncDisposable {
   /** The value for `bootstrap.servers`, such as `127.0.0.1:40001,127.0.0.1:40002`. */
@@ -191,9 +210,15 @@ export interface Cluster extends AsyncDisposable {
   restoreSnapshot(path: string): Promise<void>;
   /**
    * Resolves when a consumer group has its partitions and has started fetching. It then receives the next
-   * message, even with `auto.offset.reset=latest`. At the timeout, the error describes the group's state.
+   * message, even with `auto.offset.reset=latest`. At the timeout, the error describes the group's state and
+   * the related findings.
    */
   waitForGroup(name: string, options?: WaitForGroupOptions): Promise<void>;
+  /**
+   * Returns the current findings, errors first. Most rules report a mistake only after it has lasted for 10 to
+   * 20 seconds. The list is empty while a fault is active, and for 5 seconds afterwards.
+   */
+  findings(): Promise<Finding[]>;
 }
 
 /**

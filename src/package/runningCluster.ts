@@ -2,8 +2,10 @@
  * Implements the package's `Cluster`. The brokers run in a worker thread, so they respond even while a test
  * blocks. The thread keeps the process alive only while a call is pending.
  */
+
 import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
+import { englishLocalizer } from '../base/localizer.ts';
 import { pollUntil } from '../base/retry.ts';
 import { ControlChannel } from '../host/controlChannel.ts';
 import { waitForGroup } from '../host/waitForGroup.ts';
@@ -15,7 +17,7 @@ import type {
   ServerOptions,
 } from '../server/control.ts';
 import { toFaultRequest, toHealRequest } from './faultRequests.ts';
-import type { Cluster, Fault, RegistryFault, WaitForGroupOptions } from './index.d.cts';
+import type { Cluster, Fault, Finding, RegistryFault, WaitForGroupOptions } from './index.d.cts';
 
 /**
  * The default delay of `slow`. It is long enough to be noticeable in every acknowledgement, but shorter than
@@ -161,7 +163,23 @@ export class RunningCluster implements Cluster {
   async waitForGroup(name: string, options: WaitForGroupOptions = {}): Promise<void> {
     const findObstacle = async (condition: GroupCondition): Promise<string | undefined> =>
       (await this.#request({ type: 'checkGroup', condition }, 'groupChecked')).obstacle;
-    await this.#keepProcessAlive(() => waitForGroup(findObstacle, name, options));
+    await this.#keepProcessAlive(() =>
+      waitForGroup(findObstacle, name, options, () => this.#listCauses(name)),
+    );
+  }
+
+  async findings(): Promise<Finding[]> {
+    const { report } = await this.#request({ type: 'diagnose' }, 'diagnosis');
+    if (report.findings.length === 0) return [];
+    return report.findings.map((await import('./clientBundle.ts')).toExplainedFinding);
+  }
+
+  async #listCauses(groupId: string): Promise<readonly string[]> {
+    const { findings } = (await this.#request({ type: 'diagnose' }, 'diagnosis')).report;
+    if (findings.length === 0) return [];
+    const { topics } = await this.#request({ type: 'listGroupTopics', groupId }, 'groupTopics');
+    const { describeRelatedFindings } = await import('./clientBundle.ts');
+    return describeRelatedFindings(findings, { groupId, topics }, englishLocalizer);
   }
 
   #request<Type extends ControlEvent['type']>(

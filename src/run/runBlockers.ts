@@ -115,7 +115,7 @@ function checkCluster(
   if ('problem' in step || step.value.verb === 'wait') return undefined;
   if (brokers === undefined)
     return l10n.t(
-      'The step "{0}" requires the embedded cluster. Run the file there, or remove the step.',
+      'The step "{0}" requires an Eddy cluster and permission to control it. Run the file on the embedded cluster, or remove the step.',
       text,
     );
   const { length } = brokers.nodes();

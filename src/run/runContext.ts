@@ -6,7 +6,7 @@ import type { PublishContext } from './publishBlock.ts';
 
 export interface RunContext extends PublishContext {
   readonly service: ClusterService;
-  /** Only defined for the embedded cluster. */
+  /** Only defined for an Eddy cluster. */
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;

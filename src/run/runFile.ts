@@ -12,6 +12,7 @@ import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { createBlockScope, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import { listActions, type RunAction } from './actions.ts';
 import { captureStartOffsets, checkExpectation } from './expectations/checkExpectation.ts';
+import { explainFailure } from './explainFailure.ts';
 import { RunFaults } from './faults.ts';
 import { type ActionOutcome, type ActionResult, maxReportedMessages, messageLines } from './outcome.ts';
 import { publishBlock } from './publishBlock.ts';
@@ -119,7 +120,7 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
   const outcome =
     block.kind === 'producer'
       ? await produce(block, scope, context)
-      : await checkExpectation(block, scope, run.startOffsets, context);
+      : await explainFailure(await checkExpectation(block, scope, run.startOffsets, context), file, context);
   const warnings = diagnoseBlock(block, variables.functions)
     .filter(({ severity }) => severity === 'warning')
     .map(({ template, values }) => l10n.t(template, ...values))

@@ -312,6 +312,7 @@ export type ControlRequest =
   | { readonly type: 'restoreSnapshot'; readonly path: string }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
+  | { readonly type: 'listGroupTopics'; readonly groupId: string }
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] };
 
 /**
@@ -328,6 +329,7 @@ export type ControlEvent =
       readonly isRestored: boolean;
     }
   | (ClusterResponse & { readonly id: number })
+  | { readonly type: 'groupTopics'; readonly id: number; readonly topics: readonly string[] }
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly id: number; readonly clientIds: readonly (string | undefined)[] }
   /** One line for the output channel. If `loss` is set, the user should also be notified. */

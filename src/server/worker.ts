@@ -62,6 +62,8 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     case 'restoreSnapshot':
       await restoreSnapshot(message.path);
       return { type: 'done', id };
+    case 'listGroupTopics':
+      return { type: 'groupTopics', id, topics: requireServer().monitor.listGroupTopics(message.groupId) };
     case 'findPublishers':
       return {
         type: 'publishers',

@@ -2,13 +2,15 @@
  * Reads the findings of any cluster. An Eddy cluster runs all rules itself. For another cluster, this class
  * runs the rules that need only offsets, groups, transactions and messages.
  */
+
 import { Diagnoser } from '../../diagnosis/diagnoser.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Rule } from '../../diagnosis/rule.ts';
 import { rules as allRules } from '../../diagnosis/ruleTable.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { MessageSampler } from './messageSampler.ts';
-import { type KnownState, loadRemoteState, unlessForbidden } from './remoteState.ts';
+import { unlessForbidden } from '../errors.ts';
+import { type KnownState, loadRemoteState } from './remoteState.ts';
+import { SampleFetcher } from './sampleFetcher.ts';
 
 interface FindingsReaderOptions {
   /** Called for each read, because the project's file can change. */
@@ -26,21 +28,19 @@ export interface FindingsReport extends DiagnosisReport {
 
 /** After a longer gap between reads, an unchanged value does not prove that nothing has happened. */
 const maxGapMs = 60_000;
-/** A rule can request further messages when it has seen the first ones. */
-const maxSamplingRounds = 2;
 
 /** It retains the state of the rules, so each connection needs its own reader. */
 export class FindingsReader {
   readonly #service: ClusterService;
   readonly #options: Required<FindingsReaderOptions>;
-  readonly #sampler: MessageSampler;
+  readonly #samples: SampleFetcher;
   #polling: { readonly diagnoser: Diagnoser; readonly ruleIds: string; readonly at: number } | undefined;
   #pending: Promise<FindingsReport> | undefined;
 
   constructor(service: ClusterService, options: FindingsReaderOptions = {}) {
     this.#service = service;
     this.#options = { disabledRules: () => [], rules: allRules, now: Date.now, ...options };
-    this.#sampler = new MessageSampler(service);
+    this.#samples = new SampleFetcher(service);
   }
 
   /**
@@ -75,12 +75,11 @@ export class FindingsReader {
     if (runnable.length === 0) return report;
     const { omittedTopicCount, ...loaded } = await loadRemoteState(this.#service, known);
     const now = this.#options.now();
-    const sampling = this.#sampler.begin(loaded.getRange, now);
+    const sampling = this.#samples.begin({ ...loaded, now });
     const state = { ...loaded, now, readMessages: sampling.readMessages };
     const diagnoser = this.#getDiagnoser(runnable, now);
     let findings = diagnoser.evaluate(state);
-    for (let round = 0; round < maxSamplingRounds && (await sampling.fetchRequested()); round++)
-      findings = diagnoser.evaluate(state);
+    if (await sampling.fetchRequested()) findings = diagnoser.evaluate(state);
     return { ...report, findings, omittedTopicCount };
   }
 

@@ -9,7 +9,7 @@ import {
 } from '../../diagnosis/clusterState.ts';
 import type { OpenTransaction } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { toKafkaError } from '../errors.ts';
+import { unlessForbidden } from '../errors.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../model.ts';
 
 export interface KnownState {
@@ -48,17 +48,6 @@ export async function loadRemoteState(service: ClusterService, known: KnownState
     getRange: (partition) => ranges.get(formatPartition(partition)),
     omittedTopicCount: userTopics.length - topics.length,
   };
-}
-
-/** Returns undefined if the user lacks a permission, or if the broker is too old for the request. */
-export async function unlessForbidden<Result>(request: Promise<Result>): Promise<Result | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    const { name } = toKafkaError(error);
-    if (name === 'UNSUPPORTED' || name.endsWith('_AUTHORIZATION_FAILED')) return undefined;
-    throw error;
-  }
 }
 
 /** Prefers the topics that have consumers. The order is stable, because rules compare consecutive reads. */

@@ -94,6 +94,19 @@ export class ClusterMonitor {
     return findGroupObstacle({ inspector: this.#host.inspector, fetches: this.#fetches }, condition);
   }
 
+  /** Returns the topics that the group subscribes to, owns partitions of, or has offsets for. */
+  listGroupTopics(groupId: string): readonly string[] {
+    const { members = [], offsets = [] } =
+      this.#host.inspector.listGroups().find((group) => group.groupId === groupId) ?? {};
+    const partitions = [...offsets, ...members.flatMap(({ assignment }) => assignment)];
+    return [
+      ...new Set([
+        ...members.flatMap(({ subscription }) => subscription),
+        ...partitions.map(({ topic }) => topic),
+      ]),
+    ];
+  }
+
   /** Returns the ID of the client that published the message, if it is known. */
   findPublisher(position: MessagePosition): string | undefined {
     return this.#publishers.find(position);

@@ -79,8 +79,10 @@ describe('FindingsReader', () => {
   });
 
   async function readEvidence(service: ClusterService, read: (state: ClusterState) => unknown) {
-    const { findings } = await new FindingsReader(service, { rules: [createRule('test', read)] }).read();
-    return findings[0]?.evidence;
+    const reader = new FindingsReader(service, { rules: [createRule('test', read)] });
+    // One read fetches at most one sample of each partition.
+    await reader.read();
+    return (await reader.read()).findings[0]?.evidence;
   }
 
   it('lets an Eddy cluster run the rules', async () => {

@@ -13,55 +13,68 @@ interface SampleRequest extends BoundedRange {
   readonly maxCount: number;
 }
 
+interface Sample {
+  readonly messages: readonly SampledMessage[];
+  /** The last stable offset at the time of the request. */
+  readonly until: number;
+  readonly at: number;
+}
+
 interface Sampling {
   readonly readMessages: ClusterState['readMessages'];
   /** Returns true if it has fetched messages that a rule requested. */
   fetchRequested(): Promise<boolean>;
 }
 
-/** The limits of one fetch round. A broker exceeds the size only to return a single larger batch. */
-const maxPartitions = 32;
+/** The limits of one fetch. A broker exceeds the size only to return a single larger batch. */
+const maxPartitions = 16;
 const maxPartitionBytes = 64 * 1024;
 const timeoutMs = 3_000;
+/** A rule can need several samples together, and requests each one only when it has the previous one. */
+const maxSamples = 8 * maxPartitions;
+const sampleLifetimeMs = 60_000;
 /** A partition that cannot be read, usually for lack of permission, must not use up the limits every time. */
 const retryDelayMs = 60_000;
 const maxFailedPartitions = 2_000;
 
-export class MessageSampler {
+export class SampleFetcher {
   readonly #service: Pick<ClusterService, 'read'>;
+  readonly #samples = new BoundedMap<string, Sample>(maxSamples);
   readonly #retryTimes = new BoundedMap<string, number>(maxFailedPartitions);
 
   constructor(service: Pick<ClusterService, 'read'>) {
     this.#service = service;
   }
 
-  /** Starts the sampling for one state of the cluster. The messages are released with the result. */
-  begin(getRange: ClusterState['getRange'], now: number): Sampling {
-    const samples = new Map<string, readonly SampledMessage[]>();
+  /** Starts the sampling for one state of the cluster. */
+  begin({ topics, getRange, now }: Pick<ClusterState, 'topics' | 'getRange' | 'now'>): Sampling {
+    for (const [key, { at }] of this.#samples) if (now - at > sampleLifetimeMs) this.#samples.delete(key);
+    const topicIds = new Map(topics.map(({ name, id }) => [name, id]));
     /** One request per partition, because a read has one position in each. */
     const requests = new Map<string, SampleRequest>();
     return {
       readMessages: ({ topic, partition }, from, maxCount) => {
         const range = getRange({ topic, partition });
         if (range === undefined) return undefined;
-        const offset = Math.max(from, range.start);
-        if (offset >= range.lastStable) return [];
+        const [offset, until] = [Math.max(from, range.start), range.lastStable];
+        if (offset >= until) return [];
         const name = formatPartition({ topic, partition });
-        const key = `${name} ${offset} ${maxCount}`;
+        const key = `${topicIds.get(topic)} ${name} ${offset} ${maxCount}`;
+        const sample = this.#samples.get(key);
+        if (sample?.until === until || sample?.messages.length === maxCount) return sample.messages;
         const canRequest = requests.size < maxPartitions && now >= (this.#retryTimes.get(name) ?? 0);
-        if (canRequest && !samples.has(key) && !requests.has(name))
-          requests.set(name, { key, topic, partition, offset, until: range.lastStable, maxCount });
-        return samples.get(key);
+        if (canRequest && !requests.has(name))
+          requests.set(name, { key, topic, partition, offset, until, maxCount });
+        return undefined;
       },
       fetchRequested: async () => {
         if (requests.size === 0) return false;
         const fetched = await this.#fetch(requests);
-        for (const [name, { key }] of requests) {
+        for (const [name, { key, until }] of requests) {
           const messages = fetched.get(name);
           if (messages === undefined) this.#retryTimes.set(name, now + retryDelayMs);
-          else samples.set(key, messages);
+          else this.#samples.set(key, { messages, until, at: now });
         }
-        requests.clear();
         return fetched.size > 0;
       },
     };
