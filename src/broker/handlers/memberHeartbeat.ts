@@ -9,8 +9,8 @@ interface HeartbeatRequest {
 }
 
 interface HeartbeatResponse {
-  readonly memberId?: string | null;
-  readonly heartbeatIntervalMs?: number;
+  readonly memberId?: string | null | undefined;
+  readonly heartbeatIntervalMs: number;
 }
 
 /** @param handle executes the heartbeat */
@@ -29,10 +29,7 @@ export function handleMemberHeartbeat<Response extends HeartbeatResponse>(
     handle((response) => {
       const member = { groupId: request.groupId, memberId: response.memberId || request.memberId };
       onResponse?.(member.memberId);
-      const heartbeatIntervalMs = fastRejoin.limitHeartbeatInterval(
-        member,
-        response.heartbeatIntervalMs ?? 0,
-      );
+      const heartbeatIntervalMs = fastRejoin.limitHeartbeatInterval(member, response.heartbeatIntervalMs);
       respond({ ...response, heartbeatIntervalMs });
     });
   if (request.memberEpoch === 0) {

@@ -108,6 +108,7 @@ const oneBroker = {
   port: 0,
   schemaRegistryPort: 0,
   autoCreateTopics: false,
+  fastRejoin: false,
   defaultPartitions: 1,
   defaultReplicationFactor: 1,
   memoryLimit: 64,

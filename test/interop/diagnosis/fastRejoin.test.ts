@@ -1,4 +1,6 @@
-/** Tests that the successor of a killed consumer gets its partitions without waiting for the session timeout. */
+/**
+ * Tests that the successor of a killed consumer gets its partitions without waiting for the session timeout.
+ */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -82,6 +84,9 @@ describe('fast rejoin', function () {
 
   it('replaces killed Java consumers with the classic and the consumer protocol', async () => {
     const classPath = await compileJava('java-client');
-    await checkRestart(['java', ...javaFlags, '-cp', classPath, 'RestartedConsumer'], ['classic', 'consumer']);
+    await checkRestart(
+      ['java', ...javaFlags, '-cp', classPath, 'RestartedConsumer'],
+      ['classic', 'consumer'],
+    );
   });
 });

@@ -27,7 +27,9 @@ async function observeClose(close: (socket: Socket) => void, maxIdleMs = 60_000)
     const result = new Promise((resolve) =>
       mock.method(Cluster.prototype, 'disconnect', (...args: unknown[]) => resolve(args[2])),
     );
-    socket.write(Buffer.concat(encodeRequestFrame(apiVersionsApi, 0, { correlationId: 0, clientId: 'a' }, {})));
+    socket.write(
+      Buffer.concat(encodeRequestFrame(apiVersionsApi, 0, { correlationId: 0, clientId: 'a' }, {})),
+    );
     await once(socket, 'data');
     close(socket);
     return await result;

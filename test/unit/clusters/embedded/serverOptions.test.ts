@@ -45,6 +45,7 @@ describe('server options', () => {
       port: anything,
       schemaRegistryPort: anything,
       autoCreateTopics: fc.boolean(),
+      fastRejoin: fc.boolean(),
       defaultPartitions: anything,
       defaultReplicationFactor: anything,
       memoryLimit: anything,
