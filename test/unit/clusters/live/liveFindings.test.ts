@@ -1,0 +1,99 @@
+/** Tests the polling of findings, and the actions that a finding offers. */
+import assert from 'node:assert/strict';
+import { listFindingActions } from '../../../../src/clusters/live/explainedFinding.ts';
+import { type FindingSource, LiveFindings, noFindings } from '../../../../src/clusters/live/liveFindings.ts';
+
+const subject = { role: 'consumer', groupId: 'billing', topic: 'orders', partition: 0, offset: 0 } as const;
+const identity = {
+  rule: 'stuck-consumer',
+  key: 'billing',
+  severity: 'error',
+  since: 0,
+  evidence: {},
+} as const;
+const stuck = { ...identity, subject, label: 'stuck', message: 'Stuck for 20 s.', fix: 'Skip it.' };
+const permissions = { canWrite: true, hasProject: true };
+
+describe('LiveFindings', () => {
+  let now: number;
+  let live: LiveFindings;
+  let report: Awaited<ReturnType<FindingSource['read']>>;
+  let readCount: number;
+
+  beforeEach(() => {
+    now = 0;
+    readCount = 0;
+    live = new LiveFindings(() => now);
+    report = { findings: [stuck], unavailableRules: [], isPaused: false };
+  });
+  afterEach(() => live.dispose());
+
+  async function read(): Promise<typeof report> {
+    readCount++;
+    return await Promise.resolve(report);
+  }
+
+  async function poll(change: Partial<typeof report> = {}): Promise<readonly string[]> {
+    report = { ...report, ...change };
+    await live.refresh();
+    return live.state.findings.map(({ message }) => message);
+  }
+
+  it('polls a local cluster without a watcher, and a remote cluster only with one', async () => {
+    live.connect({ ...permissions, isRemote: true, read });
+    assert.deepEqual([await poll(), readCount], [[], 0]);
+    const watch = live.watch();
+    assert.deepEqual(await poll(), [stuck.message]);
+    watch.dispose();
+    assert.deepEqual(live.state, noFindings);
+    live.connect({ ...permissions, isRemote: false, read });
+    assert.deepEqual(await poll(), [stuck.message]);
+  });
+
+  it('retains a message for a while if only its numbers change, but not if its subject changes', async () => {
+    live.connect({ ...permissions, isRemote: false, read });
+    await poll();
+    let changeCount = 0;
+    live.onDidChange(() => changeCount++);
+    assert.deepEqual(await poll({ findings: [{ ...stuck, message: 'Stuck for 22 s.' }] }), [stuck.message]);
+    assert.equal(changeCount, 0);
+    now += 15_000;
+    assert.deepEqual(await poll(), ['Stuck for 22 s.']);
+    assert.deepEqual(await poll({ findings: [{ ...stuck, subject: { ...subject, offset: 1 } }] }), [
+      stuck.message,
+    ]);
+  });
+
+  it('reports suspended findings only if a pause has removed some', async () => {
+    live.connect({ ...permissions, isRemote: false, read });
+    await poll();
+    const states: boolean[] = [];
+    for (const isPaused of [true, true, false, true]) {
+      await poll({ findings: [], isPaused });
+      states.push(live.state.hasSuspendedFindings);
+    }
+    assert.deepEqual(states, [true, true, false, false]);
+  });
+
+  it('reports a failed poll', async () => {
+    live.connect({ ...permissions, isRemote: false, read: () => Promise.reject(new Error('Timed out.')) });
+    await poll();
+    assert.equal(live.state.failure, 'Timed out.');
+  });
+
+  it('discards a response from the previous connection', async () => {
+    live.connect({ ...permissions, isRemote: false, read });
+    live.connect(undefined);
+    assert.deepEqual([await poll(), readCount], [[], 1]);
+  });
+});
+
+describe('listFindingActions', () => {
+  it('offers the actions that the subject, the cluster and the workspace allow', () => {
+    const list = (...args: Parameters<typeof listFindingActions>) => listFindingActions(...args).join(' ');
+    assert.equal(list(subject, permissions), 'openMessage skipMessage resetOffsets goToCode disableRule');
+    assert.equal(list({ ...subject, offset: undefined }, permissions), 'resetOffsets goToCode disableRule');
+    assert.equal(list({ ...subject, role: 'producer' }, permissions), 'openMessage goToCode disableRule');
+    assert.equal(list(subject, { canWrite: false, hasProject: false }), 'openMessage');
+  });
+});

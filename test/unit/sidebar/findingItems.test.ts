@@ -1,0 +1,80 @@
+/** Tests the rows, marks and notes that findings add to the trees. */
+import assert from 'node:assert/strict';
+import type { ExplainedFinding } from '../../../src/clusters/live/explainedFinding.ts';
+import { type FindingsState, noFindings } from '../../../src/clusters/live/liveFindings.ts';
+import { withFindings } from '../../../src/sidebar/findingItems.ts';
+import { groupsTree } from '../../../src/sidebar/groupsTree.ts';
+import { noticeNode } from '../../../src/sidebar/notices.ts';
+import type { TreeNode } from '../../../src/sidebar/tree.ts';
+import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
+import { createSnapshot, l10n, orders } from './support.ts';
+
+const finding: ExplainedFinding = {
+  id: 'stuck-consumer billing',
+  rule: 'stuck-consumer',
+  severity: 'error',
+  subject: { role: 'consumer', groupId: 'billing', topic: orders },
+  label: 'stuck on a message',
+  message: 'It is stuck.',
+  fix: 'Skip it.',
+  actions: ['resetOffsets'],
+};
+
+function buildCluster(change: Partial<FindingsState>): TreeNode {
+  const cluster = noticeNode('cluster', { label: 'Cluster', tooltip: 'Cluster' });
+  const children = [orders, 'other'].map((label) => ({
+    ...noticeNode(label, { label }),
+    id: `topic ${label}`,
+  }));
+  return withFindings({ ...cluster, children }, { ...noFindings, ...change }, l10n);
+}
+
+const childLabels = ({ children }: TreeNode) => children.map(({ view }) => view.label);
+
+describe('findings in the tree', () => {
+  it('lists the findings under one row, and marks only their topic', () => {
+    const [problems, ...topics] = buildCluster({ findings: [finding] }).children;
+    const { target, view } = problems?.children[0] ?? {};
+    assert.deepEqual(target, { finding: finding.id, group: 'billing', topic: orders });
+    assert.deepEqual(
+      [view?.context, view?.tooltip],
+      ['finding.resetOffsets', 'It is stuck.\nSkip it.\n(stuck-consumer)'],
+    );
+    assert.deepEqual(
+      topics.map((topic) => topic.view.description),
+      [finding.label, undefined],
+    );
+  });
+
+  it('mentions unavailable rules, a pause and a failure only in the tooltip of the cluster', () => {
+    for (const [change, note] of [
+      [{ unavailableRules: ['poll-timeout'] }, /cannot run on this cluster: poll-timeout/],
+      [{ isPaused: true }, /paused/],
+      [{ failure: 'Timed out.' }, /Timed out/],
+    ] as const) {
+      const cluster = buildCluster(change);
+      assert.deepEqual(childLabels(cluster), [orders, 'other']);
+      assert.match(cluster.view.tooltip ?? '', note);
+    }
+  });
+
+  it('shows a row if a pause has removed findings', () => {
+    const cluster = buildCluster({ isPaused: true, hasSuspendedFindings: true });
+    assert.equal(childLabels(cluster)[0], 'Diagnosis paused');
+  });
+
+  it('replaces the "not committing" warning of the group', () => {
+    const stalls = [{ groupId: 'billing', topic: orders, partition: 1, offset: 1000, since: 0 }];
+    const state = {
+      snapshot: createSnapshot({ stalls }),
+      failure: undefined,
+      viewOptions: defaultViewOptions,
+    };
+    const { view } =
+      groupsTree({ ...state, diagnosis: { ...noFindings, findings: [finding] } }, l10n).rows[0] ?? {};
+    assert.equal(view?.icon, 'warning');
+    assert.match(view?.description ?? '', /^stuck on a message · lag/);
+    assert.match(view?.tooltip ?? '', /^It is stuck\.\nSkip it\./);
+    assert.doesNotMatch(view?.tooltip ?? '', /waiting for a commit/);
+  });
+});
