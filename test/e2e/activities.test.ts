@@ -1,6 +1,7 @@
 /** Tests that background activities outlive the dashboard and can be stopped without it. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
@@ -164,5 +165,24 @@ describe('closing the dashboard', function () {
     await stock.disconnect();
     await runCommand(page, 'Eddy: Open Dashboard');
     await progress('stock').getByText('skipped it').waitFor();
+  });
+
+  it('shows a stuck consumer in the tree, the Groups view and Problems, until its message is skipped', async () => {
+    const code = `const consumer = kafka.consumer({ groupId: 'invoices' });\nconsumer.subscribe({ topic: '${topic}' });\n`;
+    writeFileSync(join(workbench?.workspace ?? '', 'invoices.js'), `import 'kafkajs';\n${code}`);
+    const consumer = await startConsumer('invoices', () => Promise.reject(new Error('Unknown currency.')));
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    const finding = row(/^stuck on a message · Group invoices/);
+    await finding.click({ timeout: 60_000 });
+    await row(/^group invoices.*stuck on a message/).waitFor();
+    await dashboard.locator('.findings').getByText('Group invoices is stuck at').waitFor();
+    await runCommand(page, 'Problems: Focus on Problems View');
+    await page.locator('.markers-panel').getByText('Group invoices is stuck at').waitFor();
+    await dashboard.getByRole('button', { name: 'Skip message…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();
+    await consumer.disconnect();
+    await finding.waitFor({ state: 'detached' });
+    await page.getByText('The message was skipped.').first().waitFor();
   });
 });

@@ -35,7 +35,7 @@ export const noFindings: FindingsState = {
 };
 
 const localPollIntervalMs = 2_000;
-const remotePollIntervalMs = 10_000;
+const remotePollIntervalMs = 5_000;
 /**
  * Messages contain durations and counts, and VS Code closes a tooltip whenever its text changes. A message
  * that differs only in its numbers is therefore retained for this long.
