@@ -153,7 +153,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       onClusterChanged,
     }),
     ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),
-    ...registerFindings(context, findings, clusters, sources, log),
+    ...registerFindings(context, services, sources),
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
   };

@@ -71,14 +71,20 @@ function explanationText({ message, fix }: ExplainedFinding): string {
 
 /** Returns the reasons why findings may be missing. They appear only in tooltips. */
 function statusNotes(
-  { isPaused, unavailableRules, failure }: FindingsState,
+  { isPaused, unavailableRules, omittedTopicCount = 0, failure }: FindingsState,
   l10n: FormattingLocalizer,
 ): readonly string[] {
   if (failure !== undefined) return [l10n.t('Cannot check for problems: {0}', failure)];
   if (isPaused)
     return [l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')];
-  if (unavailableRules.length === 0) return [];
-  return [l10n.t('These rules cannot run on this cluster: {0}', commaList(unavailableRules))];
+  return [
+    ...(unavailableRules.length === 0
+      ? []
+      : [l10n.t('These rules cannot run on this cluster: {0}', commaList(unavailableRules))]),
+    ...(omittedTopicCount === 0
+      ? []
+      : [l10n.t('Topics not checked for problems: {0}', l10n.count(omittedTopicCount))]),
+  ];
 }
 
 function problemsNodes(

@@ -10,7 +10,10 @@ import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Explanation, Finding } from '../../diagnosis/rule.ts';
 import { type ActionContext, type ExplainedFinding, listFindingActions } from './explainedFinding.ts';
 
-type ReportStatus = Omit<DiagnosisReport, 'findings'>;
+interface ReportStatus extends Omit<DiagnosisReport, 'findings'> {
+  /** The number of topics that were not checked, because the cluster has too many partitions. */
+  readonly omittedTopicCount?: number;
+}
 
 /** The diagnosis of one connection. */
 export interface FindingSource extends ActionContext {
@@ -114,11 +117,12 @@ export class LiveFindings {
   }
 
   async #read(source: FindingSource): Promise<FindingsState> {
-    const { findings, unavailableRules, isPaused } = await source.read();
+    const { findings, unavailableRules, isPaused, omittedTopicCount = 0 } = await source.read();
     const hadFindings = this.#state.findings.length > 0 || this.#state.hasSuspendedFindings;
     return {
       findings: findings.map((finding) => this.#toExplained(finding, source)),
       unavailableRules,
+      omittedTopicCount,
       isPaused,
       hasSuspendedFindings: isPaused && hadFindings,
     };

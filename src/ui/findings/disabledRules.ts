@@ -59,8 +59,7 @@ export class DisabledRules implements vscode.Disposable {
   async #load(): Promise<readonly string[]> {
     const path = findProjectFile(this.#log);
     try {
-      this.#lastValid =
-        path === undefined ? [] : (Object((await loadProjectFile(path)).content).disabledRules ?? []);
+      this.#lastValid = path === undefined ? [] : ((await loadProjectFile(path)).content.disabledRules ?? []);
     } catch (error) {
       this.#log.warn(errorMessage(error));
     }

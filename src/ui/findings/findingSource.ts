@@ -1,17 +1,24 @@
 /** Connects the diagnosis to the selected cluster. The rules are loaded on the first read. */
 import * as vscode from 'vscode';
+import type { FindingsReader } from '../../client/diagnosis/findingsReader.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { FindingSource } from '../../clusters/live/liveFindings.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { listProjectFolders } from '../project/projectFolders.ts';
 import type { DisabledRules } from './disabledRules.ts';
 
+const maxSnapshotAgeMs = 6_000;
+
 /** Returns undefined while no cluster is connected. */
 export function createFindingSource(
   { current, remote }: Clusters,
+  live: LiveCluster,
   disabledRules: DisabledRules,
 ): FindingSource | undefined {
   if (current === undefined) return undefined;
   const { service } = current;
+  let reader: FindingsReader | undefined;
+  let disabledIds: readonly string[] = [];
   return {
     isRemote: remote !== undefined,
     canWrite: service.profile.readOnly !== true,
@@ -19,16 +26,22 @@ export function createFindingSource(
       return listProjectFolders().length > 0;
     },
     async read() {
+      const { FindingsReader } = await import('../../client/diagnosis/findingsReader.ts');
       const { explainFinding } = await import('../../diagnosis/ruleTable.ts');
-      const disabledIds = await disabledRules.read();
-      const response = await (await service.eddy())?.request({ type: 'diagnose' }, 'diagnosis');
-      const report = response?.report ?? { findings: [], unavailableRules: [], isPaused: false };
-      const findings = report.findings
-        .filter(({ rule }) => !disabledIds.includes(rule))
-        .map((finding) => ({
-          ...finding,
-          ...explainFinding(finding, vscode.l10n),
-        }));
+      disabledIds = await disabledRules.read();
+      reader ??= new FindingsReader(service, { disabledRules: () => disabledIds });
+      // While a remote cluster is diagnosed, the visible view already polls its topics and groups.
+      const { snapshot, failure } = live;
+      const isCurrent =
+        snapshot !== undefined &&
+        failure === undefined &&
+        Date.now() - snapshot.at <= maxSnapshotAgeMs &&
+        !snapshot.groups.some(({ lastKnown }) => lastKnown);
+      const report = await reader.read(isCurrent ? snapshot : {});
+      const findings = report.findings.map((finding) => ({
+        ...finding,
+        ...explainFinding(finding, vscode.l10n),
+      }));
       return { ...report, findings };
     },
   };

@@ -1,6 +1,7 @@
 /** Registers the diagnostics, quick fixes and commands for the findings of the selected cluster. */
 import * as vscode from 'vscode';
 import type { ExplainedFinding } from '../../clusters/live/explainedFinding.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { Subject } from '../../diagnosis/rule.ts';
 import type { Clusters } from '../clusters/clusters.ts';
@@ -16,16 +17,21 @@ import { createFindingLocator } from './findingLocations.ts';
 import { createFindingSource } from './findingSource.ts';
 import { skipFindingMessage } from './skipFindingMessage.ts';
 
+interface FindingsDependencies {
+  readonly findings: LiveFindings;
+  readonly clusters: Clusters;
+  readonly live: LiveCluster;
+  readonly log: vscode.LogOutputChannel;
+}
+
 export function registerFindings(
   context: vscode.ExtensionContext,
-  findings: LiveFindings,
-  clusters: Clusters,
+  { findings, clusters, live, log }: FindingsDependencies,
   sources: NameSources,
-  log: vscode.LogOutputChannel,
 ) {
   const disabledRules = new DisabledRules(log, () => void findings.refresh());
   const diagnostics = new FindingDiagnostics(findings, sources.names);
-  const connect = () => findings.connect(createFindingSource(clusters, disabledRules));
+  const connect = () => findings.connect(createFindingSource(clusters, live, disabledRules));
   connect();
   context.subscriptions.push(
     disabledRules,

@@ -49,6 +49,7 @@ describe('findings in the tree', () => {
   it('mentions unavailable rules, a pause and a failure only in the tooltip of the cluster', () => {
     for (const [change, note] of [
       [{ unavailableRules: ['poll-timeout'] }, /cannot run on this cluster: poll-timeout/],
+      [{ omittedTopicCount: 7 }, /not checked for problems: 7/],
       [{ isPaused: true }, /paused/],
       [{ failure: 'Timed out.' }, /Timed out/],
     ] as const) {
