@@ -1,16 +1,20 @@
-/** Tests window lifecycles: reopening after a lost connection, reloading, and Restricted Mode. */
+/** Tests window lifecycles: reopening after a lost connection, reloading, attaching, and Restricted Mode. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { RawClient } from '../storedData/rawClient.ts';
 import {
   captureTestEnd,
+  dashboardFrame,
+  killBroker,
   openEddy,
   openPage,
   openWorkbench,
   runCommand,
+  startBroker,
   startEmptyButton,
   type Workbench,
 } from './workbench.ts';
@@ -83,6 +87,31 @@ describe('VS Code window', function () {
     assert.equal(await wire.committed('shop', topic), 2);
     assert.deepEqual(await wire.configs(topic), { 'retention.ms': '12345678' });
     assert.equal(await page.locator('.notification-toast').count(), 0);
+  });
+
+  it('stops and starts the brokers of an attached cluster, and lists its clients', async () => {
+    const port = await findFreePortRange(3);
+    const flags = ['--brokers', '3', '--port', String(port)];
+    const owner = spawn(process.execPath, [cli, 'broker', ...flags], { stdio: ['pipe', 'pipe', 'ignore'] });
+    try {
+      await once(owner.stdout, 'data');
+      workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+      const { page } = workbench;
+      await openEddy(page);
+      await startEmptyButton(page).click();
+      await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
+      await killBroker(page, 1);
+      await page.locator('.statusbar-item', { hasText: 'Kafka 2/3' }).waitFor();
+      await runCommand(page, 'Eddy: Open Dashboard');
+      const dashboard = dashboardFrame(page);
+      await dashboard.getByRole('tab', { name: 'Cluster' }).click();
+      await dashboard.getByRole('article', { name: 'Broker 1' }).getByText('killed').waitFor();
+      await dashboard.getByText('Show clients of Eddy').click();
+      await dashboard.getByRole('cell', { name: /^eddy connections/ }).waitFor();
+      await startBroker(page, 1);
+    } finally {
+      owner.kill();
+    }
   });
 
   it('ignores startOnOpen and workspace settings in an untrusted folder', async () => {
