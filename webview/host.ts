@@ -60,6 +60,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   clusters: ['clusters', 'object'],
   clusterView: ['view', 'object'],
   transactions: ['transactions', 'object'],
+  clients: ['list', 'object'],
   clusterEvents: ['events', 'object'],
   requests: ['requests', 'object'],
   comparison: ['comparison', 'object'],

@@ -130,7 +130,7 @@ describe('when a broker is isolated', () => {
   /** Returns a function that polls the cluster as the explorer does. */
   function createPoller(service: ClusterService): () => Promise<ClusterSnapshot> {
     const never = () => ({ dispose: () => undefined });
-    const clusters = { current: { service }, remote: {}, embedded: undefined };
+    const clusters = { current: { service }, remote: {}, control: undefined };
     const live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
     live.watch((topics) => topics.filter(({ internal }) => !internal));
     clean.defer(async () => live.dispose());
