@@ -18,7 +18,10 @@ describe('table of clients', () => {
   });
 
   it('averages the batches of all topics, and lists each acks value', () => {
-    const writes = [createWrites(), createWrites({ topic: 'audit', batchCount: 8, acks: 1, isIdempotent: false })];
+    const writes = [
+      createWrites(),
+      createWrites({ topic: 'audit', batchCount: 8, acks: 1, isIdempotent: false }),
+    ];
     assert.deepEqual(summarizePublishing(createClient('shop', { writes })), {
       messagesPerSecond: 8,
       acks: '1, all',
