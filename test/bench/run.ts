@@ -13,6 +13,7 @@ const scripts = [
   ...[
     'editor',
     'socket',
+    'diagnosis',
     'failover',
     'partitions',
     'gcPauses',
