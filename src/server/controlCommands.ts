@@ -4,7 +4,8 @@ import { errorMessage } from '../base/errors.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { Fault } from '../faults/fault.ts';
 import { formatFault, parseFault } from '../faults/faultSyntax.ts';
-import type { NodeStatus } from './control.ts';
+import type { NodeRequest, NodeStatus } from './control.ts';
+import { applyNodeRequest, type NodeControls } from './nodeRequests.ts';
 import type { KafkaServer } from './server.ts';
 import { UsageError } from './usageError.ts';
 
@@ -32,23 +33,14 @@ export const controlCommandHelp = `  kill N       stop broker N without a clean 
   quit         stop the cluster, like Ctrl+C
 `;
 
-type ControllableServer = Pick<
-  KafkaServer,
-  | 'nodes'
-  | 'memory'
-  | 'killNode'
-  | 'stopNode'
-  | 'startNode'
-  | 'isolateNode'
-  | 'slowNode'
-  | 'injectFault'
-  | 'setRegistryAvailable'
-  | 'schemaRegistry'
-  | 'healNode'
-  | 'healAll'
-  | 'advance'
-  | 'resetMessages'
->;
+type ControllableServer = NodeControls &
+  Pick<KafkaServer, 'memory' | 'schemaRegistry' | 'advance' | 'resetMessages'>;
+
+/** The request of a command, and the line to print after it. A command that has no effect has no request. */
+interface NodeCommand {
+  readonly request?: NodeRequest;
+  readonly output: string;
+}
 
 /** The commands for one broker, with the maximum number of arguments after the broker ID. */
 const brokerCommandArgCounts = {
@@ -61,6 +53,7 @@ const brokerCommandArgCounts = {
   heal: 0,
 } as const;
 type BrokerCommand = keyof typeof brokerCommandArgCounts;
+const pastTenses = { kill: 'killed', stop: 'stopped', start: 'started', isolate: 'isolated', heal: 'healed' };
 
 /**
  * Runs one command line and returns the text to print.
@@ -76,10 +69,6 @@ export async function runControlCommand(
   if (command === '') return '';
   if (args.length === 0 && command === 'status') return formatStatus(server);
   if (args.length === 0 && command === 'help') return controlCommandHelp;
-  if (args.length === 0 && command === 'heal') {
-    server.healAll();
-    return 'healed all\n';
-  }
   if (args.length === 0 && command === 'reset') {
     await reset();
     return 'reset\n';
@@ -88,59 +77,51 @@ export async function runControlCommand(
     server.advance(args[0] ?? '');
     return `advanced ${args[0]}\n`;
   }
-  if (args.length === 1 && args[0] === 'registry' && (command === 'fault' || command === 'heal')) {
-    server.setRegistryAvailable(command === 'heal');
-    return command === 'heal' ? 'healed registry\n' : 'fault on registry: unavailable\n';
-  }
-  if (command === 'fault' && /^[a-z]/i.test(args[0] ?? '')) {
-    const fault = parseFaultArgs(args);
-    for (const { nodeId } of server.nodes) server.injectFault(nodeId, fault);
-    return `fault on all: ${formatFault(fault)}\n`;
-  }
-  if (!isBrokerCommand(command))
+  const parsed = isBrokerCommand(command)
+    ? (parseClusterCommand(command, args) ?? parseBrokerCommand(server, command, args))
+    : undefined;
+  if (parsed === undefined)
     throw new UsageError(`unknown command: ${line.trim()}. Enter help to list all commands`);
-  return runBrokerCommand(server, command, args);
+  if (parsed.request !== undefined) await applyNodeRequest(server, parsed.request);
+  return `${parsed.output}\n`;
+}
+
+/** Parses the forms of `fault` and `heal` that name no broker. */
+function parseClusterCommand(command: BrokerCommand, args: readonly string[]): NodeCommand | undefined {
+  const isRegistry = args.length === 1 && args[0] === 'registry';
+  if (command === 'heal' && args.length === 0) return { request: { type: 'healAll' }, output: 'healed all' };
+  if (command === 'heal' && isRegistry)
+    return { request: { type: 'healRegistry' }, output: 'healed registry' };
+  if (command !== 'fault' || !/^[a-z]/i.test(args[0] ?? '')) return undefined;
+  if (isRegistry) return { request: { type: 'failRegistry' }, output: 'fault on registry: unavailable' };
+  const fault = parseFaultArgs(args);
+  return { request: { type: 'injectFaultIntoAll', fault }, output: `fault on all: ${formatFault(fault)}` };
 }
 
 function isBrokerCommand(command: string): command is BrokerCommand {
   return Object.hasOwn(brokerCommandArgCounts, command);
 }
 
-async function runBrokerCommand(
+function parseBrokerCommand(
   server: ControllableServer,
   command: BrokerCommand,
   args: readonly string[],
-): Promise<string> {
+): NodeCommand {
   const { nodeId, state } = parseBrokerArg(server, command, args);
   if ((command === 'kill' || command === 'stop') && state !== 'running')
-    return `${nodeId} is already ${state}\n`;
-  switch (command) {
-    case 'kill':
-      server.killNode(nodeId);
-      return `killed ${nodeId}\n`;
-    case 'stop':
-      await server.stopNode(nodeId);
-      return `stopped ${nodeId}\n`;
-    case 'start':
-      await server.startNode(nodeId);
-      return `started ${nodeId}\n`;
-    case 'isolate':
-      server.isolateNode(nodeId);
-      return `isolated ${nodeId}\n`;
-    case 'slow': {
-      const delayMs = args[1] === undefined ? defaultDelayMs : Number(args[1]);
-      server.slowNode(nodeId, delayMs);
-      return `slowed ${nodeId} by ${delayMs} ms\n`;
-    }
-    case 'fault': {
-      const fault = parseFaultArgs(args.slice(1));
-      server.injectFault(nodeId, fault);
-      return `fault on ${nodeId}: ${formatFault(fault)}\n`;
-    }
-    case 'heal':
-      server.healNode(nodeId);
-      return `healed ${nodeId}\n`;
+    return { output: `${nodeId} is already ${state}` };
+  if (command === 'slow') {
+    const delayMs = args[1] === undefined ? defaultDelayMs : Number(args[1]);
+    return { request: { type: 'slowNode', nodeId, delayMs }, output: `slowed ${nodeId} by ${delayMs} ms` };
   }
+  if (command === 'fault') {
+    const fault = parseFaultArgs(args.slice(1));
+    return {
+      request: { type: 'injectFault', nodeId, fault },
+      output: `fault on ${nodeId}: ${formatFault(fault)}`,
+    };
+  }
+  return { request: { type: `${command}Node`, nodeId }, output: `${pastTenses[command]} ${nodeId}` };
 }
 
 function parseFaultArgs(args: readonly string[]): Fault {

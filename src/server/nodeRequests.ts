@@ -2,8 +2,22 @@
 import type { NodeRequest } from './control.ts';
 import type { KafkaServer } from './server.ts';
 
+export type NodeControls = Pick<
+  KafkaServer,
+  | 'nodes'
+  | 'killNode'
+  | 'stopNode'
+  | 'startNode'
+  | 'isolateNode'
+  | 'slowNode'
+  | 'injectFault'
+  | 'setRegistryAvailable'
+  | 'healNode'
+  | 'healAll'
+>;
+
 /** @throws RangeError if the node does not exist, or PortInUseError if its port is now in use */
-export async function applyNodeRequest(server: KafkaServer, request: NodeRequest): Promise<void> {
+export async function applyNodeRequest(server: NodeControls, request: NodeRequest): Promise<void> {
   switch (request.type) {
     case 'stopNode':
       return await server.stopNode(request.nodeId);
