@@ -1,14 +1,16 @@
 /** Executes the requests that a running cluster accepts from its host and through its Kafka ports. */
 import type { ClusterRequest, ClusterResponse, NodeRequest } from './control.ts';
+import type { EventBatcher } from './eventBatcher.ts';
 import { applyNodeRequest } from './nodeRequests.ts';
 import type { KafkaServer } from './server.ts';
-import type { ServerHost } from './serverHost.ts';
+
+type Timeline = Pick<EventBatcher, 'addEvent' | 'removeEvent'>;
 
 /** @throws RangeError if the request is invalid, or PortInUseError if a node cannot start */
 export async function handleClusterRequest(
   server: KafkaServer,
   request: ClusterRequest,
-  timeline?: ServerHost['timeline'],
+  timeline?: Timeline,
 ): Promise<ClusterResponse> {
   switch (request.type) {
     case 'checkGroup':
@@ -36,7 +38,7 @@ export async function handleClusterRequest(
 async function changeNode(
   server: KafkaServer,
   request: NodeRequest,
-  timeline: ServerHost['timeline'],
+  timeline: Timeline | undefined,
 ): Promise<void> {
   // Add the event first, so that the timeline shows the cause before its effects.
   const event = { type: 'nodeAction', at: Date.now(), request } as const;

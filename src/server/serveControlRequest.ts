@@ -1,8 +1,10 @@
 /** Serves the EddyControl API, through which other processes query and control the cluster. */
+
 import { setImmediate } from 'node:timers/promises';
 import { errorMessage, errorStack } from '../base/errors.ts';
 import type { EddyControlRequest, EddyControlResponse } from '../broker/handlers/eddyControl.ts';
 import { errorCodes } from '../protocol/errors.ts';
+import { isControlQuery } from '../protocol/messages/eddyControl.ts';
 import { handleClusterRequest } from './clusterRequests.ts';
 import type { ClusterRequest } from './control.ts';
 import { parseClusterRequest } from './parseClusterRequest.ts';
@@ -16,7 +18,7 @@ import type { ServerHost } from './serverHost.ts';
  */
 export async function serveControlRequest(
   server: KafkaServer,
-  host: Pick<ServerHost, 'timeline' | 'log'>,
+  host: Pick<ServerHost, 'applyChange' | 'log'>,
   encoded: EddyControlRequest,
   receiverId: number,
 ): Promise<EddyControlResponse> {
@@ -25,7 +27,8 @@ export async function serveControlRequest(
     // The request arrives during a step of the cluster, and steps must not be nested.
     await setImmediate();
     if (stopsNode(request, receiverId)) return rejectOwnStop(server, receiverId);
-    const response = await handleClusterRequest(server, request, host.timeline);
+    const change = isControlQuery(request.type) ? undefined : host.applyChange?.(request);
+    const response = await (change ?? handleClusterRequest(server, request));
     return { errorCode: errorCodes.NONE, errorMessage: null, result: Buffer.from(JSON.stringify(response)) };
   } catch (error) {
     if (error instanceof RangeError || error instanceof PortInUseError)

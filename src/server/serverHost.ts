@@ -5,6 +5,8 @@
 
 import type {
   ClusterEvent,
+  ClusterRequest,
+  ClusterResponse,
   ContainerListenerOptions,
   ListenerSecurity,
   MemoryStatus,
@@ -12,7 +14,6 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
-import type { EventBatcher } from './eventBatcher.ts';
 import type { InitialDisks } from './memoryFileStore.ts';
 import type { RegistryServer } from './registryServer.ts';
 
@@ -28,12 +29,12 @@ export interface ServerHost {
   readonly storage?: StorageOptions;
   /** The initial data of an in-memory cluster. */
   readonly disks?: InitialDisks | undefined;
-  /** Receives the actions on nodes before they run. An action that fails is removed again. */
-  readonly timeline?: Pick<EventBatcher, 'addEvent' | 'removeEvent'>;
   /** The registry starts serving when the brokers are ready, and closes with them. */
   readonly registry?: RegistryServer | undefined;
   /** Returns the reason why the topic must not be created, or undefined if the name is allowed. */
   createTopicPolicy?(name: string): string | undefined;
+  /** Applies a change that another process has requested, in order with the host's own requests. */
+  applyChange?(request: ClusterRequest): Promise<ClusterResponse>;
   /** Called after a broken invariant or a write error has stopped the cluster. */
   onFailure(error: unknown): void;
   /** Logs one line for troubleshooting. */

@@ -25,13 +25,20 @@ let isTracing = false;
 /** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
 /** Serializes requests, so that a stop waits for the preceding start. */
-let lastRequest: Promise<void> = Promise.resolve();
+let lastRequest: Promise<unknown> = Promise.resolve();
 
 parentPort?.on('message', (message: ControlMessage) => {
-  lastRequest = lastRequest.then(async () =>
+  void enqueue(async () =>
     postEvent(await handleRequest(message).catch((error) => toFailedEvent(message.id, error))),
   );
 });
+
+function enqueue<Result>(action: () => Promise<Result>): Promise<Result> {
+  const result = lastRequest.then(action);
+  // The caller handles the error.
+  lastRequest = result.catch(() => {});
+  return result;
+}
 
 async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
   const { id } = message;
@@ -115,7 +122,7 @@ function startServer(options: ServerOptions, disks: InitialDisks | undefined): P
     onFailure: reportFailure,
     log,
     event: (event) => batcher.addEvent(event),
-    timeline: batcher,
+    applyChange: (request) => enqueue(() => handleClusterRequest(requireServer(), request, batcher)),
     onRequestCompleted: (trace) => batcher.addRequest(trace),
     memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
   });

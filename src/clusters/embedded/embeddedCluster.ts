@@ -110,7 +110,11 @@ export class EmbeddedCluster {
       onExit: (reason) => this.#fail(channel, reason),
       onLog: this.#onLog,
       onMemoryChange: (memory) => this.#onMemoryChange(memory),
-      onActivity: (events, requests) => this.events.add(events, requests),
+      onActivity: (events, requests) => {
+        this.events.add(events, requests);
+        // Another process may have changed a node. If the worker has exited, `onExit` reports that.
+        if (events.some(({ type }) => type === 'nodeAction')) this.refreshNodes().catch(() => {});
+      },
     });
     this.#channel = channel;
     try {

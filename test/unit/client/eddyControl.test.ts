@@ -1,4 +1,5 @@
 /** Tests the EddyControl API between the client and brokers on real ports. */
+
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
@@ -7,6 +8,7 @@ import type { ClusterProfile } from '../../../src/client/model.ts';
 import { readOnlyService } from '../../../src/client/readOnly.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { controlClientId, eddyControlApi } from '../../../src/protocol/messages/eddyControl.ts';
+import { handleClusterRequest } from '../../../src/server/clusterRequests.ts';
 import type { ClusterEvent, ListenerSecurity } from '../../../src/server/control.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
@@ -33,10 +35,11 @@ describe('EddyControl', () => {
         onFailure: (error) => assert.ifError(error),
         log: () => {},
         memoryChanged: () => {},
-        timeline: {
-          addEvent: (event) => timeline.add(event),
-          removeEvent: (event) => timeline.delete(event),
-        },
+        applyChange: (request) =>
+          handleClusterRequest(server, request, {
+            addEvent: (event) => timeline.add(event),
+            removeEvent: (event) => timeline.delete(event),
+          }),
       },
     );
     opened = [server];
@@ -143,7 +146,11 @@ describe('EddyControl', () => {
       ['status', `{"a":"${'x'.repeat(5_000)}"}`, /larger than 4096 bytes/],
       ['status', '{"type":"reset"}', /has no parameter type/],
       ['killNode', '{"nodeId":"1"}', /nodeId of killNode is missing or invalid/],
-      ['injectFault', '{"nodeId":1,"fault":{"api":"Fetch","effect":{"kind":"x"}}}', /fault of injectFault/],
+      [
+        'injectFault',
+        '{"nodeId":1,"fault":{"api":"Fetch","effect":{"kind":"x"}}}',
+        /effect of a fault must be/,
+      ],
       ['advance', '{"by":"soon"}', /Not a duration/],
     ] as const) {
       const response = await pool.request(eddyControlApi, 'any', {

@@ -1,5 +1,7 @@
 /** Tests the lifecycle of the embedded cluster with a scripted worker. */
+
 import assert from 'node:assert/strict';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { EmbeddedCluster } from '../../../../src/clusters/embedded/embeddedCluster.ts';
 import type { WorkerLike } from '../../../../src/host/controlChannel.ts';
 import { defaultConvention } from '../../../../src/naming/convention.ts';
@@ -128,6 +130,15 @@ describe('EmbeddedCluster', () => {
     assert.deepEqual(workers[0]?.requestTypes, ['start', 'stop']);
     assert.equal(workers[0]?.terminated, true);
     assert.deepEqual(cluster.bootstrapServers, []);
+  });
+
+  it('reads the nodes again after another process has changed one', async () => {
+    const { cluster, workers } = setup(replyNormally);
+    await cluster.start(options);
+    const event = { type: 'nodeAction', at: 0, request: { type: 'killNode', nodeId: 1 } };
+    workers[0]?.emit('message', { type: 'activity', events: [event], requests: [] });
+    await nextTurn();
+    assert.equal(cluster.control?.nodes[0]?.state, 'killed');
   });
 
   it('logs an unclean stop and terminates the worker anyway', async () => {
