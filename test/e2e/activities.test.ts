@@ -179,6 +179,12 @@ describe('closing the dashboard', function () {
     await dashboard.locator('.findings').getByText('Group invoices is stuck at').waitFor();
     await runCommand(page, 'Problems: Focus on Problems View');
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').waitFor();
+    await page.locator('.markers-panel').getByText('Group invoices is stuck at').dblclick();
+    await page.locator('.tab.active', { hasText: 'invoices.js' }).waitFor();
+    await runCommand(page, 'Quick Fix...');
+    await page.locator('.action-widget').getByText('Skip message…').waitFor();
+    await page.keyboard.press('Escape');
+    await finding.click();
     await dashboard.getByRole('button', { name: 'Skip message…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();
     await consumer.disconnect();

@@ -25,6 +25,13 @@ export function renderFindings(
   strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   if (findings.length === 0) return nothing;
+  const labels = {
+    openMessage: strings.findingOpenMessage,
+    skipMessage: strings.findingSkipMessage,
+    resetOffsets: strings.resetOffsets,
+    goToCode: strings.findingGoToCode,
+    disableRule: strings.findingDisableRule,
+  };
   return html`<ul class="findings" aria-label=${strings.findings} data-region tabindex="-1">
     ${findings.map(
       ({ id, rule, severity, message, fix, actions }) => html`<li class="is-${severity}">
@@ -34,7 +41,7 @@ export function renderFindings(
           <p class="muted">${fix} (${rule})</p>
           <div class="finding-actions">${actions.map((action) =>
             button({
-              label: strings[action],
+              label: labels[action],
               onPress: () => post({ type: 'findingAction', action, finding: id }),
             }),
           )}</div>

@@ -15,10 +15,15 @@ let stopWaiting = (): void => {};
 
 /** Reads the partition from that offset, and selects the message once it has been loaded. */
 export function openMessage(topic: string, { partition, offset }: Omit<RecordPosition, 'topic'>): void {
-  const position = { topic, partition, offset };
   stopWaiting();
   changeQuery({ topic, from: { kind: 'offset', offset }, partitions: [partition] });
   openView('messages');
+  selectWhenLoaded({ topic, partition, offset });
+}
+
+/** Selects a message of the current query, unless the query changes before it has been loaded. */
+export function selectWhenLoaded(position: RecordPosition): void {
+  stopWaiting();
   const queryKey = JSON.stringify(query.value);
   let hasRequestedSelection = false;
   stopWaiting = effect(() => {

@@ -12,6 +12,7 @@ import {
 } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { renderMessagesView } from './messagesView.ts';
+import { selectWhenLoaded } from './openMessage.ts';
 import { onListKey } from './recordTable.ts';
 import { renderResult, renderStatusLine } from './statusLine.ts';
 import { cancelTrace, closeTrace, onTraceKey, startTrace } from './traceActions.ts';
@@ -19,6 +20,13 @@ import { renderTraceStatus } from './traceView.ts';
 
 export const messagesTab: View = {
   ...messagesModel,
+  receive(message) {
+    messagesModel.receive(message);
+    if (message.type !== 'show' || message.view !== 'messages') return;
+    const { topic, start } = message;
+    if (topic !== undefined && start !== undefined && 'offset' in start)
+      selectWhenLoaded({ topic, ...start });
+  },
   label: (strings) => strings.tabMessages,
   template: (strings) =>
     renderMessagesView({

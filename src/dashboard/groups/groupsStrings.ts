@@ -244,8 +244,13 @@ function diagnoses(l10n: Localizer) {
 }
 
 function actions(l10n: Localizer) {
+  const { openMessage, skipMessage, resetOffsets, goToCode, disableRule } = findingActionLabels(l10n);
   return {
-    ...findingActionLabels(l10n),
+    resetOffsets,
+    findingOpenMessage: openMessage,
+    findingSkipMessage: skipMessage,
+    findingGoToCode: goToCode,
+    findingDisableRule: disableRule,
     findings: l10n.t('Problems'),
     findingsPaused: l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.'),
     removeMember: l10n.t('Remove member…'),
