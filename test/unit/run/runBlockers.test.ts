@@ -34,6 +34,8 @@ describe('run blockers', () => {
     [`${consumer}-- @expect: true\n-- expect-none`, 4, /would be ignored/],
     [`${consumer}-- expect: key == 1`, 3, /would be ignored/],
     ['-- @do: kill two', 1, /valid step/],
+    ['-- @do: fault Fetch disconnect group=a', 1, /cannot be limited to a group/],
+    ['-- @do: fault registry', 1, /requires an Eddy cluster/],
     ['-- @do: wait 1s\n-- @do: kill 2', 2, /requires an Eddy cluster/],
     [`${producer}{}\n###\n${consumer}-- @cluster: prod`, 5, /cluster "prod"/],
     ['-- nothing', 1, /no PRODUCER or CONSUMER/],
