@@ -37,15 +37,14 @@ export class RunFaults {
   }
 
   async apply(step: FaultStep, signal: AbortSignal): Promise<void> {
-    const request = toFaultRequest(step);
+    // The other faults do not move leaders, and polling the metadata could use up a fault's `times`.
+    const affectsBroker =
+      step.verb !== 'fault' && step.verb !== 'failRegistry' && step.verb !== 'healRegistry';
+    if (affectsBroker) this.#affectedBrokers.add(step.broker);
     if (step.verb === 'fault') this.#requestFaults.push(step);
-    else if (step.verb === 'failRegistry') this.#restoresRegistry ||= !this.#wasRegistryUnavailable;
-    else if (step.verb !== 'healRegistry') {
-      this.#affectedBrokers.add(step.broker);
-      await this.#brokers.changeNode(request);
-      return await this.#waitUntilSettled(signal);
-    }
-    await this.#brokers.changeNode(request);
+    await this.#brokers.changeNode(toFaultRequest(step));
+    if (step.verb === 'failRegistry') this.#restoresRegistry = !this.#wasRegistryUnavailable;
+    if (affectsBroker) await this.#waitUntilSettled(signal);
   }
 
   /** Reverts the faults of this run. Faults that existed before the run remain. */
@@ -63,16 +62,17 @@ export class RunFaults {
     const isAffected = this.#affectedBrokers.has(nodeId);
     const injected = this.#requestFaults.filter(({ broker = nodeId }) => broker === nodeId);
     const isFromRun = (fault: Fault): boolean => injected.some((step) => hasSameTarget(step.fault, fault));
+    const replaced = initial?.faults?.filter(isFromRun) ?? [];
+    const restoresFaults = replaced.length > 0 || faults.some(isFromRun);
     const restoresNetwork = isAffected && networkFault !== undefined;
     const remainingNetworkFault = restoresNetwork ? initial?.networkFault : networkFault;
     const requests: NodeRequest[] = [];
-    if (injected.length > 0 || (restoresNetwork && remainingNetworkFault === undefined)) {
+    if (restoresFaults || (restoresNetwork && remainingNetworkFault === undefined)) {
       requests.push({ type: 'healNode', nodeId });
-      const replaced = initial?.faults?.filter(isFromRun) ?? [];
       for (const fault of [...replaced, ...faults.filter((other) => !isFromRun(other))])
         requests.push({ type: 'injectFault', nodeId, fault });
     }
-    if (remainingNetworkFault !== undefined && (restoresNetwork || injected.length > 0))
+    if (remainingNetworkFault !== undefined && (restoresNetwork || restoresFaults))
       requests.push(toNetworkRequest(remainingNetworkFault, nodeId));
     if (isAffected && state !== 'running' && initial?.state === 'running')
       requests.push({ type: 'startNode', nodeId });

@@ -236,6 +236,9 @@ describe('packaged extension', function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'producers send messages' }).click();
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Drop the response' }).click();
     await page
+      .locator('.quick-input-list .monaco-list-row', { hasText: 'All requests to this broker' })
+      .click();
+    await page
       .locator('.quick-input-list .monaco-list-row', { hasText: 'All requests, until you clear the fault' })
       .click();
     await dashboard.getByText('Produce: response dropped').waitFor();

@@ -22,6 +22,19 @@ describe('RunFaults', () => {
     assert.deepEqual(requests.slice(1), [{ type: 'slowNode', nodeId: 1, delayMs: 50 }]);
   });
 
+  it('has nothing to undo after a rejected step', async () => {
+    const brokers = {
+      nodes: (): NodeStatus[] => [{ nodeId: 1, port: 1, state: 'running' }],
+      isRegistryUnavailable: () => false,
+      changeNode: () => Promise.reject(new Error('rejected')),
+    };
+    const faults = new RunFaults(brokers, {} as ClusterService);
+    const fault = { api: 'Fetch', effect: { kind: 'disconnect' } } as const;
+    for (const step of [{ verb: 'failRegistry' }, { verb: 'fault', broker: 1, fault }] as const)
+      await assert.rejects(faults.apply(step, new AbortController().signal), /rejected/);
+    await assert.doesNotReject(faults.undo());
+  });
+
   it('removes its request faults and its registry fault, and restores the faults that it replaced', async () => {
     const replaced = { api: 'Produce', effect: { kind: 'disconnect' }, topic: 'orders' } as const;
     const unrelated = { ...replaced, topic: 'payments' };
