@@ -10,9 +10,7 @@ import type { Rule } from '../rule.ts';
 import { findSymptom, isReplaying } from './stuckConsumer.ts';
 
 interface Evidence {
-  /** The position of the previous consumer. */
-  readonly previousOffset: number;
-  /** The offset at which its successor started. */
+  /** The offset from which the consumer read again. */
   readonly restartOffset: number;
 }
 
@@ -35,11 +33,10 @@ export const neverCommits: Rule<Evidence> = {
             const { groupId, topic, partition, readers, client, group } = stall;
             const current = readers.at(-1);
             if (current === undefined || stuck.has(group) || !isReplaying(stall, state.now)) return [];
-            const previous = findPredecessor(stall, current, index);
-            if (previous === undefined) return [];
+            if (!repeatsPredecessor(stall, current, index)) return [];
             const { clientId, family } = client;
             const subject = { role: 'consumer', groupId, topic, partition, clientId, family } as const;
-            const evidence = { previousOffset: previous.position, restartOffset: current.firstOffset };
+            const evidence = { restartOffset: current.firstOffset };
             return [{ key: groupId, subject, evidence }];
           }),
         );
@@ -48,11 +45,10 @@ export const neverCommits: Rule<Evidence> = {
   },
   explain({ subject: { groupId = '', topic = '', partition = 0, family }, evidence }, l10n) {
     const message = l10n.t(
-      'Group {0} has never committed an offset. It had read {1}, partition {2}, up to offset {3}, and started again at offset {4} after a restart.',
+      'Group {0} has never committed an offset. After a restart, it has read {1}, partition {2}, again from offset {3}.',
       groupId,
       topic,
       partition,
-      evidence.previousOffset,
       evidence.restartOffset,
     );
     const exception = l10n.t(
@@ -62,16 +58,15 @@ export const neverCommits: Rule<Evidence> = {
   },
 };
 
-/** Returns the reader of the group's previous member, if the current reader repeats its messages. */
-function findPredecessor(
-  { previousClient, topic, partition }: Stall,
-  current: Reader,
-  index: StallIndex,
-): Reader | undefined {
-  if (previousClient === undefined) return undefined;
+/**
+ * Returns true if the group's previous member started at the same offset. Its last position proves nothing,
+ * because clients fetch ahead.
+ */
+function repeatsPredecessor(stall: Stall, current: Reader, index: StallIndex): boolean {
+  if (stall.previousClient === undefined) return false;
   return index.readers
-    .list({ topic, partition }, previousClient.clientId)
-    .findLast(({ connection, position }) => connection.isClosed && position > current.firstOffset);
+    .list(stall, stall.previousClient.clientId)
+    .some(({ connection, delivery, firstOffset }) => connection.isClosed && delivery !== undefined && firstOffset === current.firstOffset);
 }
 
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {

@@ -7,6 +7,7 @@ import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
+import { getFindingId } from '../../../src/diagnosis/diagnoser.ts';
 import type { Explanation, Finding } from '../../../src/diagnosis/rule.ts';
 import { explainFinding } from '../../../src/diagnosis/ruleTable.ts';
 import type { InitialTopic } from '../../../src/server/control.ts';
@@ -41,6 +42,8 @@ export interface ProgramPair {
   start(context: ProgramContext): Promise<void>;
   /** Matches the message and the fix of the finding, which are joined by a space. */
   readonly expected: RegExp;
+  /** A group that must have committed all messages at the end, which proves that the corrected program ran. */
+  readonly caughtUpGroupId?: string;
 }
 
 export function testProgramPairs(pairs: readonly ProgramPair[]): void {
@@ -66,7 +69,7 @@ export function testProgramPairs(pairs: readonly ProgramPair[]): void {
   }
 }
 
-/** Returns the first findings, or an empty list if there are none within the observation time. */
+/** Returns every finding of the observation time, as it was first reported. */
 async function observe(pair: ProgramPair, isFaulty: boolean): Promise<readonly (Finding & Explanation)[]> {
   const failures: string[] = [];
   const server = await startCluster(
@@ -111,13 +114,17 @@ async function observe(pair: ProgramPair, isFaulty: boolean): Promise<readonly (
           assert.ok(Date.now() < deadline, `${clientId} did not connect`);
       },
     });
+    const seen = new Map<string, Finding & Explanation>();
     for (const deadline = Date.now() + observationMs; Date.now() < deadline; await sleep(pollIntervalMs)) {
       const { findings } = server.monitor.diagnose();
       assert.deepEqual(failures, []);
-      if (findings.length > 0)
-        return findings.map((finding) => ({ ...finding, ...explainFinding(finding, englishLocalizer) }));
+      for (const finding of findings.filter((candidate) => !seen.has(getFindingId(candidate))))
+        seen.set(getFindingId(finding), { ...finding, ...explainFinding(finding, englishLocalizer) });
     }
-    return [];
+    const groupId = pair.caughtUpGroupId;
+    if (!isFaulty && groupId !== undefined)
+      assert.equal(server.monitor.findGroupObstacle({ groupId, isCaughtUp: true }), undefined);
+    return [...seen.values()];
   } finally {
     end.abort();
     // A faulty consumer may never finish its message, so its disconnect is not awaited for long.

@@ -125,7 +125,7 @@ describe('never-commits', () => {
     scenario.stop().start().fetch(0, 5).run(15);
     assert.match(
       findOnly(scenario, 'never-commits').message,
-      /up to offset 5, and started again at offset 0/,
+      /again from offset 0/,
     );
     assert.deepEqual(scenario.commit(5).run(1), []);
   });
