@@ -59,9 +59,13 @@ export class MemberIndex {
     return consumer?.groupId === groupId ? consumer.memberId : undefined;
   }
 
+  /** Returns true if the member was removed or has disconnected. */
   hasLeft(memberId: string): boolean {
     const consumer = this.#byMemberId.get(memberId);
-    return consumer?.removedAt !== undefined && consumer.removedAt >= consumer.activeAt;
+    if (consumer === undefined) return false;
+    return (
+      (consumer.removedAt ?? 0) >= consumer.activeAt || !this.#byConnection.has(consumer.client.connectionId)
+    );
   }
 
   /** Returns true if the member has stopped sending heartbeats, as it does at a breakpoint. */
@@ -84,6 +88,9 @@ export class MemberIndex {
     if (!isKnown) {
       this.#byConnection.set(client.connectionId, consumer);
       this.#byMemberId.set(memberId, consumer);
+      // With the consumer protocol, a removal names the member with its client ID as a prefix.
+      if (!memberId.startsWith(client.clientId))
+        this.#byMemberId.set(`${client.clientId}-${memberId}`, consumer);
     }
     const { removal } = consumer;
     if (removal !== undefined && at - removal.at >= minAbsenceMs) addEviction(consumer, removal);

@@ -16,6 +16,8 @@ export interface Outlier {
 
 const maxNeighbours = 50;
 const minNeighbours = 2;
+/** Each comparison parses the whole sample. */
+const maxFormats = 3;
 const maxSampledPartitions = 4;
 /** Spring's JSON deserializer needs this header, unless it has a default type. */
 export const typeHeader = '__TypeId__';
@@ -48,18 +50,32 @@ export function readNeighbourhood(
     : { own, all: [own, ...others].flatMap((list) => list ?? []) };
 }
 
-/** Returns the difference if all other messages agree with each other. Null keys and values are ignored. */
-export function findOutlier(message: SampledMessage, sample: readonly SampledMessage[]): Outlier | undefined {
-  // The same publisher can have sent the message several times.
-  const isRepetition = (other: SampledMessage) =>
-    other.offset > message.offset &&
-    (['key', 'value'] as const).every(
-      (side) => classifyPayload(other, side).kind === classifyPayload(message, side).kind,
-    ) &&
-    hasTypeHeader(other) === hasTypeHeader(message);
-  const others = sample.filter((other) => other !== message && other.value !== null);
-  const isPreceded = others.filter(({ offset }) => offset < message.offset).length >= minNeighbours;
-  const neighbours = isPreceded ? others.filter((other) => !isRepetition(other)) : others;
+/** Returns the first candidate of each format that differs from an otherwise uniform sample. */
+export function findOutliers(
+  candidates: readonly SampledMessage[],
+  sample: readonly SampledMessage[],
+): readonly Outlier[] {
+  const formats = new Map(sample.map((message) => [message, describeFormat(message)]));
+  if (new Set(formats.values()).size === 1) return [];
+  return candidates
+    .filter((message) => message === candidates.find((other) => formats.get(other) === formats.get(message)))
+    .slice(0, maxFormats)
+    .flatMap((message) => {
+      const others = sample.filter((other) => other !== message && other.value !== null);
+      // The publisher can have sent the message several times.
+      const isRepetition = (other: SampledMessage) =>
+        other.offset > message.offset && formats.get(other) === formats.get(message);
+      const isPreceded = others.filter(({ offset }) => offset < message.offset).length >= minNeighbours;
+      return compare(message, isPreceded ? others.filter((other) => !isRepetition(other)) : others) ?? [];
+    });
+}
+
+function describeFormat(message: SampledMessage): string {
+  return `${classifyPayload(message, 'key').kind} ${classifyPayload(message, 'value').kind} ${hasTypeHeader(message)}`;
+}
+
+/** Null keys and values are ignored, because most consumers accept them. */
+function compare(message: SampledMessage, neighbours: readonly SampledMessage[]): Outlier | undefined {
   const difference =
     comparePayload(message, neighbours, 'key') ??
     comparePayload(message, neighbours, 'value') ??

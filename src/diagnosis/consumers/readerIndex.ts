@@ -78,6 +78,11 @@ export function isFetching({ connection }: Reader, now: number): boolean {
   return !connection.isClosed && now - connection.fetchedAt <= maxFetchAgeMs;
 }
 
+/** Returns false if the reader has certainly not received the message. The end of a response is not known. */
+export function canHaveReceived({ position, delivery }: Reader, offset: number): boolean {
+  return delivery !== undefined && (position > offset || position === delivery.offset);
+}
+
 function addDelivery(reader: Reader, at: number): void {
   const { position: offset, delivery, retry } = reader;
   if (delivery !== undefined && offset <= delivery.offset)

@@ -13,7 +13,7 @@ import {
 } from '../clusterState.ts';
 import type { ClientActivity } from '../events.ts';
 import { MemberIndex } from './memberIndex.ts';
-import { findOutlier, type Outlier, readNeighbourhood } from './outlier.ts';
+import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
 import { type Reader, ReaderIndex } from './readerIndex.ts';
 
 /** The uncommitted messages of a stall. */
@@ -37,6 +37,8 @@ interface Progress extends TopicPartition {
   firstEnd?: number;
   /** The current owner, or the previous one. */
   client: Client;
+  /** The time at which an evaluation first saw the current owner. */
+  ownedSince?: number | undefined;
   /** The latest owner that has left the group and was replaced. */
   previousClient?: Client;
   /** The time at which a message was first waiting for an owner. */
@@ -60,7 +62,7 @@ export interface Stall extends Readonly<Progress> {
 
 const maxPartitions = 10_000;
 /** Three times the default commit interval of clients. */
-const minStallMs = 15_000;
+export const minStallMs = 15_000;
 /** Groups that commit at the default interval never cause a read. */
 const readAfterMs = 8_000;
 
@@ -128,6 +130,7 @@ export class StallIndex {
     const { client, initialMembers } = progress;
     progress.client = owner;
     if (client.memberId === owner.memberId) return;
+    progress.ownedSince = undefined;
     const isPrevious = ({ memberId }: Client) => memberId === client.memberId;
     const hasLeft = group ? !group.members.some(isPrevious) : this.members.hasLeft(client.memberId);
     if (hasLeft) progress.previousClient = client;
@@ -145,6 +148,7 @@ export class StallIndex {
   ): Stall | undefined {
     // During a rebalance, the state can still list the assignment of the previous generation.
     if (owner !== undefined && group.state === 'Stable') this.#setOwner(progress, owner, state.now, group);
+    progress.ownedSince = owner && (progress.ownedSince ?? state.now);
     progress.firstEnd ??= range.end;
     const { client, committed, firstEnd } = progress;
     const readers = this.readers.list(progress, client.clientId);
@@ -162,7 +166,9 @@ export class StallIndex {
       });
       return undefined;
     }
-    const hasReceived = readers.some(({ delivery }) => delivery !== undefined && delivery.offset >= position);
+    const hasReceived = readers.some(
+      (reader) => reader.position > position || reader.delivery?.offset === position,
+    );
     if (progress.since === undefined && (owner !== undefined || hasReceived)) {
       progress.since = state.now;
       progress.initialMembers = group.members;
@@ -207,9 +213,10 @@ function readBacklog(
   const sample =
     firstOffset === undefined ? { own: [], all: [] } : readNeighbourhood(state, partition, firstOffset);
   if (sample === undefined) return undefined;
-  const outliers = sample.own
-    .filter(({ offset }) => offset >= position)
-    .flatMap((message) => findOutlier(message, sample.all) ?? []);
+  const outliers = findOutliers(
+    sample.own.filter(({ offset }) => offset >= position),
+    sample.all,
+  );
   return { end, firstOffset, hasOneMessage: waiting.length === 1, outliers };
 }
 

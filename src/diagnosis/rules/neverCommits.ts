@@ -66,7 +66,10 @@ function repeatsPredecessor(stall: Stall, current: Reader, index: StallIndex): b
   if (stall.previousClient === undefined) return false;
   return index.readers
     .list(stall, stall.previousClient.clientId)
-    .some(({ connection, delivery, firstOffset }) => connection.isClosed && delivery !== undefined && firstOffset === current.firstOffset);
+    .some(
+      ({ connection, delivery, firstOffset }) =>
+        connection.isClosed && delivery !== undefined && firstOffset === current.firstOffset,
+    );
 }
 
 function describeFix(family: ClientFamily | undefined, l10n: Localizer): string {

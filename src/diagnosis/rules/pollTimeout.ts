@@ -49,7 +49,7 @@ export const pollTimeout: Rule<Evidence> = {
             groupId,
             count,
           ),
-      l10n.t('It cannot commit afterwards, so the group receives the same messages again.'),
+      l10n.t('If its late commit fails, the group receives the same messages again.'),
     ];
     return {
       label: l10n.t('processing takes too long'),

@@ -5,8 +5,8 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
-import { isFetching } from '../consumers/readerIndex.ts';
-import { keepOnePerGroup, type Stall, StallIndex } from '../consumers/stallIndex.ts';
+import { canHaveReceived, isFetching } from '../consumers/readerIndex.ts';
+import { keepOnePerGroup, minStallMs, type Stall, StallIndex } from '../consumers/stallIndex.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import type { Problem, Rule } from '../rule.ts';
 
@@ -107,36 +107,34 @@ export function isReplaying({ group, readers, backlog, isOwned }: Stall, now: nu
 }
 
 /** Finds an outlier that a consumer has neither retried nor committed. */
-function findSilentFailure(stall: Stall, index: StallIndex, now: number): Symptom | undefined {
-  const { backlog, readers, client, group } = stall;
+function findSilentFailure(stall: Stall, { members }: StallIndex, now: number): Symptom | undefined {
+  const { backlog, readers, client, group, ownedSince = now } = stall;
   const open = readers.filter(({ connection }) => !connection.isClosed);
   const last = readers.at(-1);
   if (last !== undefined && open.length === 0) {
-    const isSuspect = ({ offset }: Outlier) =>
-      offset === backlog.firstOffset || offset === last.delivery?.offset;
-    const outlier = last.delivery && backlog.outliers.find(isSuspect);
+    // A delivery after the member's last heartbeat went to another group with the same client ID.
+    if (last.delivery === undefined || members.isSilent(client.memberId, last.delivery.at)) return undefined;
+    const suspects = [backlog.firstOffset, last.delivery.offset];
+    const outlier = backlog.outliers.find(
+      ({ offset }) => suspects.includes(offset) && canHaveReceived(last, offset),
+    );
     return outlier && { symptom: 'stopped', outlier };
   }
   const outlier = backlog.outliers.find(({ offset }) => offset === backlog.firstOffset);
-  if (outlier === undefined || !stall.isOwned || index.members.isSilent(client.memberId, now))
-    return undefined;
+  if (outlier === undefined || members.isSilent(client.memberId, now)) return undefined;
   const isStreams = group.kind === 'streams' || client.clientId.includes('-StreamThread-');
-  if (isStreams && stall.durationMs < minStreamsStallMs) return undefined;
+  if (Math.min(stall.durationMs, now - ownedSince) < (isStreams ? minStreamsStallMs : minStallMs))
+    return undefined;
+  if (last === undefined) return { symptom: 'waiting', outlier };
+  // A paused partition is not fetched.
+  if (!open.some((reader) => canHaveReceived(reader, outlier.offset))) return undefined;
+  const hasMovedOn = open.every((reader) => reader.position > outlier.offset && isFetching(reader, now));
   // Other clients fetch in the background, even while the application is blocked.
   const fetchesOnDemand = client.family === 'java' || client.family === 'kafkajs';
-  const hasMovedOn =
-    open.length > 0 && open.every((reader) => reader.position > outlier.offset && isFetching(reader, now));
-  // The consumer may store its offsets elsewhere if the group has never committed.
-  if (hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)) return undefined;
-  // A paused partition is not fetched.
-  if (
-    last !== undefined &&
-    readers.every(
-      ({ delivery, position }) => position <= outlier.offset && (delivery?.offset ?? -1) < position,
-    )
-  )
-    return undefined;
-  return { symptom: 'waiting', outlier };
+  // A group that has never committed may store its offsets elsewhere.
+  return hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)
+    ? undefined
+    : { symptom: 'waiting', outlier };
 }
 
 function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<Evidence>[] {
@@ -157,14 +155,14 @@ function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem
 function describeDifference(difference: Difference, l10n: Localizer): string {
   if (difference.type === 'missingTypeHeader')
     return l10n.t(
-      'That message has no {0} header, while the other {1} have one.',
+      'That message has no {0} header, while {1} other messages have one.',
       typeHeader,
       difference.otherCount,
     );
   const { payload, usualKind, otherCount } = difference;
   const usual = describePayloads({ side: payload.side, kind: usualKind }, l10n);
   return l10n.t(
-    'That message has {0}, while the other {1} have {2}.',
+    'That message has {0}, while {1} other messages have {2}.',
     describePayload(payload, l10n),
     otherCount,
     usual,

@@ -11,11 +11,13 @@ type Start = (context: ProgramContext, rule: string) => Promise<void>;
 /** One process for each language runs all of its consumers. */
 const hosts = new Map<'java' | 'python', ChildProcess>();
 
-/** Publishes six messages with 8-byte keys. For `stuck-consumer`, the fifth has a text key. */
+/** Publishes messages with 8-byte keys. For `stuck-consumer`, the fifth has a text key. */
 async function publish({ kafka }: ProgramContext, rule: string): Promise<void> {
+  // With the consumer protocol, a late commit can succeed. A second eviction then needs more messages.
+  const count = rule === 'poll-timeout' ? 18 : 6;
   const producer = kafka.producer();
   await producer.connect();
-  const messages = Array.from({ length: 6 }, (_, index) => ({
+  const messages = Array.from({ length: count }, (_, index) => ({
     key: rule === 'stuck-consumer' && index === 4 ? '42' : Buffer.alloc(8, index),
     value: '{}',
   }));
@@ -68,7 +70,7 @@ const startKafkaJs: Start = async ({ kafka, isFaulty, defer, signal }, rule) => 
 };
 
 const messages = {
-  'stuck-consumer': 'offset 4, .* a 2-byte text key, while the other 5 have 8-byte keys',
+  'stuck-consumer': 'offset 4, .* a 2-byte text key, while 5 other messages have 8-byte keys',
   'commit-off-by-one': 'committed its offset, 5, instead of 6',
   'poll-timeout': '2 times',
   'never-commits': 'again from offset 0',
@@ -92,7 +94,8 @@ describe('diagnosis of consumers', () => {
   before(async function () {
     this.timeout(400_000);
     const [classPath, python] = await Promise.all([compileJava('java-client'), pythonWithClients()]);
-    const launch = (command: string, ...args: string[]) => spawn(command, args, { stdio: ['pipe', 'ignore', 'inherit'] });
+    const launch = (command: string, ...args: string[]) =>
+      spawn(command, args, { stdio: ['pipe', 'ignore', 'inherit'] });
     hosts.set('java', launch('java', ...javaFlags, '-cp', classPath, 'ConsumerMistakes'));
     hosts.set('python', launch(python, join(pythonFolder, 'consumer_mistakes.py')));
   });

@@ -42,7 +42,9 @@ export interface ProgramPair {
   start(context: ProgramContext): Promise<void>;
   /** Matches the message and the fix of the finding, which are joined by a space. */
   readonly expected: RegExp;
-  /** A group that must have committed all messages at the end, which proves that the corrected program ran. */
+  /**
+   * A group that must have committed all messages at the end, which proves that the corrected program ran.
+   */
   readonly caughtUpGroupId?: string;
 }
 

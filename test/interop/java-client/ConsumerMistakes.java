@@ -45,7 +45,7 @@ public class ConsumerMistakes {
     if (protocol.equals("classic")) config.put("heartbeat.interval.ms", 1000);
     if (mistake.equals("poll-timeout")) {
       config.put("max.poll.interval.ms", 4000);
-      config.put("max.poll.records", isFaulty ? 500 : 1);
+      config.put("max.poll.records", isFaulty ? 6 : 1);
     }
     try {
       if (mistake.equals("never-commits")) consume(config, mistake, isFaulty, true);

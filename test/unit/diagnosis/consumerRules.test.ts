@@ -31,7 +31,7 @@ describe('stuck-consumer', () => {
     const { message, fix, subject } = findOnly(scenario, 'stuck-consumer');
     assert.match(
       message,
-      /^Group payment is stuck at orders, partition 0, offset 24, for 20 s\. That message has a 2-byte text key, while the other 24 have 8-byte keys\. It was published from the dashboard/,
+      /^Group payment is stuck at orders, partition 0, offset 24, for 20 s\. That message has a 2-byte text key, while 24 other messages have 8-byte keys\. It was published from the dashboard/,
     );
     assert.match(fix, /ErrorHandlingDeserializer/);
     assert.equal(subject.offset, 24);
@@ -41,7 +41,7 @@ describe('stuck-consumer', () => {
   it('runs without client activity', () => {
     const scenario = caughtUp('java', { isRemote: true }).poison().publish(3);
     scenario.run(20);
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /the other 27 have 8-byte keys/);
+    assert.match(findOnly(scenario, 'stuck-consumer').message, /27 other messages have 8-byte keys/);
   });
 
   it('reports a message that was published twice', () => {
@@ -55,7 +55,7 @@ describe('stuck-consumer', () => {
       headers: [{ key: '__TypeId__', value: null }],
     });
     scenario.publish(1).start().commit(5).fetch(5).run(20, 'blocked');
-    assert.match(findOnly(scenario, 'stuck-consumer').message, /no __TypeId__ header, while the other 5/);
+    assert.match(findOnly(scenario, 'stuck-consumer').message, /no __TypeId__ header, while 5 other/);
   });
 
   it('reports retries of an ordinary message', () => {
@@ -123,10 +123,7 @@ describe('never-commits', () => {
     const scenario = new ConsumerScenario('librdkafka').publish(5);
     scenario.start().fetch(0, 5).run(3);
     scenario.stop().start().fetch(0, 5).run(15);
-    assert.match(
-      findOnly(scenario, 'never-commits').message,
-      /again from offset 0/,
-    );
+    assert.match(findOnly(scenario, 'never-commits').message, /again from offset 0/);
     assert.deepEqual(scenario.commit(5).run(1), []);
   });
 });
@@ -154,6 +151,10 @@ describe('correct consumers', () => {
       scenario.stop().start().fetch(24, 29).run(60);
     },
     'a stopped application': (scenario) => scenario.stop().poison().run(60),
+    'a killed application that starts after an unusual message': (scenario) => {
+      scenario.kill().poison().run(45, 'silent');
+      scenario.remove('sessionTimeout').start().fetch(24).run(5, 'blocked');
+    },
     'a transaction marker at the end': (scenario) => {
       scenario.cluster.ranges.set('orders-0', { start: 0, end: 25, lastStable: 25 });
       scenario.fetch(24, 25).commit(24).run(60);
@@ -185,6 +186,13 @@ describe('correct consumers', () => {
     const scenario = new ConsumerScenario('librdkafka').poison().publish(5);
     scenario.start().fetch(0, 6).run(30);
     scenario.stop().start().publish(2).fetch(6, 8).run(60);
+    assert.deepEqual([...scenario.reported], []);
+  });
+
+  it('reports nothing if a consumer with its own offset store has fetched ahead before a restart', () => {
+    const scenario = new ConsumerScenario('librdkafka').publish(9);
+    scenario.start().fetch(0, 9).run(30);
+    scenario.stop().start().fetch(4, 9).run(60);
     assert.deepEqual([...scenario.reported], []);
   });
 

@@ -79,7 +79,11 @@ export class ConsumerScenario {
   }
 
   stop(): this {
-    this.remove().#observe({ type: 'disconnected', client: this.#identity.client });
+    return this.remove().kill();
+  }
+
+  kill(): this {
+    this.#observe({ type: 'disconnected', client: this.#identity.client });
     return this;
   }
 
