@@ -40,8 +40,8 @@ export interface Fetched extends ClientEvent, TopicPartition {
 /** The broker has responded to a fetch. `at` is the time of the response. */
 export interface FetchCompleted extends ClientEvent {
   readonly type: 'fetchCompleted';
-  /** The partitions for which the response contains data. */
-  readonly delivered: readonly TopicPartition[];
+  /** The partitions for which the response contains data. The data ends at or before `end`. */
+  readonly delivered: readonly (TopicPartition & { readonly end: number })[];
 }
 
 /** A member has sent a heartbeat, a commit or a SyncGroup request. It may no longer be in the group. */

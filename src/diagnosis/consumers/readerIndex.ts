@@ -17,8 +17,8 @@ export interface Reader {
   readonly firstOffset: number;
   /** The offset of the latest fetch. Clients fetch ahead, so it can be beyond the processed messages. */
   position: number;
-  /** The latest response with messages. */
-  delivery?: { readonly offset: number; readonly at: number };
+  /** The latest response with messages. They start at `offset`, and end at or before `end`. */
+  delivery?: { readonly offset: number; readonly end: number; readonly at: number };
   /** The latest offset from which the connection received messages more than once. */
   retry?: { readonly offset: number; readonly count: number; readonly at: number };
 }
@@ -41,7 +41,7 @@ export class ReaderIndex {
       if (connection !== undefined) connection.fetchedAt = at;
       for (const partition of delivered) {
         const reader = this.#partitions.get(formatPartition(partition))?.get(client.connectionId);
-        if (reader !== undefined) addDelivery(reader, at);
+        if (reader !== undefined) addDelivery(reader, partition.end, at);
       }
     } else if (activity.type === 'disconnected') {
       const connection = this.#connections.get(activity.client.connectionId);
@@ -78,14 +78,14 @@ export function isFetching({ connection }: Reader, now: number): boolean {
   return !connection.isClosed && now - connection.fetchedAt <= maxFetchAgeMs;
 }
 
-/** Returns false if the reader has certainly not received the message. The end of a response is not known. */
-export function canHaveReceived({ position, delivery }: Reader, offset: number): boolean {
-  return delivery !== undefined && (position > offset || position === delivery.offset);
+/** Returns true if the message existed at the reader's latest delivery. */
+export function canHaveReceived({ delivery }: Reader, offset: number): boolean {
+  return delivery !== undefined && offset < delivery.end;
 }
 
-function addDelivery(reader: Reader, at: number): void {
+function addDelivery(reader: Reader, end: number, at: number): void {
   const { position: offset, delivery, retry } = reader;
   if (delivery !== undefined && offset <= delivery.offset)
     reader.retry = { offset, count: retry?.offset === offset ? retry.count + 1 : 2, at };
-  reader.delivery = { offset, at };
+  reader.delivery = { offset, end, at };
 }

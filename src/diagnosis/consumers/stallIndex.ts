@@ -14,7 +14,7 @@ import {
 import type { ClientActivity } from '../events.ts';
 import { MemberIndex } from './memberIndex.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
-import { type Reader, ReaderIndex } from './readerIndex.ts';
+import { canHaveReceived, type Reader, ReaderIndex } from './readerIndex.ts';
 
 /** The uncommitted messages of a stall. */
 interface Backlog {
@@ -23,7 +23,9 @@ interface Backlog {
   /** The offset of the first message. Undefined if there are only markers and aborted messages. */
   readonly firstOffset: number | undefined;
   readonly hasOneMessage: boolean;
-  /** The outliers among the first messages. */
+  /** The offset of the last delivery to a reader that has disconnected. */
+  readonly finalOffset: number | undefined;
+  /** The outliers around `firstOffset` and `finalOffset`. */
   readonly outliers: readonly Outlier[];
 }
 
@@ -166,17 +168,18 @@ export class StallIndex {
       });
       return undefined;
     }
-    const hasReceived = readers.some(
-      (reader) => reader.position > position || reader.delivery?.offset === position,
-    );
+    const hasReceived = readers.some((reader) => canHaveReceived(reader, position));
     if (progress.since === undefined && (owner !== undefined || hasReceived)) {
       progress.since = state.now;
       progress.initialMembers = group.members;
     }
     const durationMs = state.now - (progress.since ?? state.now);
     if (durationMs < readAfterMs) return undefined;
-    if (backlog === undefined || (backlog.end !== range.lastStable && backlog.hasOneMessage))
-      progress.backlog = readBacklog(state, progress, position, range.lastStable);
+    const last = readers.at(-1);
+    const finalOffset = last?.connection.isClosed ? last.delivery?.offset : backlog?.finalOffset;
+    const hasGrown = backlog?.hasOneMessage && backlog.end !== range.lastStable;
+    if (backlog === undefined || hasGrown || backlog.finalOffset !== finalOffset)
+      progress.backlog = readBacklog(state, progress, { position, finalOffset, end: range.lastStable });
     const firstOffset = progress.backlog?.firstOffset;
     if (durationMs < minStallMs || progress.backlog === undefined || firstOffset === undefined)
       return undefined;
@@ -204,20 +207,25 @@ function createProgress(
 function readBacklog(
   state: ClusterState,
   partition: TopicPartition,
-  position: number,
-  end: number,
+  { position, finalOffset, end }: Pick<Backlog, 'finalOffset' | 'end'> & { readonly position: number },
 ): Backlog | undefined {
   const waiting = state.readMessages(partition, position, 2);
   if (waiting === undefined) return undefined;
   const firstOffset = waiting[0]?.offset;
-  const sample =
-    firstOffset === undefined ? { own: [], all: [] } : readNeighbourhood(state, partition, firstOffset);
-  if (sample === undefined) return undefined;
-  const outliers = findOutliers(
-    sample.own.filter(({ offset }) => offset >= position),
-    sample.all,
-  );
-  return { end, firstOffset, hasOneMessage: waiting.length === 1, outliers };
+  const centers =
+    firstOffset === undefined ? [] : new Set([firstOffset, Math.max(firstOffset, finalOffset ?? 0)]);
+  const outliers: Outlier[] = [];
+  for (const center of centers) {
+    const sample = readNeighbourhood(state, partition, center);
+    if (sample === undefined) return undefined;
+    outliers.push(
+      ...findOutliers(
+        sample.own.filter(({ offset }) => offset >= position),
+        sample.all,
+      ),
+    );
+  }
+  return { end, firstOffset, finalOffset, hasOneMessage: waiting.length === 1, outliers };
 }
 
 export function toKey(groupId: string, partition: TopicPartition): string {

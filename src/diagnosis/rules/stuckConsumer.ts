@@ -5,7 +5,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import { type Difference, type Outlier, typeHeader } from '../consumers/outlier.ts';
-import { canHaveReceived, isFetching } from '../consumers/readerIndex.ts';
+import { canHaveReceived, isFetching, type Reader } from '../consumers/readerIndex.ts';
 import { keepOnePerGroup, minStallMs, type Stall, StallIndex } from '../consumers/stallIndex.ts';
 import { describePayload, describePayloads } from '../payloadKind.ts';
 import type { Problem, Rule } from '../rule.ts';
@@ -107,23 +107,14 @@ export function isReplaying({ group, readers, backlog, isOwned }: Stall, now: nu
 }
 
 /** Finds an outlier that a consumer has neither retried nor committed. */
-function findSilentFailure(stall: Stall, { members }: StallIndex, now: number): Symptom | undefined {
+function findSilentFailure(stall: Stall, index: StallIndex, now: number): Symptom | undefined {
   const { backlog, readers, client, group, ownedSince = now } = stall;
   const open = readers.filter(({ connection }) => !connection.isClosed);
   const last = readers.at(-1);
-  if (last !== undefined && open.length === 0) {
-    // A delivery after the member's last heartbeat went to another group with the same client ID.
-    if (last.delivery === undefined || members.isSilent(client.memberId, last.delivery.at)) return undefined;
-    const suspects = [backlog.firstOffset, last.delivery.offset];
-    const outlier = backlog.outliers.find(
-      ({ offset }) => suspects.includes(offset) && canHaveReceived(last, offset),
-    );
-    return outlier && { symptom: 'stopped', outlier };
-  }
+  if (last !== undefined && open.length === 0) return findCrash(stall, last, index);
   const outlier = backlog.outliers.find(({ offset }) => offset === backlog.firstOffset);
-  if (outlier === undefined || members.isSilent(client.memberId, now)) return undefined;
-  const isStreams = group.kind === 'streams' || client.clientId.includes('-StreamThread-');
-  if (Math.min(stall.durationMs, now - ownedSince) < (isStreams ? minStreamsStallMs : minStallMs))
+  if (outlier === undefined || index.members.isSilent(client.memberId, now)) return undefined;
+  if (Math.min(stall.durationMs, now - ownedSince) < (isStreams(stall) ? minStreamsStallMs : minStallMs))
     return undefined;
   if (last === undefined) return { symptom: 'waiting', outlier };
   // A paused partition is not fetched.
@@ -135,6 +126,26 @@ function findSilentFailure(stall: Stall, { members }: StallIndex, now: number): 
   return hasMovedOn && (fetchesOnDemand || group.offsets.length === 0)
     ? undefined
     : { symptom: 'waiting', outlier };
+}
+
+/** Finds an uncommitted outlier that the consumer received before it disconnected. */
+function findCrash(stall: Stall, reader: Reader, { members }: StallIndex): Symptom | undefined {
+  const { backlog, client, group } = stall;
+  const { delivery, connection } = reader;
+  // A delivery after the member's last heartbeat went to another group with the same client ID.
+  if (delivery === undefined || members.isSilent(client.memberId, delivery.at)) return undefined;
+  const hasStoppedPromptly = connection.fetchedAt - delivery.at < minStallMs;
+  const isSuspect = ({ offset }: Outlier): boolean => {
+    if (offset === backlog.firstOffset && group.offsets.length > 0) return true;
+    // Kafka Streams commits when it shuts down normally, so any uncommitted message can be the cause.
+    return hasStoppedPromptly && (offset === delivery.offset || isStreams(stall));
+  };
+  const outlier = backlog.outliers.find((item) => canHaveReceived(reader, item.offset) && isSuspect(item));
+  return outlier && { symptom: 'stopped', outlier };
+}
+
+function isStreams({ group, client }: Stall): boolean {
+  return group.kind === 'streams' || client.clientId.includes('-StreamThread-');
 }
 
 function toProblem(stall: Stall, symptom: Symptom | undefined): readonly Problem<Evidence>[] {
@@ -212,7 +223,7 @@ function describeFix(family: ClientFamily | undefined, l10n: Localizer): string 
       );
     case 'kafkajs':
       return l10n.t(
-        'Skip the message, and catch errors in eachMessage or eachBatch. KafkaJS delivers a message again if the handler throws.',
+        'Skip the message, and catch errors in eachMessage or eachBatch. If the handler throws, KafkaJS retries the message or stops the consumer.',
       );
     case 'go':
       return l10n.t(

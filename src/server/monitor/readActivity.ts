@@ -105,7 +105,11 @@ export function readResponse(
     const delivered = responses.flatMap(({ topic, topicId, partitions }) =>
       partitions
         .filter(({ records }) => (records?.length ?? 0) > 0)
-        .map(({ partitionIndex: partition }) => ({ topic: sink.getTopicName(topic, topicId), partition })),
+        .map(({ partitionIndex: partition, highWatermark: end }) => ({
+          topic: sink.getTopicName(topic, topicId),
+          partition,
+          end,
+        })),
     );
     sink.emit({ type: 'fetchCompleted', at: sink.now(), client, delivered });
   }

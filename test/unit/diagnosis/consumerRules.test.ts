@@ -82,6 +82,19 @@ describe('stuck-consumer', () => {
     assert.match(findOnly(scenario, 'stuck-consumer').message, /offset 26.*disconnected/);
   });
 
+  it('reports a consumer that commits up to the message and stops before the first evaluation', () => {
+    const scenario = new ConsumerScenario('kafkajs').publish(4).poison().publish(1);
+    scenario.start().fetch(0).commit(4).stop().run(20);
+    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 4);
+  });
+
+  it('reports Kafka Streams if it stops on a message long after its last commit', () => {
+    const scenario = caughtUp('java', { clientId: 'orders-StreamThread-1-consumer' }).publish(90);
+    scenario.fetch(24, 114).run(12);
+    scenario.publish(2).poison().fetch(114, 117).kill().run(15, 'silent');
+    assert.equal(findOnly(scenario, 'stuck-consumer').subject.offset, 116);
+  });
+
   it('is the only finding if the last message also fits commit-off-by-one', () => {
     const scenario = caughtUp('librdkafka').poison().fetch(24, 25).commit(24);
     scenario.run(25);
@@ -155,6 +168,8 @@ describe('correct consumers', () => {
       scenario.kill().poison().run(45, 'silent');
       scenario.remove('sessionTimeout').start().fetch(24).run(5, 'blocked');
     },
+    'an application that stopped without another fetch': (scenario) =>
+      scenario.publish(2).fetch(24).commit(26).stop().poison().run(60),
     'a transaction marker at the end': (scenario) => {
       scenario.cluster.ranges.set('orders-0', { start: 0, end: 25, lastStable: 25 });
       scenario.fetch(24, 25).commit(24).run(60);
@@ -185,7 +200,8 @@ describe('correct consumers', () => {
   it('reports nothing for a consumer that stores its offsets elsewhere', () => {
     const scenario = new ConsumerScenario('librdkafka').poison().publish(5);
     scenario.start().fetch(0, 6).run(30);
-    scenario.stop().start().publish(2).fetch(6, 8).run(60);
+    scenario.stop().run(20);
+    scenario.start().publish(2).fetch(6, 8).run(60);
     assert.deepEqual([...scenario.reported], []);
   });
 

@@ -92,8 +92,8 @@ export class ConsumerScenario {
     const { client } = this.#identity;
     for (const offset of offsets) {
       this.#observe({ type: 'fetched', client, ...orders, offset });
-      const hasData = offset < (this.cluster.getRange(orders)?.lastStable ?? 0);
-      this.#observe({ type: 'fetchCompleted', client, delivered: hasData ? [orders] : [] });
+      const end = this.cluster.getRange(orders)?.lastStable ?? 0;
+      this.#observe({ type: 'fetchCompleted', client, delivered: offset < end ? [{ ...orders, end }] : [] });
     }
     return this;
   }
