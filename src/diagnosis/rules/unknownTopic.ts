@@ -51,7 +51,6 @@ class TopicNameCheck implements Check<Evidence> {
     if (activity.type === 'batchSent') this.#getUse(activity.topic).producer = activity;
     else if (activity.type === 'fetched') this.#getUse(activity.topic).consumer = activity;
     else if (activity.type === 'topicAutoCreated') this.#creationTimes.set(activity.topic, activity.at);
-    else if (activity.type === 'disconnected') this.#forgetLookups(activity.client);
     else if (activity.type === 'rejected' && activity.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
       const { api, topic, at } = activity;
       if (api !== 'Metadata' || topic === undefined) return;
@@ -88,17 +87,11 @@ class TopicNameCheck implements Check<Evidence> {
     return problems;
   }
 
-  /** A tool looks a topic up once and exits. Some consumers also send one request, but stay connected. */
-  #forgetLookups({ connectionId }: ObservedClient): void {
-    for (const [topic, { errorCount, last }] of this.#missing)
-      if (errorCount === 1 && last.client.connectionId === connectionId) this.#missing.delete(topic);
-  }
-
   #checkMissing(topic: string, missing: MissingTopic, names: ReadonlySet<string>, now: number) {
     const { firstAt, last, errorCount } = missing;
     const { producer, consumer } = this.#uses.get(topic) ?? {};
     // A topic that has received messages was deleted, not misspelt.
-    if (producer !== undefined || now - firstAt < graceMs) return undefined;
+    if (producer !== undefined || errorCount < 2 || now - firstAt < graceMs) return undefined;
     const [similarTopic] = this.#listSimilar(topic, names, now);
     // A consumer may start long before its producer. Most consumers and all admin clients disable creation.
     const isProducer = last.allowsTopicCreation === true && consumer === undefined;
@@ -192,7 +185,7 @@ export const unknownTopic: Rule<Evidence> = {
     const sentences = [
       evidence.type === 'missing'
         ? l10n.t(
-            'Client {0} requested topic {1}, which does not exist. Failed requests: {2}.',
+            'Client {0} requested topic {1} {2} times, but it does not exist.',
             clientId,
             topic,
             evidence.errorCount,

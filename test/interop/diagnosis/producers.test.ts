@@ -1,14 +1,39 @@
-/** The rules about producers, with KafkaJS and with librdkafka (kcat). */
+/** The rules about producers, with KafkaJS, Java and librdkafka (kcat and confluent-kafka). */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
 import { confluentFrame } from '../../../src/schema/wire.ts';
+import { compileJava, javaFlags } from '../javaPrograms.ts';
+import { pythonWithClients } from '../pythonEnvironment.ts';
 import { type ProgramContext, type ProgramPair, testProgramPairs } from './programPairs.ts';
 
 const orders = { name: 'orders', partitions: 3 };
 const compacted = { ...orders, configs: { 'cleanup.policy': 'compact' } };
 const keys = Array.from({ length: 30 }, (_, index) => `customer-${index}`);
+
+const pythonConsumer = `
+import sys, confluent_kafka
+consumer = confluent_kafka.Consumer({'bootstrap.servers': sys.argv[1], 'group.id': 'billing', 'auto.offset.reset': 'earliest'})
+consumer.subscribe(sys.argv[2:])
+while True: consumer.poll(1)`;
+
+let python = '';
+let classPath = '';
+
+/** Resolves when the program has published its first message. */
+async function startJava({ spawn, bootstrapServers }: ProgramContext, ...options: string[]): Promise<void> {
+  const child = spawn('java', [
+    ...javaFlags,
+    '-cp',
+    classPath,
+    'ProducerMistakes',
+    bootstrapServers,
+    ...options,
+  ]);
+  assert.ok(child.stdout);
+  await once(child.stdout, 'data');
+}
 
 /** The client ID is not the default one, so the fix shows whether the library was recognised. */
 async function connectProducer({ bootstrapServers }: ProgramContext, transactionalId?: string) {
@@ -57,17 +82,10 @@ const pairs: readonly ProgramPair[] = [
     rule: 'unknown-topic',
     client: 'librdkafka',
     topics: [orders],
-    async start({ isFaulty, bootstrapServers, spawn }) {
-      // The corrected consumer also waits for a topic whose producer has not started.
-      spawn('kcat', [
-        '-b',
-        bootstrapServers,
-        '-E',
-        '-G',
-        'billing',
-        isFaulty ? 'ordres' : 'orders',
-        'refunds',
-      ]);
+    async start({ isFaulty, bootstrapServers, spawn, waitForClient }) {
+      // Both versions also wait for a topic whose producer has not started.
+      spawn(python, ['-c', pythonConsumer, bootstrapServers, isFaulty ? 'ordres' : 'orders', 'refunds']);
+      await waitForClient('rdkafka');
     },
     expected: /ordres.*orders has a similar name.*subscribe\(\)/,
   },
@@ -176,6 +194,26 @@ const pairs: readonly ProgramPair[] = [
       repeat(context, 2_000, () => kcat(context, ['a:1', 'b:2'], ...(context.isFaulty ? [] : ['-K:']))),
     expected: /INVALID_RECORD.*requires a key/,
   },
+  {
+    rule: 'producer-per-message',
+    client: 'Java',
+    topics: [orders],
+    start: (context) => startJava(context, context.isFaulty ? 'new-producers' : 'correct'),
+    expected: /producer-\d+ created \d+ producers.*one KafkaProducer/,
+  },
+  {
+    rule: 'rejected-requests',
+    client: 'Java',
+    topics: [compacted],
+    start: (context) => startJava(context, context.isFaulty ? 'no-keys' : 'correct'),
+    expected: /producer-1 received INVALID_RECORD.*requires a key/,
+  },
 ];
 
-describe('diagnosis of producers', () => testProgramPairs(pairs));
+describe('diagnosis of producers', () => {
+  before(async function () {
+    this.timeout(300_000);
+    [python, classPath] = await Promise.all([pythonWithClients(), compileJava('java-client')]);
+  });
+  testProgramPairs(pairs);
+});

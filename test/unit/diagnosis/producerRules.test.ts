@@ -71,7 +71,7 @@ describe('unknown-topic', () => {
   it('reports a producer that keeps requesting a missing topic, until the topic exists', () => {
     const cluster = new FakeCluster(unknownTopic);
     reject(cluster, 6, { topic: 'orders', allowsTopicCreation: true });
-    assert.match(cluster.run()[0]?.message ?? '', /shop requested topic orders, .*requests: 6/);
+    assert.match(cluster.run()[0]?.message ?? '', /shop requested topic orders 6 times/);
     cluster.createTopic('orders');
     assert.deepEqual(cluster.run(), []);
   });
@@ -88,15 +88,6 @@ describe('unknown-topic', () => {
       ['ordres'],
     );
     assert.deepEqual(cluster.run(60), []);
-  });
-
-  it('reports a single request for a similar name only while the client is connected', () => {
-    const cluster = new FakeCluster(unknownTopic);
-    cluster.createTopic('orders');
-    reject(cluster, 1, { topic: 'ordres' });
-    assert.equal(cluster.run(10).length, 1);
-    cluster.observe({ type: 'disconnected', client: shop });
-    assert.deepEqual(cluster.run(), []);
   });
 
   it('ignores a topic that was deleted', () => {
