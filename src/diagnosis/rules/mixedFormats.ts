@@ -7,6 +7,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState } from '../clusterState.ts';
+import { typeHeader } from '../consumers/outlier.ts';
 import { MessageSampler, type Sample, sampleLifetimeMs } from '../messageSampler.ts';
 import { classifyPayload, describePayloads, fitsKind, type PayloadKind } from '../payloadKind.ts';
 import type { Check, Problem, Rule } from '../rule.ts';
@@ -41,7 +42,6 @@ const minMessages = 3;
 const maxSchemaId = 1_000_000;
 /** The time that consumers get to show that they can read a message without a type header. */
 const commitGraceMs = 10_000;
-const typeHeader = '__TypeId__';
 
 /** The variants that one deserializer cannot both read. */
 const conflicts: Readonly<Record<string, readonly string[]>> = {

@@ -64,6 +64,11 @@ function repeat({ signal, defer }: ProgramContext, intervalMs: number, action: (
   defer(() => finished);
 }
 
+/** Starts ten actions at a time, like a web server, so that a busy machine still reaches the rule's rate. */
+function repeatConcurrently(context: ProgramContext, action: () => Promise<unknown>): void {
+  repeat(context, 2_000, () => Promise.all(Array.from({ length: 10 }, action)));
+}
+
 async function repeatSend(context: ProgramContext, topic: string, message: Message): Promise<void> {
   const producer = await connectProducer(context);
   context.defer(() => producer.disconnect());
@@ -148,7 +153,7 @@ const pairs: readonly ProgramPair[] = [
     client: 'KafkaJS',
     topics: [orders],
     async start(context) {
-      if (context.isFaulty) repeat(context, 200, () => send(context, [{ value: '{}' }]));
+      if (context.isFaulty) repeatConcurrently(context, () => send(context, [{ value: '{}' }]));
       else await repeatSend(context, 'orders', { value: '{}' });
     },
     expected: /shop created \d+ producers.*kafka\.producer\(\)/,
@@ -158,7 +163,7 @@ const pairs: readonly ProgramPair[] = [
     client: 'librdkafka',
     topics: [orders],
     async start(context) {
-      if (context.isFaulty) return repeat(context, 100, () => kcat(context, ['{}']));
+      if (context.isFaulty) return repeatConcurrently(context, () => kcat(context, ['{}']));
       for (const key of keys.slice(0, 10)) await kcat(context, [key]);
     },
     expected: /rdkafka created \d+ producers.*one Producer/,
