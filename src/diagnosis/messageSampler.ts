@@ -24,6 +24,7 @@ interface Cursor {
 export const sampleLifetimeMs = 5 * 60_000;
 const maxMessagesPerRead = 100;
 const maxReadsPerEvaluation = 16;
+const maxMessagesPerEvaluation = 500;
 /** The interval for a partition with more new messages than one read returns. */
 const busyIntervalMs = 5_000;
 const maxClockSkewMs = 10_000;
@@ -42,10 +43,12 @@ export class MessageSampler {
 
   /** Returns messages that no earlier call has returned, oldest first. Eddy's own messages are omitted. */
   read(state: ClusterState, topics: readonly TopicState[]): readonly Sample[] {
+    let messageCount = 0;
     return this.#listDue(state, topics)
       .sort((a, b) => a.cursor.nextReadAt - b.cursor.nextReadAt)
       .slice(0, maxReadsPerEvaluation)
       .flatMap(({ topic, partition, cursor, end }) => {
+        if (messageCount >= maxMessagesPerEvaluation) return [];
         const isBusy = end - cursor.offset > maxMessagesPerRead;
         if (isBusy && !cursor.isPending) cursor.offset = end - maxMessagesPerRead;
         const messages = state.readMessages(
@@ -56,6 +59,7 @@ export class MessageSampler {
         cursor.isPending = messages === undefined;
         cursor.nextReadAt = state.now + (isBusy && !cursor.isPending ? busyIntervalMs : 0);
         if (messages === undefined) return [];
+        messageCount += messages.length;
         const earliest = (cursor.readAt ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
         cursor.offset = (messages.at(-1)?.offset ?? end - 1) + 1;
         cursor.readAt = state.now;
@@ -63,7 +67,8 @@ export class MessageSampler {
         if (cursor.offset < end - 1) cursor.nextReadAt = state.now + busyIntervalMs;
         return messages.map((message) => {
           const at = message.timestamp < earliest ? state.now : Math.min(message.timestamp, state.now);
-          return { ...message, topic, partition, at };
+          const { offset, timestamp, key, value, headers, publisher } = message;
+          return { offset, timestamp, key, value, headers, publisher, topic, partition, at };
         });
       })
       .filter((sample) => sample.publisher?.family !== 'eddy' && !hasErrorHeaders(sample))

@@ -50,17 +50,26 @@ const hashPairs = hashNames.flatMap((first, index) =>
 class PartitionerCheck implements Check<Evidence> {
   readonly #sampler = new MessageSampler();
   readonly #topics = new BoundedMap<string, TopicPlacements>(maxTopics);
+  #problems: readonly Problem<Evidence>[] = [];
 
   evaluate(state: ClusterState): readonly Problem<Evidence>[] {
     const topics = state.topics.filter(({ partitionCount }) => partitionCount > 1);
     const partitionCounts = new Map(topics.map(({ id, partitionCount }) => [id, partitionCount]));
     for (const [id, { topic }] of this.#topics)
       if (partitionCounts.get(id) !== topic.partitionCount) this.#topics.delete(id);
-    for (const sample of this.#sampler.read(state, topics)) this.#add(sample);
-    return [...this.#topics.values()].flatMap(({ topic, placements }) => {
+    const samples = this.#sampler.read(state, topics);
+    for (const sample of samples) this.#add(sample);
+    // Other topics cannot have a new problem.
+    const names = new Set([
+      ...this.#problems.map(({ key }) => key),
+      ...samples.map(({ topic }) => topic.name),
+    ]);
+    this.#problems = [...this.#topics.values()].flatMap(({ topic, placements }) => {
+      if (!names.has(topic.name)) return [];
       const recent = [...placements.values()].filter(({ at }) => state.now - at < sampleLifetimeMs);
       return findConflict(topic, recent) ?? [];
     });
+    return this.#problems;
   }
 
   #add({ topic, key, partition, offset, at, publisher }: Sample): void {

@@ -220,5 +220,8 @@ describe('diagnosis of producers', () => {
     this.timeout(300_000);
     [python, classPath] = await Promise.all([pythonWithClients(), compileJava('java-client')]);
   });
-  testProgramPairs(pairs);
+  // These programs need CPU time to reach the rule's rate, so they do not run with the others.
+  const isBusy = ({ rule }: ProgramPair) => rule === 'producer-per-message';
+  describe('with long-lived clients', () => testProgramPairs(pairs.filter((pair) => !isBusy(pair))));
+  describe('with short-lived clients', () => testProgramPairs(pairs.filter(isBusy)));
 });

@@ -18,8 +18,8 @@ describe('the message sampler', () => {
     for (let partition = 0; partition < 20; partition++)
       cluster.append({ ...orders, partition }, ...Array.from({ length: 300 }, () => ({})));
     assert.deepEqual(
-      [1, 2, 3].map(() => sampler.read(cluster, cluster.topics).length),
-      [1_600, 400, 0],
+      [1, 2, 3, 4, 5].map(() => sampler.read(cluster, cluster.topics).length),
+      [500, 500, 500, 500, 0],
     );
   });
 
