@@ -40,6 +40,22 @@ function groupTimes(events: readonly ClusterEvent[]): unknown {
 }
 
 describe('timeline', () => {
+  it('shows fast rejoin as a cause, with the time that Kafka would have waited', () => {
+    const event = {
+      type: 'fastRejoin',
+      at: 9,
+      groupId: 'billing',
+      clientId: 'app',
+      savedMs: 28_400,
+    } as const;
+    const removal = { type: 'group', at: 9, event } as const;
+    assert.deepEqual(groupTimes([rebalance(1, 'billing', 1), removal]), [[9], [1]]);
+    assert.partialDeepStrictEqual(describeEvent(removal, strings), {
+      what: 'billing: fast rejoin removed app',
+      why: 'it closed its connections; Kafka would have waited 29 s longer',
+    });
+  });
+
   it('lists consequences in order under their cause, with the newest cause first', () => {
     const start = { ...kill, at: 60_000, request: { type: 'startNode', nodeId: 1 } } as const;
     assert.deepEqual(groupTimes([kill, elected, fenced, leader, start]), [[60_000], [0, 600, 1_100, 1_110]]);
