@@ -7,9 +7,13 @@ import { itSatisfiesInvariants } from './invariantTests.ts';
 
 describe('fast rejoin simulation', function () {
   this.timeout(300_000);
-  const traces = itSatisfiesInvariants([2, 4], 'consumerGroup', { fastRejoin: true });
+  const traces = itSatisfiesInvariants([7, 12], 'consumerGroup', { fastRejoin: true });
 
   it('removes killed members', () => {
-    assert.match(traces().flat().join('\n'), /fast rejoin removes/);
+    assert.ok(
+      traces()
+        .flat()
+        .some((line) => line.includes('fast rejoin removes')),
+    );
   });
 });
