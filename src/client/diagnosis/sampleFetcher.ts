@@ -29,7 +29,7 @@ interface Sampling {
 /** The limits of one fetch. A broker exceeds the size only to return a single larger batch. */
 const maxPartitions = 16;
 const maxPartitionBytes = 64 * 1024;
-const timeoutMs = 3_000;
+const timeoutMs = 5_000;
 /** A rule can need several samples together, and requests each one only when it has the previous one. */
 const maxSamples = 8 * maxPartitions;
 const sampleLifetimeMs = 60_000;
@@ -71,6 +71,8 @@ export class SampleFetcher {
         if (requests.size === 0) return false;
         const fetched = await this.#fetch(requests);
         for (const [name, { key, until }] of requests) {
+          // A partition that has only timed out is requested again by the next read.
+          if (!fetched.has(name)) continue;
           const messages = fetched.get(name);
           if (messages === undefined) this.#retryTimes.set(name, now + retryDelayMs);
           else this.#samples.set(key, { messages, until, at: now });
@@ -80,19 +82,19 @@ export class SampleFetcher {
     };
   }
 
-  /** Returns the samples that are complete, by partition. */
+  /** Returns the samples by partition. One that failed is undefined, and one that timed out is omitted. */
   async #fetch(
     requests: ReadonlyMap<string, SampleRequest>,
-  ): Promise<ReadonlyMap<string, readonly SampledMessage[]>> {
+  ): Promise<ReadonlyMap<string, readonly SampledMessage[] | undefined>> {
     const partial = new Map(
       [...requests.keys()].map((name) => [name, { messages: [] as StoredRecord[], sizeBytes: 0 }]),
     );
-    const complete = new Map<string, readonly SampledMessage[]>();
+    const complete = new Map<string, readonly SampledMessage[] | undefined>();
     const errorNames = new Set<string>();
     const finish = (name: string): void => {
       const sample = partial.get(name);
-      if (sample !== undefined && isReliable(sample.messages, errorNames))
-        complete.set(name, sample.messages);
+      if (sample !== undefined)
+        complete.set(name, isReliable(sample.messages, errorNames) ? sample.messages : undefined);
       partial.delete(name);
       if (partial.size === 0) void reading.close();
     };

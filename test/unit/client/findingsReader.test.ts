@@ -131,6 +131,16 @@ describe('FindingsReader', () => {
     assert.deepEqual(evidence, [[], undefined, ['a', 'b', 'c']]);
   });
 
+  it('requests a sample again after a read has ended without a result', async () => {
+    let readCount = 0;
+    const read: ClusterService['read'] = (options, handlers) =>
+      admin.read(readCount++ === 0 ? { ranges: [] } : options, handlers);
+    const evidence = await readEvidence({ ...withoutEddyApi, read }, (state) =>
+      readValues(state, 'orders', 0, 1),
+    );
+    assert.deepEqual(evidence, ['a']);
+  });
+
   it('requests the offsets of at most 2,000 partitions', async () => {
     const cluster = await admin.metadata();
     const orders = cluster.topics.find(({ name }) => name === 'orders') ?? assert.fail();
