@@ -9,7 +9,6 @@ import { RawClient } from '../storedData/rawClient.ts';
 import {
   captureTestEnd,
   dashboardFrame,
-  killBroker,
   openEddy,
   openPage,
   openWorkbench,
@@ -100,12 +99,13 @@ describe('VS Code window', function () {
       await openEddy(page);
       await startEmptyButton(page).click();
       await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
-      await killBroker(page, 1);
-      await page.locator('.statusbar-item', { hasText: 'Kafka 2/3' }).waitFor();
       await runCommand(page, 'Eddy: Open Dashboard');
       const dashboard = dashboardFrame(page);
       await dashboard.getByRole('tab', { name: 'Cluster' }).click();
+      await dashboard.getByRole('button', { name: 'Actions for broker 1' }).click();
+      await dashboard.getByRole('menuitem', { name: /^Kill/ }).click();
       await dashboard.getByRole('article', { name: 'Broker 1' }).getByText('killed').waitFor();
+      await page.locator('.statusbar-item', { hasText: 'Kafka 2/3' }).waitFor();
       await dashboard.getByText('Show clients of Eddy').click();
       await dashboard.getByRole('cell', { name: /^eddy connections/ }).waitFor();
       await startBroker(page, 1);

@@ -55,10 +55,10 @@ function renderDetail(text: string): TemplateResult {
 function renderTopics(label: string, topics: readonly string[]): TemplateResult | typeof nothing {
   if (topics.length === 0) return nothing;
   const links = topics.map(
-    (topic, index) =>
-      html`${index === 0 ? '' : ', '}<button type="button" class="subject" title=${topic} @click=${() => openEventTarget({ view: 'messages', topic })}>${topic}</button>`,
+    (topic) =>
+      html`<button type="button" class="subject cut" title=${topic} @click=${() => openEventTarget({ view: 'messages', topic })}><bdi>${topic}</bdi></button>`,
   );
-  return html`<span class="client-topics"><span class="muted">${label}</span> ${links}</span>`;
+  return html`<span class="client-topics"><span class="muted">${label}</span>${links}</span>`;
 }
 
 function renderPublishing(client: ClientSummary, strings: DashboardStrings): TemplateResult {
