@@ -38,6 +38,11 @@ export function isDerivedTopic(name: string): boolean {
   return derivedTopics.test(name);
 }
 
+/** Identifies a topic until it is deleted. Before Kafka 2.8, all topics have the same ID. */
+export function getTopicKey({ name, id }: TopicState): string {
+  return `${name} ${id}`;
+}
+
 export class MessageSampler {
   readonly #cursors = new BoundedMap<string, Cursor>(maxPartitions);
 

@@ -8,7 +8,7 @@ import { type RecordSide, readFrame } from '../../schema/wire.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState } from '../clusterState.ts';
 import { typeHeader } from '../consumers/outlier.ts';
-import { MessageSampler, type Sample, sampleLifetimeMs } from '../messageSampler.ts';
+import { getTopicKey, MessageSampler, type Sample, sampleLifetimeMs } from '../messageSampler.ts';
 import { classifyPayload, describePayloads, fitsKind, type PayloadKind } from '../payloadKind.ts';
 import type { Check, Problem, Rule } from '../rule.ts';
 
@@ -59,15 +59,15 @@ class FormatCheck implements Check<Evidence> {
       for (const [id, { lastAt }] of uses) if (state.now - lastAt >= sampleLifetimeMs) uses.delete(id);
     for (const sample of this.#sampler.read(state, state.topics))
       if (state.now - sample.at < sampleLifetimeMs) this.#add(sample);
-    return state.topics.flatMap(({ id, name }) => {
-      const uses = this.#topics.get(id);
-      return (uses && findProblem(state, name, [...uses.values()])) ?? [];
+    return state.topics.flatMap((topic) => {
+      const uses = this.#topics.get(getTopicKey(topic));
+      return (uses && findProblem(state, topic.name, [...uses.values()])) ?? [];
     });
   }
 
   #add(sample: Sample): void {
     const { topic, partition, offset, publisher, at } = sample;
-    const uses = this.#topics.getOrCreate(topic.id, () => new BoundedMap(maxUsesPerTopic));
+    const uses = this.#topics.getOrCreate(getTopicKey(topic), () => new BoundedMap(maxUsesPerTopic));
     for (const [aspect, variant] of listVariants(sample)) {
       const use = uses.getOrCreate(`${aspect} ${variant} ${publisher?.clientId}`, () => {
         const kind =

@@ -7,7 +7,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ClientFamily } from '../clientFamily.ts';
 import type { ClusterState, TopicState } from '../clusterState.ts';
 import { type HashName, hashKey, hashNames, type KeyHashes } from '../keyHashes.ts';
-import { MessageSampler, type Sample, sampleLifetimeMs } from '../messageSampler.ts';
+import { getTopicKey, MessageSampler, type Sample, sampleLifetimeMs } from '../messageSampler.ts';
 import type { Check, Problem, Rule } from '../rule.ts';
 
 interface HashUse {
@@ -54,7 +54,7 @@ class PartitionerCheck implements Check<Evidence> {
 
   evaluate(state: ClusterState): readonly Problem<Evidence>[] {
     const topics = state.topics.filter(({ partitionCount }) => partitionCount > 1);
-    const partitionCounts = new Map(topics.map(({ id, partitionCount }) => [id, partitionCount]));
+    const partitionCounts = new Map(topics.map((topic) => [getTopicKey(topic), topic.partitionCount]));
     for (const [id, { topic }] of this.#topics)
       if (partitionCounts.get(id) !== topic.partitionCount) this.#topics.delete(id);
     const samples = this.#sampler.read(state, topics);
@@ -78,7 +78,7 @@ class PartitionerCheck implements Check<Evidence> {
     const hashes = hashKey(key);
     const keyId = `${hashes.murmur2} ${hashes.CRC32}`;
     this.#topics
-      .getOrCreate(topic.id, () => ({ topic, placements: new BoundedMap(maxPlacementsPerTopic) }))
+      .getOrCreate(getTopicKey(topic), () => ({ topic, placements: new BoundedMap(maxPlacementsPerTopic) }))
       .placements.set(`${keyId} ${partition}`, { keyId, hashes, partition, offset, at, publisher });
   }
 }

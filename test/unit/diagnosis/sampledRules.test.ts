@@ -148,6 +148,16 @@ describe('mixed-formats', () => {
     assert.equal(publish([framed, {}, framed]).run().length, 1);
   });
 
+  it('separates the topics of a cluster that has no topic IDs', () => {
+    const cluster = new FakeCluster(mixedFormats);
+    cluster.topics = ['orders', 'logs'].map((name) => ({ name, id: '', partitionCount: 1 }));
+    for (let second = 0; second < 5; second++) {
+      cluster.append(orders, framed);
+      cluster.append({ topic: 'logs', partition: 0 }, {});
+      assert.deepEqual(cluster.run(1), []);
+    }
+  });
+
   it('reports a missing type header unless consumers do not need it', () => {
     const cluster = publish(fromTwo(typed, {}));
     assert.equal(cluster.run(10)[0]?.label, 'missing type header');
