@@ -14,7 +14,7 @@ const hosts = new Map<'java' | 'python', ChildProcess>();
 /** Publishes messages with 8-byte keys. For `stuck-consumer`, the fifth has a text key. */
 async function publish({ kafka }: ProgramContext, rule: string): Promise<void> {
   // With the consumer protocol, a late commit can succeed. A second eviction then needs more messages.
-  const count = rule === 'poll-timeout' ? 18 : 6;
+  const count = rule === 'poll-timeout' ? 30 : 6;
   const producer = kafka.producer();
   await producer.connect();
   const messages = Array.from({ length: count }, (_, index) => ({

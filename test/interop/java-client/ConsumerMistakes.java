@@ -44,8 +44,9 @@ public class ConsumerMistakes {
     config.put("enable.auto.commit", false);
     if (protocol.equals("classic")) config.put("heartbeat.interval.ms", 1000);
     if (mistake.equals("poll-timeout")) {
-      config.put("max.poll.interval.ms", 4000);
-      config.put("max.poll.records", isFaulty ? 6 : 1);
+      // With the consumer protocol, the client leaves only at a heartbeat, which is due every 5 s.
+      config.put("max.poll.interval.ms", isFaulty ? 2000 : 20000);
+      config.put("max.poll.records", isFaulty ? 12 : 1);
     }
     try {
       if (mistake.equals("never-commits")) consume(config, mistake, isFaulty, true);
@@ -63,7 +64,7 @@ public class ConsumerMistakes {
         try {
           var records = consumer.poll(Duration.ofMillis(500));
           count += records.count();
-          if (mistake.equals("poll-timeout")) Thread.sleep(1000L * records.count());
+          if (mistake.equals("poll-timeout")) Thread.sleep(600L * records.count());
           if (isFaulty && mistake.equals("never-commits")) continue;
           int increment = isFaulty && mistake.equals("commit-off-by-one") ? 0 : 1;
           for (var record : records) {
