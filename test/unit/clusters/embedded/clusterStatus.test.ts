@@ -36,6 +36,14 @@ describe('status bar', () => {
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka 2/3', 'warning']);
   });
 
+  it('warns while the registry is unavailable', () => {
+    const status = running('running');
+    assert.ok(status.kind === 'running');
+    const schemaRegistry = { url: 'http://127.0.0.1:8081', isUnavailable: true } as const;
+    const { text, severity } = statusBarView({ ...status, schemaRegistry }, l10n);
+    assert.deepEqual([text, severity], ['$(warning) Kafka: registry unavailable', 'warning']);
+  });
+
   it('warns while a fault is active', () => {
     const status = running('running', 'running');
     assert.ok(status.kind === 'running');
