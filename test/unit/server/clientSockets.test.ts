@@ -27,8 +27,9 @@ async function observeClose(close: (socket: Socket) => void, maxIdleMs = 60_000)
     const result = new Promise((resolve) =>
       mock.method(Cluster.prototype, 'disconnect', (...args: unknown[]) => resolve(args[2])),
     );
+    const software = { clientSoftwareName: '', clientSoftwareVersion: '' };
     socket.write(
-      Buffer.concat(encodeRequestFrame(apiVersionsApi, 0, { correlationId: 0, clientId: 'a' }, {})),
+      Buffer.concat(encodeRequestFrame(apiVersionsApi, 0, { correlationId: 0, clientId: 'a' }, software)),
     );
     await once(socket, 'data');
     close(socket);
