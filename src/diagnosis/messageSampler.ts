@@ -16,8 +16,8 @@ interface Cursor {
   /** Undefined until a read has succeeded. */
   readAt: number | undefined;
   nextReadAt: number;
-  /** True if the last read had no result yet. A remote cluster needs the same read again. */
-  isPending: boolean;
+  /** The number of consecutive reads without a result. A remote cluster needs the same read again. */
+  pendingCount: number;
 }
 
 /** A rule stops reporting a client that has not published for this long. */
@@ -27,6 +27,8 @@ const maxReadsPerEvaluation = 16;
 const maxMessagesPerEvaluation = 500;
 /** The interval for a partition with more new messages than one read returns. */
 const busyIntervalMs = 5_000;
+/** After this many reads without a result, the other partitions come first. */
+const maxAttemptsPerTurn = 3;
 const maxClockSkewMs = 10_000;
 const maxPartitions = 10_000;
 
@@ -55,15 +57,18 @@ export class MessageSampler {
       .flatMap(({ topic, partition, cursor, end }) => {
         if (messageCount >= maxMessagesPerEvaluation) return [];
         const isBusy = end - cursor.offset > maxMessagesPerRead;
-        if (isBusy && !cursor.isPending) cursor.offset = end - maxMessagesPerRead;
+        if (isBusy && cursor.pendingCount === 0) cursor.offset = end - maxMessagesPerRead;
         const messages = state.readMessages(
           { topic: topic.name, partition },
           cursor.offset,
           maxMessagesPerRead,
         );
-        cursor.isPending = messages === undefined;
-        cursor.nextReadAt = state.now + (isBusy && !cursor.isPending ? busyIntervalMs : 0);
-        if (messages === undefined) return [];
+        if (messages === undefined) {
+          if (++cursor.pendingCount % maxAttemptsPerTurn === 0) cursor.nextReadAt = state.now;
+          return [];
+        }
+        cursor.pendingCount = 0;
+        cursor.nextReadAt = state.now + (isBusy ? busyIntervalMs : 0);
         messageCount += messages.length;
         const earliest = (cursor.readAt ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
         cursor.offset = (messages.at(-1)?.offset ?? end - 1) + 1;
@@ -92,7 +97,7 @@ export class MessageSampler {
         const name = formatPartition({ topic: topic.name, partition });
         let cursor = this.#cursors.get(name);
         if (cursor?.topicId !== topic.id) {
-          cursor = { topicId: topic.id, offset: 0, readAt: undefined, nextReadAt: 0, isPending: false };
+          cursor = { topicId: topic.id, offset: 0, readAt: undefined, nextReadAt: 0, pendingCount: 0 };
           this.#cursors.set(name, cursor);
         }
         cursor.offset = Math.max(cursor.offset, range.start);

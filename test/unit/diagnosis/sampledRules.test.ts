@@ -35,6 +35,20 @@ describe('the message sampler', () => {
     }
     assert.deepEqual(offsets, [400, 400]);
   });
+
+  it('repeats pending reads first, but not forever', () => {
+    const cluster = new FakeCluster(mixedFormats);
+    const sampler = new MessageSampler();
+    const partitions: number[] = [];
+    cluster.createTopic('orders', 32);
+    const getRange = () => ({ start: 0, end: 1, lastStable: 1 });
+    const readMessages = ({ partition }: typeof orders) => void partitions.push(partition);
+    for (let turn = 0; turn < 4; turn++) sampler.read({ ...cluster, getRange, readMessages }, cluster.topics);
+    assert.deepEqual(
+      partitions.filter((_, index) => index % 16 === 0),
+      [0, 0, 0, 16],
+    );
+  });
 });
 
 describe('mixed-partitioners', () => {
