@@ -1,5 +1,6 @@
 /** Tests the rules about consumers with Java, librdkafka and KafkaJS. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
@@ -61,9 +62,8 @@ const startKafkaJs: Start = async ({ kafka, isFaulty, defer, signal }, rule) => 
     return consumer;
   };
   if (rule === 'never-commits') {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const first = await start(resolve);
-    await promise;
+    const progress = new EventEmitter();
+    const [first] = await Promise.all([start(() => progress.emit('end')), once(progress, 'end')]);
     await first.disconnect();
   }
   await start();
