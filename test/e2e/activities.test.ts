@@ -182,7 +182,7 @@ describe('closing the dashboard', function () {
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').dblclick();
     await page.locator('.tab.active', { hasText: 'invoices.js' }).waitFor();
     await runCommand(page, 'Quick Fix...');
-    await page.locator('.action-widget').getByText('Skip message…').waitFor();
+    await page.locator('.action-widget .monaco-list-row', { hasText: 'Skip message…' }).waitFor();
     await page.keyboard.press('Escape');
     await finding.click();
     await dashboard.getByRole('button', { name: 'Skip message…' }).click();

@@ -3,6 +3,7 @@
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   DashboardStrings,
+  FindingRow,
   GroupDiagnosis,
   GroupEvent,
   GroupSnapshot,
@@ -15,6 +16,21 @@ export interface DiagnosisSentence {
   /** The first part, which is shown in bold. */
   readonly lead: string;
   readonly rest: string;
+}
+
+/** The diagnoses that a finding explains better, or that would contradict it. */
+const weakerDiagnoses: ReadonlySet<GroupDiagnosis['kind']> = new Set([
+  'unknown',
+  'stalled',
+  'neverCommitted',
+  'idle',
+  'keepingUp',
+]);
+
+export function replacesDiagnosis(findings: readonly FindingRow[], { kind }: GroupDiagnosis): boolean {
+  return kind === 'waitingForTransaction'
+    ? findings.some(({ rule }) => rule === 'open-transaction')
+    : findings.length > 0 && weakerDiagnoses.has(kind);
 }
 
 export function describeDiagnosis(

@@ -1,24 +1,9 @@
 /** Renders the findings of the watched group, each with its fix and its actions. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { DashboardStrings, FindingRow, GroupDiagnosis } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, FindingRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
-
-/** The diagnoses that a finding explains better, or that would contradict it. */
-const weakerDiagnoses: ReadonlySet<GroupDiagnosis['kind']> = new Set([
-  'unknown',
-  'stalled',
-  'neverCommitted',
-  'idle',
-  'keepingUp',
-]);
-
-export function replacesDiagnosis(findings: readonly FindingRow[], { kind }: GroupDiagnosis): boolean {
-  return kind === 'waitingForTransaction'
-    ? findings.some(({ rule }) => rule === 'open-transaction')
-    : findings.length > 0 && weakerDiagnoses.has(kind);
-}
 
 export function renderFindings(
   findings: readonly FindingRow[],

@@ -30,8 +30,8 @@ import {
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import { renderConsumerList } from './consumerList.ts';
-import { describeDiagnosis, describeRemovedMessages } from './describeDiagnosis.ts';
-import { renderFindings, replacesDiagnosis } from './findingList.ts';
+import { describeDiagnosis, describeRemovedMessages, replacesDiagnosis } from './describeDiagnosis.ts';
+import { renderFindings } from './findingList.ts';
 import { renderGroupState } from './groupState.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
