@@ -30,7 +30,7 @@ export async function packageExtension(directory = dirname(packagedVsix)): Promi
 function stageFiles(): string {
   const staging = mkdtempSync(join(tmpdir(), 'eddy-package-'));
   const files = ['package.json', 'package.nls.json', 'package.nls.ko.json', 'l10n', '.vscodeignore'];
-  for (const name of [...files, 'LICENSE', 'CHANGELOG.md', 'docs/naming-rules.md']) {
+  for (const name of [...files, 'LICENSE', 'CHANGELOG.md', 'docs/naming-rules.md', 'docs/diagnosis.md']) {
     cpSync(join(root, name), join(staging, name), { recursive: true });
   }
   cpSync(join(root, 'dist'), join(staging, 'dist'), {
