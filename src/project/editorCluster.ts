@@ -1,0 +1,138 @@
+/**
+ * Lets other programs of the same user find the local cluster of an editor window. Each window writes one
+ * announcement file. The file contains a login, so it is private and is stored outside the project.
+ */
+import { randomUUID } from 'node:crypto';
+import { rmSync, type Stats } from 'node:fs';
+import { chmod, mkdir, readdir, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { isAbsolute, join, relative, sep } from 'node:path';
+import { ClusterClient } from '../client/clusterClient.ts';
+import type { ClusterSecurity } from '../client/model.ts';
+
+export interface EditorCluster {
+  readonly bootstrapServers: readonly string[];
+  readonly registryUrl: string | undefined;
+  /** The login that the editor uses. It is secret. */
+  readonly security: ClusterSecurity;
+  /** The absolute path of the cluster file in use. */
+  readonly clusterFile: string | undefined;
+}
+
+interface Announcement extends EditorCluster {
+  readonly clusterId: string;
+  /** The real paths of the workspace folders. */
+  readonly folders: readonly string[];
+}
+
+/** The name starts with the ID of the process that wrote the file. */
+const fileNamePattern = /^([1-9]\d*)-[\da-f-]+\.json$/;
+const maxFileBytes = 1024 * 1024;
+const verifyTimeoutMs = 3_000;
+
+/**
+ * Announces the cluster for the folders and their subfolders. Also removes the files of crashed windows.
+ * @returns a function that removes the announcement. It is synchronous, so that it can run during shutdown.
+ */
+export async function announceEditorCluster(
+  folders: readonly string[],
+  cluster: EditorCluster & { readonly clusterId: string },
+): Promise<() => void> {
+  const directory = getDirectory();
+  await mkdir(directory, { recursive: true, mode: 0o700 });
+  await chmod(directory, 0o700);
+  for (const { path, pid } of await listFiles()) if (!isOwnProcess(pid)) await rm(path, { force: true });
+  // A workspace can list a folder that no longer exists.
+  const realPaths = await Promise.all(folders.map((folder) => realpath(folder).catch(() => [])));
+  const announcement: Announcement = { ...cluster, folders: realPaths.flat() };
+  const path = join(directory, `${process.pid}-${randomUUID()}.json`);
+  await writeFile(path, JSON.stringify(announcement), { mode: 0o600, flag: 'wx' });
+  return () => rmSync(path, { force: true });
+}
+
+/**
+ * Returns the cluster of the window whose workspace contains the folder. The closest workspace folder has
+ * priority. The window's process must be alive, and the cluster must report the announced ID. Never rejects.
+ */
+export async function findEditorCluster(workspaceRoot: string): Promise<EditorCluster | undefined> {
+  const root = await realpath(workspaceRoot).catch(() => undefined);
+  if (root === undefined) return undefined;
+  // The process is checked first, so that the login is not sent to a program that has taken over the ports.
+  const files = (await listFiles()).filter(({ pid }) => isOwnProcess(pid));
+  const matches = (
+    await Promise.all(files.map(({ path }) => readMatches(path, root).catch(() => [])))
+  ).flat();
+  for (const { announcement } of matches.sort((a, b) => b.folder.length - a.folder.length)) {
+    const { bootstrapServers, registryUrl, security, clusterFile } = announcement;
+    if (await isRunning(announcement).catch(() => false))
+      return { bootstrapServers, registryUrl, security, clusterFile };
+  }
+  return undefined;
+}
+
+/** `XDG_STATE_HOME` is ignored, because MCP clients start their servers with only a few variables. */
+function getDirectory(): string {
+  const byPlatform: Partial<Record<NodeJS.Platform, string>> = {
+    win32: 'AppData/Local',
+    darwin: 'Library/Application Support',
+  };
+  const base = byPlatform[process.platform] ?? '.local/state';
+  return join(process.env.EDDY_STATE_DIR || join(homedir(), base, 'eddy'), 'editors');
+}
+
+async function listFiles(): Promise<readonly { readonly path: string; readonly pid: number }[]> {
+  const directory = getDirectory();
+  return (await readdir(directory).catch(() => [])).flatMap((name) => {
+    const pid = fileNamePattern.exec(name)?.[1];
+    return pid === undefined ? [] : [{ path: join(directory, name), pid: Number(pid) }];
+  });
+}
+
+/** Returns false if the process has ended or belongs to another user. */
+function isOwnProcess(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns one match for each announced folder that contains `root`.
+ * @throws {Error} if the file is damaged or incomplete
+ */
+async function readMatches(path: string, root: string) {
+  const stats = await stat(path);
+  if (!isPrivate(stats) || stats.size > maxFileBytes) return [];
+  const announcement: Announcement = JSON.parse(await readFile(path, 'utf8'));
+  return announcement.folders
+    .filter((folder) => {
+      const subfolder = relative(folder, root);
+      return !isAbsolute(subfolder) && subfolder.split(sep)[0] !== '..';
+    })
+    .map((folder) => ({ folder, announcement }));
+}
+
+/** Windows has no user IDs or modes. There, the ACL of the user's profile protects the file. */
+function isPrivate({ uid, mode }: Stats): boolean {
+  return process.getuid === undefined || (uid === process.getuid() && (mode & 0o077) === 0);
+}
+
+/** Queries all brokers in parallel, because a broker with a fault may never respond. */
+async function isRunning({ bootstrapServers, security, clusterId }: Announcement): Promise<boolean> {
+  const clients = bootstrapServers.map((server) => {
+    const profile = { id: 'probe', name: server, bootstrapServers: [server], security };
+    return new ClusterClient({ profile, clientId: 'eddy-probe' });
+  });
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<undefined>((resolve) => {
+    timer = setTimeout(() => resolve(undefined), verifyTimeoutMs);
+  });
+  try {
+    const info = await Promise.race([Promise.any(clients.map((client) => client.metadata())), timeout]);
+    return info?.clusterId === clusterId;
+  } finally {
+    clearTimeout(timer);
+    await Promise.all(clients.map((client) => client.close()));
+  }
+}
