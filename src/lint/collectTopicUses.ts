@@ -18,7 +18,12 @@ interface ScannedTarget {
   readonly toDisplayPath: (path: string) => string;
 }
 
-export async function collectTopicUses(targets: readonly ScannedTarget[]): Promise<readonly ReportedUse[]> {
+export interface CollectedUse extends ReportedUse {
+  /** The path relative to the service's folder. */
+  readonly pathInService: string;
+}
+
+export async function collectTopicUses(targets: readonly ScannedTarget[]): Promise<readonly CollectedUse[]> {
   const folders = await Promise.all(
     targets.map(async ({ folder, result }) => [
       await findEnclosingProject(folder),
@@ -36,6 +41,7 @@ export async function collectTopicUses(targets: readonly ScannedTarget[]): Promi
         ...use,
         absolutePath,
         service: services.serviceForFile(absolutePath),
+        pathInService: services.pathWithin(absolutePath),
         file: toDisplayPath(use.path),
       };
     });

@@ -3,25 +3,28 @@
  * naming rules. It is bundled separately.
  */
 
-import { lstat, readFile, stat } from 'node:fs/promises';
+import { lstat, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
-import { decodeText } from '../base/decodeText.ts';
 import { errorCode, errorMessage } from '../base/errors.ts';
-import { lineNumberAt } from '../base/lineIndex.ts';
 import type { LintThread } from '../host/lintThread.ts';
 import { formatAsyncApi } from '../naming/asyncApiDocument.ts';
-import { defaultConvention, type FindingSeverity } from '../naming/convention.ts';
+import type { FindingSeverity } from '../naming/convention.ts';
 import { formatMermaidDiagram } from '../naming/mermaidDiagram.ts';
-import { type LintConfig, NameLinter } from '../naming/nameLinter.ts';
-import { toEnglish } from '../naming/sentence.ts';
-import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../naming/teamConfig.ts';
+import { NameLinter } from '../naming/nameLinter.ts';
 import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
 import { collectTopicUses } from './collectTopicUses.ts';
 import type { FolderScanResult } from './folderScan.ts';
 import { findWorkTree } from './ignoreRules.ts';
+import {
+  findNearestConfig,
+  type LoadedConfig,
+  loadConfig,
+  NamingConfigError,
+  toLintConfig,
+} from './namingConfig.ts';
 import { formatJsonReport } from './report/jsonReport.ts';
 import type { CheckedName, LintReport } from './report/lintReport.ts';
 import { ProgressLine } from './report/progressLine.ts';
@@ -30,7 +33,7 @@ import { formatTerminalReport, type TerminalInfo } from './report/terminalReport
 import { formatIncompleteLines, formatSkippedLines, formatTextReport } from './report/textReport.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 
-/** An error in the arguments or the configuration. The message explains how to fix it. */
+/** An error in the arguments. The message explains how to fix it. */
 class UsageError extends Error {}
 
 const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;
@@ -99,7 +102,7 @@ export async function runLintCommand(
     const findings = report.names.flatMap((checked) => checked.findings);
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
-    if (error instanceof UsageError) {
+    if (error instanceof UsageError || error instanceof NamingConfigError) {
       writeError(`eddy: ${error.message}\n`);
       return 2;
     }
@@ -169,12 +172,6 @@ interface LintTarget {
   readonly isFile: boolean;
   readonly result: FolderScanResult;
   readonly config: LoadedConfig | undefined;
-}
-
-interface LoadedConfig {
-  /** The folder that the paths in the configuration are relative to. */
-  readonly root: string;
-  readonly config: TeamConfig;
 }
 
 async function lintPaths(
@@ -271,16 +268,6 @@ function checkNames(
   }));
 }
 
-function toLintConfig(loaded: LoadedConfig | undefined): LintConfig {
-  const config = loaded?.config;
-  return {
-    conventionFor: (path) => (config === undefined ? defaultConvention : conventionFor(config, path)),
-    baseline: config?.baseline ?? new Set(),
-    service: config?.service,
-    hasTeamConfig: config !== undefined,
-  };
-}
-
 /** Returns the path for the report, which starts with the argument that the user typed. */
 function displayPath({ argument, isFile }: LintTarget, { path }: Pick<SkippedFile, 'path'>): string {
   const argumentPath = argument.split(sep).join('/');
@@ -313,43 +300,6 @@ async function isFilePath(path: string): Promise<boolean> {
     );
     throw new UsageError(isLink ? `the link ${path} is broken` : `file or folder not found: ${path}`);
   }
-}
-
-async function findNearestConfig(
-  folder: string,
-  configsByFile: Map<string, LoadedConfig>,
-): Promise<LoadedConfig | undefined> {
-  for (let current = folder; ; current = dirname(current)) {
-    const file = join(current, teamConfigPath);
-    const cached = configsByFile.get(file);
-    if (cached !== undefined) return cached;
-    const exists = await stat(file).then(
-      (stats) => stats.isFile(),
-      () => false,
-    );
-    if (exists) {
-      const config = await loadConfig(file);
-      configsByFile.set(file, config);
-      return config;
-    }
-    if (dirname(current) === current) return undefined;
-  }
-}
-
-async function loadConfig(file: string): Promise<LoadedConfig> {
-  const bytes = await readFile(file).catch(() => undefined);
-  const text = bytes && decodeText(bytes)?.text;
-  if (text === undefined) throw new UsageError(`cannot read the configuration ${file}`);
-  const parseResult = readTeamConfig(text, defaultConvention);
-  if ('problems' in parseResult) {
-    const messages = parseResult.problems.map(({ start, path, sentence }) => {
-      const line = lineNumberAt(text, start);
-      return `${file}:${line}: ${path === '' ? '' : `${path}: `}${toEnglish(sentence)}`;
-    });
-    throw new UsageError(`invalid configuration:\n${messages.join('\n')}`);
-  }
-  const root = basename(dirname(file)) === '.eddy' ? dirname(dirname(resolve(file))) : dirname(resolve(file));
-  return { root, config: parseResult.config };
 }
 
 function severityRank(severity: FindingSeverity): number {

@@ -1,0 +1,65 @@
+/** Finds and loads the `.eddy/naming.json` that applies to a folder. */
+import { readFile, stat } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { decodeText } from '../base/decodeText.ts';
+import { lineNumberAt } from '../base/lineIndex.ts';
+import { defaultConvention } from '../naming/convention.ts';
+import type { LintConfig } from '../naming/nameLinter.ts';
+import { toEnglish } from '../naming/sentence.ts';
+import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../naming/teamConfig.ts';
+
+/** The file is unreadable or invalid. */
+export class NamingConfigError extends Error {}
+
+export interface LoadedConfig {
+  /** The folder that the paths in the configuration are relative to. */
+  readonly root: string;
+  readonly config: TeamConfig;
+}
+
+export function toLintConfig(loaded: LoadedConfig | undefined): LintConfig {
+  const config = loaded?.config;
+  return {
+    conventionFor: (path) => (config === undefined ? defaultConvention : conventionFor(config, path)),
+    baseline: config?.baseline ?? new Set(),
+    service: config?.service,
+    hasTeamConfig: config !== undefined,
+  };
+}
+
+export async function findNearestConfig(
+  folder: string,
+  configsByFile: Map<string, LoadedConfig>,
+): Promise<LoadedConfig | undefined> {
+  for (let current = folder; ; current = dirname(current)) {
+    const file = join(current, teamConfigPath);
+    const cached = configsByFile.get(file);
+    if (cached !== undefined) return cached;
+    const exists = await stat(file).then(
+      (stats) => stats.isFile(),
+      () => false,
+    );
+    if (exists) {
+      const config = await loadConfig(file);
+      configsByFile.set(file, config);
+      return config;
+    }
+    if (dirname(current) === current) return undefined;
+  }
+}
+
+export async function loadConfig(file: string): Promise<LoadedConfig> {
+  const bytes = await readFile(file).catch(() => undefined);
+  const text = bytes && decodeText(bytes)?.text;
+  if (text === undefined) throw new NamingConfigError(`cannot read the configuration ${file}`);
+  const parseResult = readTeamConfig(text, defaultConvention);
+  if ('problems' in parseResult) {
+    const messages = parseResult.problems.map(({ start, path, sentence }) => {
+      const line = lineNumberAt(text, start);
+      return `${file}:${line}: ${path === '' ? '' : `${path}: `}${toEnglish(sentence)}`;
+    });
+    throw new NamingConfigError(`invalid configuration:\n${messages.join('\n')}`);
+  }
+  const root = basename(dirname(file)) === '.eddy' ? dirname(dirname(resolve(file))) : dirname(resolve(file));
+  return { root, config: parseResult.config };
+}

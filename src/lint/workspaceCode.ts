@@ -1,0 +1,58 @@
+/**
+ * Looks up topics in the code of a folder, for a process that runs longer than one scan. Each call scans
+ * again, so that it sees edited files. The linter's thread starts with the first call, and analyses only the
+ * files that a change affects.
+ */
+import { join } from 'node:path';
+import { errorMessage } from '../base/errors.ts';
+import { LintThread } from '../host/lintThread.ts';
+import { type NameEvaluation, NameLinter } from '../naming/nameLinter.ts';
+import { type CollectedUse, collectTopicUses } from './collectTopicUses.ts';
+import { findNearestConfig, toLintConfig } from './namingConfig.ts';
+
+export interface TopicUses {
+  /** `file` is absolute, `path` is relative to the folder, and `line` starts at 0. */
+  readonly references: readonly CollectedUse[];
+  /** The reason why the references are missing. */
+  readonly problem?: string;
+}
+
+const scanTimeoutMs = 10_000;
+
+export class WorkspaceCode {
+  readonly #folder: string;
+  readonly #scanner: Pick<LintThread, 'scan'>;
+
+  /** The thread does not keep the process alive while it is idle. */
+  constructor(folder: string, scanner?: Pick<LintThread, 'scan'>) {
+    this.#folder = folder;
+    this.#scanner = scanner ?? new LintThread(join(__dirname, 'lintWorker.cjs'));
+  }
+
+  /** Never rejects. After a timeout, the next call reuses the analyses that were finished. */
+  async findTopicUses(): Promise<TopicUses> {
+    const folder = this.#folder;
+    const signal = AbortSignal.timeout(scanTimeoutMs);
+    try {
+      const result = await this.#scanner.scan(folder, { signal });
+      const toDisplayPath = (path: string): string => join(folder, path);
+      return { references: await collectTopicUses([{ folder, result, toDisplayPath }]) };
+    } catch (error) {
+      const problem = signal.aborted
+        ? `The code scan did not finish within ${scanTimeoutMs / 1000} s. Repeat the call to continue it.`
+        : `The code could not be scanned: ${errorMessage(error)}`;
+      return { references: [], problem };
+    }
+  }
+
+  /**
+   * Checks a name against the project's convention, and compares it with the existing names.
+   * @throws {NamingConfigError}
+   */
+  async checkName(name: string, existingNames: readonly string[]): Promise<NameEvaluation> {
+    const linter = new NameLinter(toLintConfig(await findNearestConfig(this.#folder, new Map())));
+    const place = { path: '', mention: false };
+    for (const other of [...existingNames, name]) linter.add({ ...place, name: other });
+    return linter.evaluate({ ...place, name });
+  }
+}
