@@ -14,7 +14,7 @@ export interface ClusterAccess {
   readonly security: ClusterSecurity;
 }
 
-/** Adds the user if the cluster requires a login. Its password is random and is never stored. */
+/** Adds the user if the cluster requires a login. Its password is random and changes with each start. */
 export function addInternalUser(options: ServerOptions): ClusterAccess {
   const { tls, sasl, authorizer } = options.security ?? {};
   // The issuer of the certificate is unknown. Verification is skipped only while all addresses are loopback

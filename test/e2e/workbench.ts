@@ -53,7 +53,10 @@ export async function openWorkbench(
   const host = await startCodeServer({
     root,
     builtinExtensions: join(prepared ?? root, 'builtin'),
-    environment: { NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache') },
+    environment: {
+      NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache'),
+      EDDY_STATE_DIR: join(root, 'state'),
+    },
     settings: { ...lightweightSettings, ...defaultSettings, ...settings },
     trustWorkspace: true,
     ...options,
