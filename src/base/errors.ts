@@ -14,3 +14,8 @@ export function errorCode(error: unknown): string | undefined {
   const code = (error as { readonly code?: unknown } | null | undefined)?.code;
   return typeof code === 'string' ? code : undefined;
 }
+
+/** Thrown for invalid arguments of a command or a tool. The command line exits with code 2. */
+export class UsageError extends Error {
+  override readonly name = 'UsageError';
+}

@@ -12,6 +12,8 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../client/produce/messageReader.ts';
+import { loadPublishEncoders } from '../client/produce/publishEncoders.ts';
+import { createShapeWarner } from '../client/produce/shapeWarner.ts';
 import { checkLimits, fetchTopicLimits } from '../client/produce/topicLimits.ts';
 import { describeKafkaError } from '../connection/failure.ts';
 import { FileSyntaxError, LineError } from '../messages/lineError.ts';
@@ -19,9 +21,7 @@ import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
-import { loadPublishEncoders } from './publishEncoders.ts';
 import { schemaOptions } from './schemaOptions.ts';
-import { createShapeWarner } from './shapeWarner.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 
 interface PublishArguments extends PublishTarget {
@@ -60,7 +60,9 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
     };
-    const shapeWarner = createShapeWarner(service, registry, topic);
+    const shapeWarner = createShapeWarner(service, registry, topic, (line, text) =>
+      printError(`warning: line ${line}: ${text}`),
+    );
     if (fileName === undefined) return await publish(service, query, reading, await shapeWarner);
     try {
       // An invalid file is reported even if the cluster is unreachable. Sending reports the cluster.

@@ -1,5 +1,8 @@
 /** Parses the arguments of the `read` command. */
 import { isPattern } from '../base/wildcard.ts';
+import type { SelectionQuery } from '../client/consume/messageSelection.ts';
+import type { ReadScope } from '../client/consume/readPlan.ts';
+import { parseReadPosition } from '../client/consume/readPosition.ts';
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
@@ -7,25 +10,10 @@ import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 import { parseFormat } from './formats.ts';
-import { parseReadPosition, type ReadPosition } from './readPosition.ts';
 import { schemaOptions } from './schemaOptions.ts';
 
-export interface ReadArguments {
+export interface ReadArguments extends ReadScope, SelectionQuery {
   readonly cluster: ClusterArguments;
-  /** Names or `*` patterns. */
-  readonly topics: readonly string[];
-  /** If true, the output names the topic of each message, even if a pattern matches only one topic. */
-  readonly isMultiTopic: boolean;
-  readonly from: ReadPosition;
-  /** The end position (exclusive). */
-  readonly to: ReadPosition;
-  /** If undefined, all partitions are read. */
-  readonly partitions: ReadonlySet<number> | undefined;
-  /** A message must pass all of these filters. */
-  readonly tests: readonly RecordTest[];
-  /** The expression of `--where`, which is also one of the `tests`. */
-  readonly where: string | undefined;
-  readonly max: number;
   readonly follow: boolean;
   readonly latestPerKey: boolean;
   readonly format: 'text' | 'json' | 'csv';

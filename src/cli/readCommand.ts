@@ -3,6 +3,9 @@
  * it also prints new messages.
  */
 import type { ClusterService } from '../client/clusterService.ts';
+import { MessageSelection } from '../client/consume/messageSelection.ts';
+import { readInOrder } from '../client/consume/readInOrder.ts';
+import { planRead } from '../client/consume/readPlan.ts';
 import type { BoundedRange, RecordsCallback } from '../client/consume/readRanges.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import {
@@ -19,12 +22,9 @@ import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';
 import { LatestPerKey, maxLatestMebibytes } from './latestPerKey.ts';
-import { MessageSelection } from './messageSelection.ts';
 import { createTextFormatter } from './messageText.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
-import { readInOrder } from './readInOrder.ts';
-import { planRead } from './readPlan.ts';
 
 const recordsPerWrite = 1_000;
 

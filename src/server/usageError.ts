@@ -1,4 +1,2 @@
-/** Thrown for invalid command-line input. The process exits with code 2. */
-export class UsageError extends Error {
-  override readonly name = 'UsageError';
-}
+/** The error for invalid command-line input. */
+export { UsageError } from '../base/errors.ts';

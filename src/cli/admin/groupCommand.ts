@@ -1,5 +1,6 @@
 /** The `group` command: describes or deletes one consumer group, or resets its offsets. */
 import type { ClusterService } from '../../client/clusterService.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
@@ -9,7 +10,6 @@ import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';
 import { getTerminal, printError } from '../output.ts';
 import { joinNegativeValues } from '../readArguments.ts';
-import { parseReadPosition } from '../readPosition.ts';
 import { formatTable } from '../table.ts';
 import { countOf, type OutputFormat, printPreview, printResult, selectSubcommand } from './subcommands.ts';
 import { requireTopic } from './topicCommand.ts';

@@ -24,9 +24,10 @@ export function findTopicFormat(
 export async function loadTopicEncoders(
   topic: string,
   context: EncoderContext,
+  sides: readonly RecordSide[] = ['key', 'value'],
 ): Promise<{ readonly encoders: PayloadEncoders } | { readonly failure: EncoderFailure }> {
   const encoders = new Map<RecordSide, PayloadEncoder>();
-  for (const side of ['key', 'value'] as const) {
+  for (const side of sides) {
     const format = findTopicFormat(context.choices, topic, side);
     if (format !== undefined && format.name !== 'schema') {
       encoders.set(side, { format, isExplicit: false });

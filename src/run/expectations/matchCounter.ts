@@ -79,13 +79,18 @@ export class MatchCounter {
     if (this.isMet) return counts;
     const { sentence, title, record } = this.#describeFailure(l10n);
     if (record === undefined) return `${sentence}\n${counts}`;
-    const reasons = this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
+    const reasons = this.explainMismatches(record, l10n);
     return [
       sentence,
       counts,
       title,
       ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`),
     ].join('\n');
+  }
+
+  /** Returns one line for each condition that the message does not meet. */
+  explainMismatches(record: StoredRecord, l10n: Localizer): readonly string[] {
+    return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
   }
 
   describeWarnings(l10n: Localizer): readonly string[] {

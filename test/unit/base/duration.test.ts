@@ -1,6 +1,6 @@
 /** Every place that accepts a duration uses the same syntax, with its own limits. */
 import assert from 'node:assert/strict';
-import { parseReadPosition } from '../../../src/cli/readPosition.ts';
+import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
 import { readDuration, readStep } from '../../../src/kafkaFile/steps.ts';
 import { readInterval } from '../../../src/kafkaFile/values.ts';
 import { parseClockAdvance } from '../../../src/server/duration.ts';

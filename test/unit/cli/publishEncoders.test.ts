@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { loadPublishEncoders } from '../../../src/cli/publishEncoders.ts';
+import { loadPublishEncoders } from '../../../src/client/produce/publishEncoders.ts';
 import { readInput } from '../client/produce/readInput.ts';
 import { listedRegistry } from '../client/schemas/listedRegistry.ts';
 

@@ -1,8 +1,8 @@
 /** The offset ranges that `eddy read` selects. */
 import assert from 'node:assert/strict';
 import type { ReadArguments } from '../../../src/cli/readArguments.ts';
-import { planRead } from '../../../src/cli/readPlan.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { planRead } from '../../../src/client/consume/readPlan.ts';
 import { FakeCluster } from '../dashboard/fakeCluster.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 

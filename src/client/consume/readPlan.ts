@@ -1,13 +1,23 @@
-/** Determines the partitions and offset ranges for the `read` command. */
-import type { ClusterService } from '../client/clusterService.ts';
-import { partitionKey } from '../client/connection/metadata.ts';
-import type { BoundedRange } from '../client/consume/readRanges.ts';
-import { selectTopics } from '../client/consume/selectTopics.ts';
-import type { PartitionOffsets, TopicInfo, TopicPartition } from '../client/model.ts';
-import { UsageError } from '../server/usageError.ts';
+/** Determines the partitions and offset ranges to read. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { partitionKey } from '../connection/metadata.ts';
+import type { PartitionOffsets, TopicInfo, TopicPartition } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
-import type { ReadArguments } from './readArguments.ts';
 import type { ReadPosition } from './readPosition.ts';
+import type { BoundedRange } from './readRanges.ts';
+import { selectTopics } from './selectTopics.ts';
+
+export interface ReadScope {
+  /** Names or `*` patterns. */
+  readonly topics: readonly string[];
+  readonly from: ReadPosition;
+  /** The end position (exclusive). */
+  readonly to: ReadPosition;
+  /** If undefined, all partitions are read. */
+  readonly partitions: ReadonlySet<number> | undefined;
+}
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];
@@ -24,7 +34,7 @@ const maxMergedPartitions = 5_000;
  * Uses the current offsets of the partitions.
  * @throws {UsageError} if a topic or a partition does not exist
  */
-export async function planRead(service: ClusterService, query: ReadArguments): Promise<ReadPlan> {
+export async function planRead(service: ClusterService, query: ReadScope): Promise<ReadPlan> {
   const { from, to } = query;
   const { selected, skipped, unmatched } = selectTopics((await service.metadata()).topics, query.topics);
   if (unmatched.length > 0) throw new UsageError(`topic not found: ${unmatched.join(', ')}`);
@@ -45,7 +55,7 @@ export async function planRead(service: ClusterService, query: ReadArguments): P
 }
 
 /** A requested partition must exist in at least one of the topics. */
-function selectPartitions(topics: readonly TopicInfo[], query: ReadArguments): readonly TopicPartition[] {
+function selectPartitions(topics: readonly TopicInfo[], query: ReadScope): readonly TopicPartition[] {
   const count = topics.reduce((max, { partitions }) => Math.max(max, partitions.length), 0);
   const missing = [...(query.partitions ?? [])].filter((partition) => partition >= count);
   if (missing.length > 0)

@@ -1,16 +1,17 @@
 /** Loads the formats and schemas that the options of `publish` select for keys and values. */
-import { englishLocalizer } from '../base/localizer.ts';
-import { escapeUnprintable } from '../base/textWidth.ts';
-import type { PayloadEncoder, PayloadEncoders } from '../client/produce/payloadEncoders.ts';
-import { findTopicFormat } from '../client/produce/topicEncoders.ts';
-import { loadEncoder } from '../client/schemas/encoder.ts';
-import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
-import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
-import { type DataFormat, readFormat } from '../kafkaFile/formats.ts';
-import { toEnglish } from '../naming/sentence.ts';
-import { parseSchemaOrigin, type RequestedSchema } from '../schema/origin.ts';
-import type { RecordSide } from '../schema/wire.ts';
-import { UsageError } from '../server/usageError.ts';
+
+import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import { type DataFormat, readFormat } from '../../kafkaFile/formats.ts';
+import { toEnglish } from '../../naming/sentence.ts';
+import { parseSchemaOrigin, type RequestedSchema } from '../../schema/origin.ts';
+import type { RecordSide } from '../../schema/wire.ts';
+import { loadEncoder } from '../schemas/encoder.ts';
+import { findNearestChoices } from '../schemas/findNearestChoices.ts';
+import { RegistryError, type RegistryService } from '../schemas/registryService.ts';
+import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
+import { findTopicFormat } from './topicEncoders.ts';
 
 type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
@@ -18,6 +19,7 @@ type EncoderOptions = {
 
 /**
  * Without an option, a side uses the topic's `format` in `.eddy/schemas.json`, or else is sent unchanged.
+ * @param root replaces the working directory. The options cannot name a file outside it.
  * @throws {UsageError} if the options are invalid or a schema does not exist
  * @throws {RegistryError} if the registry does not respond
  */
@@ -25,9 +27,10 @@ export async function loadPublishEncoders(
   options: EncoderOptions,
   topic: string,
   registry: RegistryService | undefined,
+  root?: string,
 ): Promise<PayloadEncoders> {
-  const choices = await findNearestChoices();
-  const context = { registry, choices, folder: process.cwd(), l10n: englishLocalizer };
+  const choices = await findNearestChoices(root);
+  const context = { registry, choices, folder: root ?? process.cwd(), root, l10n: englishLocalizer };
   const encoders = new Map<RecordSide, PayloadEncoder>();
   for (const side of ['key', 'value'] as const) {
     const isExplicit = (options[`${side}-format`] ?? options[`${side}-schema`]) !== undefined;

@@ -1,7 +1,8 @@
 /** Reads partition ranges as one sequence, oldest message first, in bounded memory. See `TimeMerge`. */
-import type { ClusterService } from '../client/clusterService.ts';
-import { type BoundedRange, type RecordsCallback, readRanges } from '../client/consume/readRanges.ts';
-import { TimeMerge } from '../messages/timeMerge.ts';
+
+import { TimeMerge } from '../../messages/timeMerge.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { type BoundedRange, type RecordsCallback, readRanges } from './readRanges.ts';
 
 const responseBytes = 16 * 1024 * 1024;
 /**

@@ -1,8 +1,8 @@
 /**
  * Parses the value of `--from` and `--to`: `earliest`, `latest`, an offset, a time, or the newest N messages.
  */
-import { parseTimeAgo } from '../base/duration.ts';
-import { UsageError } from '../server/usageError.ts';
+import { parseTimeAgo } from '../../base/duration.ts';
+import { UsageError } from '../../base/errors.ts';
 
 export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }

@@ -2,18 +2,29 @@
  * Applies the time range, the filters and `--max` to the messages of `read`. It counts the messages that a
  * filter could not evaluate, and collects the warnings about `--where`.
  */
-import { englishLocalizer } from '../base/localizer.ts';
-import { escapeUnprintable } from '../base/textWidth.ts';
-import type { FilterWarning } from '../messages/evaluationFailure.ts';
-import { describeFilterWarning, FilterWarningCollector } from '../messages/filterWarnings.ts';
-import type { StoredRecord } from '../messages/message.ts';
-import type { ReadArguments } from './readArguments.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import type { FilterWarning } from '../../messages/evaluationFailure.ts';
+import type { RecordTest } from '../../messages/filter.ts';
+import { describeFilterWarning, FilterWarningCollector } from '../../messages/filterWarnings.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ReadScope } from './readPlan.ts';
+
+export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
+  /** True if several topics or a pattern were requested, even if the pattern matches only one topic. */
+  readonly isMultiTopic: boolean;
+  /** A message must pass all of these filters. */
+  readonly tests: readonly RecordTest[];
+  /** The expression of `--where`, which is also one of the `tests`. */
+  readonly where: string | undefined;
+  readonly max: number;
+}
 
 /** The maximum number of distinct error reasons. Further reasons are counted together. */
 const maxReasons = 5;
 
 export class MessageSelection {
-  readonly #query: ReadArguments;
+  readonly #query: SelectionQuery;
   readonly #filterErrorCounts = new Map<string, number>();
   readonly #warningCollector: FilterWarningCollector;
   readonly #reportedParts = new Set<string>();
@@ -21,7 +32,7 @@ export class MessageSelection {
   #isPastEnd = false;
   #isFollowing = false;
 
-  constructor(query: ReadArguments) {
+  constructor(query: SelectionQuery) {
     this.#query = query;
     this.#remaining = query.max;
     this.#warningCollector = new FilterWarningCollector(query.where?.trim() ? [query.where] : []);

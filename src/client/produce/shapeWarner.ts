@@ -1,27 +1,28 @@
-/** Warns on standard error if `publish` sends messages that differ from the topic's recent messages. */
-import { englishLocalizer } from '../base/localizer.ts';
-import { escapeUnprintable } from '../base/textWidth.ts';
-import type { ClusterService } from '../client/clusterService.ts';
-import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
-import { loadTopicShape } from '../client/formats/loadTopicShape.ts';
-import type { LineMessage } from '../client/produce/messageReader.ts';
-import { findNearestChoices } from '../client/schemas/findNearestChoices.ts';
-import type { RegistryService } from '../client/schemas/registryService.ts';
-import { compareShape, type ShapeWarning } from '../messages/shape/compareShape.ts';
-import type { TopicShape } from '../messages/shape/topicShape.ts';
-import { printError } from './output.ts';
+/** Warns if the messages to publish differ from the topic's recent messages. */
+import { englishLocalizer } from '../../base/localizer.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
+import { compareShape, type ShapeWarning } from '../../messages/shape/compareShape.ts';
+import type { TopicShape } from '../../messages/shape/topicShape.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { createTopicDecoder } from '../formats/createTopicDecoder.ts';
+import { loadTopicShape } from '../formats/loadTopicShape.ts';
+import { findNearestChoices } from '../schemas/findNearestChoices.ts';
+import type { RegistryService } from '../schemas/registryService.ts';
+import type { LineMessage } from './messageReader.ts';
 
 /** Later messages are not compared, so that a large file is sent at full speed. */
 const maxComparedMessages = 1_000;
 const maxWarnings = 10;
 
-/** Returns a function that checks each batch before it is sent. Each warning is printed once. */
+/** Returns a function that checks each batch before it is sent. Each warning is reported once. */
 export async function createShapeWarner(
   service: ClusterService,
   registry: RegistryService | undefined,
   topic: string,
+  onWarning: (line: number, text: string) => void,
+  folder?: string,
 ): Promise<(batch: readonly LineMessage[]) => void> {
-  const teamChoices = await findNearestChoices();
+  const teamChoices = await findNearestChoices(folder);
   const decoder = createTopicDecoder(topic, {
     registry,
     teamChoices,
@@ -30,15 +31,15 @@ export async function createShapeWarner(
     l10n: englishLocalizer,
   });
   const shape = await loadTopicShape(service, topic, decoder);
-  const printed = new Set<string>();
+  const reported = new Set<string>();
   let remaining = maxComparedMessages;
   return (batch) => {
     if (shape === undefined || remaining <= 0) return;
     for (const message of batch.slice(0, remaining)) {
       for (const warning of compareShape(message, shape)) {
         const text = englishLocalizer.t(warning.template, ...warning.values) + formatHint(warning, shape);
-        if (printed.has(text) || printed.add(text).size > maxWarnings) continue;
-        printError(`warning: line ${message.line}: ${escapeUnprintable(text)}`);
+        if (reported.has(text) || reported.add(text).size > maxWarnings) continue;
+        onWarning(message.line, escapeUnprintable(text));
       }
     }
     remaining -= batch.length;

@@ -2,12 +2,13 @@
  * Finds where the newest N messages of some partitions start. It counts actual messages, so gaps from
  * compaction and transactions do not matter.
  */
-import type { ClusterService } from '../client/clusterService.ts';
-import { partitionKey } from '../client/connection/metadata.ts';
-import { type BoundedRange, readRanges } from '../client/consume/readRanges.ts';
-import { type RecordStamp, TailReadPlanner } from '../client/consume/tailReadPlanner.ts';
-import type { PartitionOffsets } from '../client/model.ts';
-import { byAge } from '../messages/recordList.ts';
+
+import { byAge } from '../../messages/recordList.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { partitionKey } from '../connection/metadata.ts';
+import type { PartitionOffsets } from '../model.ts';
+import { type BoundedRange, readRanges } from './readRanges.ts';
+import { type RecordStamp, TailReadPlanner } from './tailReadPlanner.ts';
 
 /**
  * Returns the start offset of each partition, by its index in `offsets`. A partition is omitted if it
