@@ -38,9 +38,9 @@ export interface Finding<Evidence = unknown> extends Problem<Evidence> {
 export interface Explanation {
   /** A few words for a row of the tree, such as "stuck on a message". */
   readonly label: string;
-  /** What happened, with the evidence. */
+  /** The problem and its evidence. */
   readonly message: string;
-  /** What to change, in the terms of the client library. */
+  /** The necessary change, in the terms of the client library. */
   readonly fix: string;
 }
 

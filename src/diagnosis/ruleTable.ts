@@ -1,11 +1,33 @@
 /** The table of all diagnosis rules. */
 import type { Localizer } from '../base/localizer.ts';
 import type { Explanation, Finding, Rule } from './rule.ts';
-import { consumerRules } from './rules/consumerRules.ts';
-import { groupRules } from './rules/groupRules.ts';
-import { producerRules } from './rules/producerRules.ts';
+import { commitOffByOne } from './rules/commitOffByOne.ts';
+import { mixedFormats } from './rules/mixedFormats.ts';
+import { mixedPartitioners } from './rules/mixedPartitioners.ts';
+import { mixedSubscriptions } from './rules/mixedSubscriptions.ts';
+import { neverCommits } from './rules/neverCommits.ts';
+import { openTransaction } from './rules/openTransaction.ts';
+import { pollTimeout } from './rules/pollTimeout.ts';
+import { producerPerMessage } from './rules/producerPerMessage.ts';
+import { rejectedRequests } from './rules/rejectedRequests.ts';
+import { skippedMessages } from './rules/skippedMessages.ts';
+import { stuckConsumer } from './rules/stuckConsumer.ts';
+import { unknownTopic } from './rules/unknownTopic.ts';
 
-export const rules: readonly Rule[] = [...groupRules, ...consumerRules, ...producerRules];
+export const rules: readonly Rule[] = [
+  skippedMessages,
+  unknownTopic,
+  mixedSubscriptions,
+  stuckConsumer,
+  pollTimeout,
+  commitOffByOne,
+  neverCommits,
+  mixedPartitioners,
+  mixedFormats,
+  producerPerMessage,
+  rejectedRequests,
+  openTransaction,
+];
 
 /** A finding can come from a cluster with a newer version of Eddy, whose rule is unknown here. */
 export function explainFinding(finding: Finding, l10n: Localizer): Explanation {

@@ -5,9 +5,14 @@ import type { GroupState, SampledMessage } from '../../../src/diagnosis/clusterS
 import { Diagnoser } from '../../../src/diagnosis/diagnoser.ts';
 import type { MemberRemoved } from '../../../src/diagnosis/events.ts';
 import type { Finding, Rule } from '../../../src/diagnosis/rule.ts';
-import { consumerRules } from '../../../src/diagnosis/rules/consumerRules.ts';
+import { commitOffByOne } from '../../../src/diagnosis/rules/commitOffByOne.ts';
+import { neverCommits } from '../../../src/diagnosis/rules/neverCommits.ts';
+import { pollTimeout } from '../../../src/diagnosis/rules/pollTimeout.ts';
+import { stuckConsumer } from '../../../src/diagnosis/rules/stuckConsumer.ts';
 import { explainFinding } from '../../../src/diagnosis/ruleTable.ts';
 import { FakeCluster, fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
+
+const consumerRules: readonly Rule[] = [stuckConsumer, commitOffByOne, pollTimeout, neverCommits];
 
 export const orders = { topic: 'orders', partition: 0 };
 const groupId = 'payment';
