@@ -27,6 +27,7 @@ const lazyChunks = [
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
   { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
   { chunk: 'project', filter: /\/projectBundle\.ts$/ },
+  { chunk: 'mcp', filter: /\/serveMcp\.ts$/ },
   { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },
 ];
 
@@ -119,6 +120,11 @@ const builds = {
     // Include the encodings, so that this single file is enough to start a cluster.
     charset: 'utf8',
     plugins: [lazyBundles(), withoutUnusedEncodings()],
+  },
+  mcp: {
+    ...node,
+    entryPoints: { mcp: 'src/mcp/serveMcp.ts' },
+    plugins: [lazyBundles(), sharedLibraries()],
   },
   package: {
     ...node,

@@ -34,7 +34,8 @@ const allowedImports: Readonly<Record<string, string>> = {
   sidebar: 'diagnosis commands clusters connection client naming schema',
   dashboard: 'diagnosis clusters run client messages kafkaFile schema',
   learn: 'diagnosis commands dashboard clusters client messages',
-  cli: 'diagnosis project server lint run connection client naming messages kafkaFile schema',
+  mcp: 'faults diagnosis project lint host run connection client naming messages kafkaFile schema',
+  cli: 'mcp diagnosis project server lint run connection client naming messages kafkaFile schema',
   ui: 'faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
 };
@@ -67,6 +68,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
   'src/server/control.ts': [
     'host',
     'client',
+    'mcp',
     'package',
     'project',
     'run',
@@ -76,7 +78,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
     'learn',
     'ui',
   ].map((folder) => `src/${folder}`),
-  'src/lint/control.ts': ['src/host', 'src/ui'],
+  'src/lint/control.ts': ['src/host', 'src/mcp', 'src/ui'],
   'src/dashboard/dashboardProtocol.ts': ['webview'],
   'src/learn/learnProtocol.ts': ['webview/learn'],
 };

@@ -20,6 +20,7 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
   ['token', async (args) => (await import('./tokenCommand.ts')).tokenCommand(args)],
   ['run', async (args) => (await import('./runCommand.ts')).runCommand(args)],
   ['exec', async (args) => (await import('./execCommand.ts')).execCommand(args)],
+  ['mcp', async (args) => (await import('./mcpCommand.ts')).mcpCommand(args)],
   ['apply', async (args) => (await import('./applyCommand.ts')).applyCommand(args)],
   ['publish', async (args) => (await import('./publishCommand.ts')).publishCommand(args)],
 ]);

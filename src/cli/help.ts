@@ -9,6 +9,7 @@ import { completionHelp } from './help/completionHelp.ts';
 import { doctorHelp } from './help/doctorHelp.ts';
 import { execHelp, temporaryClusterOptions } from './help/execHelp.ts';
 import { initHelp } from './help/initHelp.ts';
+import { mcpHelp } from './help/mcpHelp.ts';
 
 const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
   --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
@@ -174,6 +175,7 @@ ${exitCodes}`,
     examples: ['billing'],
   },
   doctor: doctorHelp,
+  mcp: mcpHelp,
   topic: topicHelp,
   group: groupHelp,
   schema: schemaHelp,

@@ -1,0 +1,15 @@
+/** The help of the `mcp` command. */
+import type { CommandHelp } from './commandHelp.ts';
+
+export const mcpHelp: CommandHelp = {
+  summary: 'let a coding agent use a cluster, through the Model Context Protocol',
+  usage: '[options]',
+  text: `Runs an MCP server on standard input and output. An MCP client starts this command.
+The server uses the editor's cluster if one runs for the workspace. Otherwise it starts a cluster on free ports,
+from the nearest .eddy/cluster.json. That cluster stops with the server.
+
+  --workspace DIR           the only folder whose files the tools read; default: the current folder
+  --cluster NAME=FILE       make the cluster of this client.properties file available, read-only; can be repeated
+  --allow-writes NAME       allow the tools to publish to this cluster; can be repeated`,
+  examples: ['--workspace .', '--cluster staging=staging.properties'],
+};

@@ -1,0 +1,59 @@
+/** The `mcp` command: reads the options and the client configs, and runs the MCP server. */
+import { realpath, stat } from 'node:fs/promises';
+import { parseArgs } from 'node:util';
+import { errorMessage } from '../base/errors.ts';
+import type { ClusterProfile } from '../client/model.ts';
+import { UsageError } from '../server/usageError.ts';
+import { readClientConfig } from './clientConfig.ts';
+import { printError } from './output.ts';
+import { startRunCluster } from './runCluster.ts';
+
+const options = {
+  workspace: { type: 'string', default: '.' },
+  cluster: { type: 'string', multiple: true },
+  'allow-writes': { type: 'string', multiple: true },
+} as const;
+
+export async function mcpCommand(args: readonly string[]): Promise<number> {
+  const { workspace, cluster = [], 'allow-writes': writableNames = [] } = parseOptions(args);
+  if (!(await stat(workspace).catch(() => undefined))?.isDirectory())
+    throw new UsageError(`--workspace ${workspace}: expected an existing folder`);
+  const remoteClusters = await readRemoteClusters(cluster, writableNames);
+  const { serveMcp } = await import('../mcp/serveMcp.ts');
+  await serveMcp({
+    version: process.env.EDDY_VERSION ?? '0.0.0',
+    root: await realpath(workspace),
+    remoteClusters,
+    startCluster: (file) => startRunCluster(file === undefined ? { 'no-file': true } : { file }),
+  });
+  // Cancelled tool calls may still have timers and threads.
+  return process.exit(0);
+}
+
+function parseOptions(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options }).values;
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}
+
+async function readRemoteClusters(
+  assignments: readonly string[],
+  writableNames: readonly string[],
+): Promise<readonly ClusterProfile[]> {
+  const profiles = new Map<string, ClusterProfile>();
+  for (const assignment of assignments) {
+    const [, name, path] = /^([\w.-]{1,64})=(.+)$/.exec(assignment) ?? [];
+    if (name === undefined || path === undefined)
+      throw new UsageError('--cluster: expected NAME=FILE, such as staging=client.properties');
+    if (name.toLowerCase() === 'embedded' || profiles.has(name))
+      throw new UsageError(`--cluster: the name ${name} is already in use. Choose another name`);
+    const profile = await readClientConfig(path, undefined, printError);
+    profiles.set(name, { ...profile, id: name, name, readOnly: !writableNames.includes(name) });
+  }
+  const unknownName = writableNames.find((name) => !profiles.has(name));
+  if (unknownName !== undefined)
+    throw new UsageError(`--allow-writes ${unknownName}: no --cluster option has this name`);
+  return [...profiles.values()];
+}

@@ -1,0 +1,81 @@
+/** The `cluster` tool: starts, describes and resets the embedded cluster. */
+import { z } from 'zod';
+import type { EddyControl } from '../client/eddyControl.ts';
+import { formatFault } from '../faults/faultSyntax.ts';
+import { getClusterVariables } from '../project/clusterVariables.ts';
+import { findEditorCluster } from '../project/editorCluster.ts';
+import { resetCluster } from '../project/resetCluster.ts';
+import type { ClusterHandle, Clusters, EmbeddedCluster } from './clusters.ts';
+import { defineTool } from './tool.ts';
+
+export const clusterTool = defineTool({
+  name: 'cluster',
+  description: `Manages the local Kafka cluster "embedded". Returns its addresses, the environment variables to run an application with, and the names of other clusters.
+start: joins the editor's cluster, or starts one on free ports with the topics, schemas and seeds of .eddy/cluster.json. Safe to repeat.
+status: changes nothing.
+reset: deletes the messages of all topics and publishes the seeds again. The editor's cluster may hold the user's data.`,
+  input: z.strictObject({
+    action: z.enum(['start', 'status', 'reset']),
+    useEditor: z
+      .boolean()
+      .optional()
+      .describe("With start: discard this server's own cluster and join the editor's"),
+  }),
+  annotations: { readOnlyHint: false, destructiveHint: true, openWorldHint: false },
+  async run({ action, useEditor }, { clusters, root }) {
+    if (useEditor && action !== 'start') throw new Error('useEditor requires the action "start".');
+    if (action === 'reset') await reset(clusters);
+    const cluster = await (action === 'start'
+      ? clusters.select(useEditor ? 'editor' : 'start')
+      : clusters.select('current'));
+    const hasUnusedEditor = cluster?.owner === 'server' && (await findEditorCluster(root)) !== undefined;
+    return {
+      ...(cluster === undefined ? { state: 'stopped' } : await describeCluster(cluster)),
+      ...(hasUnusedEditor && {
+        note: 'The editor now runs another cluster, so the user does not see this one. To switch, call start with useEditor, and restart the application with the new addresses.',
+      }),
+      otherClusters: clusters.remotes.map(({ name, service }) => ({
+        name,
+        readOnly: service.profile.readOnly,
+      })),
+    };
+  },
+});
+
+export async function getControl({ service }: ClusterHandle): Promise<EddyControl> {
+  const control = await service.eddy();
+  if (control === undefined) throw new Error('The cluster does not accept control requests. Restart it.');
+  return control;
+}
+
+export async function describeBrokers(control: EddyControl): Promise<readonly object[]> {
+  const { nodes } = await control.request({ type: 'status' }, 'status');
+  return nodes.map(({ nodeId, state, networkFault, faults }) => ({
+    id: nodeId,
+    state,
+    networkFault,
+    faults: faults?.length ? faults.map(formatFault) : undefined,
+  }));
+}
+
+async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
+  const { bootstrapServers, registryUrl, security, clusterFile } = cluster.address;
+  return {
+    state: 'running',
+    owner: cluster.owner,
+    bootstrapServers,
+    registryUrl,
+    environment: getClusterVariables(bootstrapServers.join(','), registryUrl),
+    clusterFile,
+    login: security.sasl && `SASL ${security.sasl.mechanism}, with a user of the cluster file`,
+    brokers: await getControl(cluster).then(describeBrokers),
+  };
+}
+
+async function reset(clusters: Clusters): Promise<void> {
+  const cluster = await clusters.select('default');
+  const control = await getControl(cluster);
+  const removeMessages = async () => void (await control.request({ type: 'reset' }, 'done'));
+  const file = await clusters.loadFile(cluster.address.clusterFile);
+  await (file === undefined ? removeMessages() : resetCluster(file, cluster.address, removeMessages));
+}

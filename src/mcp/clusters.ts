@@ -1,0 +1,157 @@
+/** Resolves cluster names to connections. It joins the editor's cluster, or starts one for this server. */
+import { isDeepStrictEqual } from 'node:util';
+import { englishLocalizer } from '../base/localizer.ts';
+import { ClusterClient } from '../client/clusterClient.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { FindingsReader } from '../client/diagnosis/findingsReader.ts';
+import type { ClusterProfile, ClusterSecurity } from '../client/model.ts';
+import { readOnlyService } from '../client/readOnly.ts';
+import { RegistryClient } from '../client/schemas/registryClient.ts';
+import { type EditorCluster, findEditorCluster } from '../project/editorCluster.ts';
+import { findClusterFile, type LoadedClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
+import { readEnvironments, selectEnvironment } from '../run/environments.ts';
+import type { Secrets } from './secrets.ts';
+
+export interface ClusterSources {
+  readonly root: string;
+  /** The clusters that the user has named in the server's arguments. */
+  readonly remoteClusters: readonly ClusterProfile[];
+  /** Starts a cluster on free ports, from a cluster file or with the defaults. */
+  startCluster(file: string | undefined): Promise<{
+    readonly servers: string;
+    readonly registryUrl: string | undefined;
+    readonly security: ClusterSecurity;
+    close(): Promise<unknown>;
+  }>;
+}
+
+/** The connections to one cluster. Those to a read-only cluster reject every change. */
+export interface ClusterHandle {
+  readonly name: string;
+  readonly isEmbedded: boolean;
+  readonly service: ClusterService;
+  readonly registry: RegistryClient | undefined;
+  readonly findings: FindingsReader;
+}
+
+export interface EmbeddedCluster extends ClusterHandle {
+  readonly owner: 'editor' | 'server';
+  readonly address: EditorCluster;
+  close(): Promise<unknown>;
+}
+
+/** `current` changes nothing, `default` starts the first cluster, and `start` may also replace a cluster. */
+type SelectionMode = 'current' | 'default' | 'start' | 'editor';
+
+export const embeddedName = 'embedded';
+
+export class Clusters {
+  readonly remotes: readonly ClusterHandle[];
+  readonly #sources: ClusterSources;
+  readonly #secrets: Secrets;
+  #embedded: EmbeddedCluster | undefined;
+  #file: LoadedClusterFile | undefined;
+  /** Selections run one at a time, so that concurrent calls start only one cluster. */
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(sources: ClusterSources, secrets: Secrets) {
+    this.#sources = sources;
+    this.#secrets = secrets;
+    secrets.addVariables([]);
+    this.remotes = sources.remoteClusters.map((profile) => this.#connect(profile));
+  }
+
+  /** Starts the embedded cluster if it is requested for the first time. */
+  async get(name = embeddedName): Promise<ClusterHandle> {
+    const isEmbedded = name === embeddedName;
+    const cluster = isEmbedded
+      ? await this.select('default')
+      : this.remotes.find((remote) => remote.name === name);
+    if (cluster !== undefined) return cluster;
+    const names = [embeddedName, ...this.remotes.map((remote) => remote.name)].join(', ');
+    throw new Error(
+      `There is no cluster "${name}". Use one of: ${names}. Only the user can add clusters, with --cluster in the server's configuration.`,
+    );
+  }
+
+  /** Returns the embedded cluster. The result is undefined only in the mode `current`. */
+  select(mode: 'current'): Promise<EmbeddedCluster | undefined>;
+  select(mode: Exclude<SelectionMode, 'current'>): Promise<EmbeddedCluster>;
+  select(mode: SelectionMode): Promise<EmbeddedCluster | undefined> {
+    const selection = this.#queue.then(() => this.#select(mode));
+    this.#queue = selection.catch(() => {});
+    return selection;
+  }
+
+  /** Reads the current content of a cluster file, and registers the project's secrets. */
+  async loadFile(path: string | undefined): Promise<LoadedClusterFile | undefined> {
+    const environments = await readEnvironments(this.#sources.root, englishLocalizer);
+    this.#secrets.addVariables(selectEnvironment(environments, embeddedName).secrets);
+    this.#file = path === undefined ? undefined : await loadClusterFile(path);
+    this.#secrets.add(Object.values(this.#file?.content.users ?? {}));
+    return this.#file;
+  }
+
+  async close(): Promise<void> {
+    await this.#queue;
+    await Promise.all([this.#embedded?.close(), ...this.remotes.map(({ service }) => service.close())]);
+  }
+
+  async #select(mode: SelectionMode): Promise<EmbeddedCluster | undefined> {
+    const current = this.#embedded;
+    if (current?.owner === 'server' && mode !== 'editor') return current;
+    const editor = await findEditorCluster(this.#sources.root);
+    if (editor === undefined) {
+      if (mode === 'current') return undefined;
+      if (mode === 'start' || (mode === 'default' && current === undefined)) return await this.#start();
+      throw new Error(
+        'The editor\'s cluster is not running. Ask the user to start it, or call cluster with action "start" and without useEditor to use a separate cluster.',
+      );
+    }
+    if (isDeepStrictEqual(editor, current?.address)) return current;
+    const isMoved =
+      current !== undefined && !isDeepStrictEqual(editor.bootstrapServers, current.address.bootstrapServers);
+    if (isMoved && (mode === 'default' || mode === 'current'))
+      throw new Error(
+        'The editor\'s cluster has restarted with other addresses. Call cluster with action "start", and restart the application with the new addresses.',
+      );
+    await this.loadFile(editor.clusterFile);
+    return await this.#use('editor', editor);
+  }
+
+  async #start(): Promise<EmbeddedCluster> {
+    const clusterFile = await findClusterFile(this.#sources.root);
+    await this.loadFile(clusterFile);
+    const { servers, registryUrl, security, close } = await this.#sources.startCluster(clusterFile);
+    const address = { bootstrapServers: servers.split(','), registryUrl, security, clusterFile };
+    return await this.#use('server', address, close);
+  }
+
+  async #use(
+    owner: EmbeddedCluster['owner'],
+    address: EditorCluster,
+    stop?: () => Promise<unknown>,
+  ): Promise<EmbeddedCluster> {
+    const { bootstrapServers, security, registryUrl: url } = address;
+    const profile = { id: embeddedName, name: embeddedName, bootstrapServers, security };
+    const handle = this.#connect({ ...profile, ...(url !== undefined && { schemaRegistry: { url } }) });
+    await this.#embedded?.close();
+    this.#embedded = { ...handle, owner, address, close: () => handle.service.close().finally(stop) };
+    return this.#embedded;
+  }
+
+  #connect(profile: ClusterProfile): ClusterHandle {
+    const { name, readOnly, schemaRegistry } = profile;
+    this.#secrets.addSettings(profile);
+    const reason = `The cluster "${name}" is read-only. Use the embedded cluster. Only the user can allow changes, with --allow-writes in the server's configuration.`;
+    const client = new ClusterClient({ profile });
+    const service = readOnly ? readOnlyService(client, reason) : client;
+    return {
+      name,
+      isEmbedded: name === embeddedName,
+      service,
+      registry: schemaRegistry && new RegistryClient(schemaRegistry, readOnly ? reason : undefined),
+      findings: new FindingsReader(service, { disabledRules: () => this.#file?.content.disabledRules ?? [] }),
+    };
+  }
+}

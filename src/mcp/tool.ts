@@ -1,0 +1,31 @@
+/** The definition of an MCP tool, and the arguments that several tools share. */
+import type { ToolAnnotations } from '@modelcontextprotocol/server';
+import { z } from 'zod';
+import type { Clusters } from './clusters.ts';
+
+export interface ToolContext {
+  readonly clusters: Clusters;
+  /** The real, absolute path of the workspace. */
+  readonly root: string;
+  /** Aborted when the client cancels the call or disconnects. */
+  readonly signal: AbortSignal;
+}
+
+export interface Tool<Input extends z.ZodType = z.ZodType> {
+  readonly name: string;
+  readonly description: string;
+  readonly input: Input;
+  readonly annotations: ToolAnnotations;
+  /**
+   * Returns a JSON object, with message contents under keys that start with `untrusted`.
+   * @throws {Error} with a message that explains how to correct the call
+   */
+  run(args: z.output<Input>, context: ToolContext): Promise<object>;
+}
+
+/** Infers the type of the arguments from the input schema. */
+export function defineTool<Input extends z.ZodType>(tool: Tool<Input>): Tool {
+  return tool;
+}
+
+export const clusterArgument = z.string().optional().describe('Cluster name. Default: embedded');

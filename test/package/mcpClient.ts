@@ -1,0 +1,51 @@
+/** Connects the official MCP client to the built `eddy mcp`, over standard input and output. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+
+interface McpOptions {
+  readonly args?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+  readonly protocolVersion?: string;
+}
+
+export type McpSession = Awaited<ReturnType<typeof connectMcp>>;
+type Json = ReturnType<typeof JSON.parse>;
+
+export const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
+
+/** The server's state is in the workspace, so that it never joins the cluster of a real editor. */
+export async function connectMcp(folder: string, options: McpOptions = {}) {
+  const { args = [], env, protocolVersion = '2026-07-28' } = options;
+  const client = new Client(
+    { name: 'test', version: '1.0.0' },
+    protocolVersion.startsWith('2025')
+      ? { supportedProtocolVersions: [protocolVersion] }
+      : { versionNegotiation: { mode: { pin: protocolVersion } } },
+  );
+  await client.connect(
+    new StdioClientTransport({
+      command: process.execPath,
+      args: [cliPath, 'mcp', ...args],
+      cwd: folder,
+      env: { EDDY_STATE_DIR: join(folder, '.state'), ...env },
+      stderr: 'ignore',
+    }),
+  );
+  const callForText = async (name: string, input: Record<string, unknown>, expectsError: boolean) => {
+    const { content, isError = false } = await client.callTool({ name, arguments: input });
+    const text = content.map((block) => (block.type === 'text' ? block.text : '')).join('');
+    assert.equal(isError, expectsError, `${name}: ${text}`);
+    return text;
+  };
+  return {
+    client,
+    /** Returns the parsed result of a call that must succeed. */
+    call: async (name: string, input = {}): Promise<Json> =>
+      JSON.parse(await callForText(name, input, false)),
+    /** Returns the error text of a call that must fail. */
+    fail: (name: string, input = {}) => callForText(name, input, true),
+    close: () => client.close(),
+  };
+}
