@@ -12,16 +12,23 @@ const addedTopic = 'ecommerce.order.event.added.v1';
 
 describe('project with a cluster file', function () {
   this.timeout(300_000);
-  let workbench: Workbench | undefined;
+  let workbench: Workbench;
+  let port: number;
+
+  before(async () => {
+    port = await findFreePortRange(2);
+    // The setting that disables the AI features also hides the MCP commands.
+    const settings = { 'eddy.cluster.schemaRegistry.port': port + 1, 'chat.disableAIFeatures': false };
+    workbench = await openWorkbench(settings, 'orders.kafka');
+  });
+
+  after(() => workbench?.close());
 
   afterEach(async function takeScreenshot() {
     await captureTestEnd(workbench, this.currentTest);
-    await workbench?.close();
   });
 
   it('starts from the file, applies an added topic, and does not seed again after a reload', async () => {
-    const port = await findFreePortRange(2);
-    workbench = await openWorkbench({ 'eddy.cluster.schemaRegistry.port': port + 1 }, 'orders.kafka');
     const { page, workspace } = workbench;
     const write = (path: string, text: string): void => writeFileSync(join(workspace, path), text);
     const writeClusterFile = (...topics: string[]): void =>
@@ -53,5 +60,14 @@ describe('project with a cluster file', function () {
     await page.getByRole('treeitem', { name: addedTopic }).waitFor();
     assert.deepEqual(await wire.read(seededTopic), ['0:first']);
     assert.equal(await page.locator('.notification-toast').count(), 0);
+  });
+
+  it('lists the MCP server, and starts it from the list', async () => {
+    const { page } = workbench;
+    const row = (hasText: string) => page.locator('.quick-input-list .monaco-list-row', { hasText }).first();
+    await runCommand(page, 'MCP: List Servers');
+    await row('Eddy').click();
+    await row('Start Server').click();
+    await page.locator('.part.panel .view-line', { hasText: /Discovered\s[1-9]\d*\stools/ }).waitFor();
   });
 });
