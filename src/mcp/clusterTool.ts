@@ -48,14 +48,15 @@ export async function getControl({ service }: ClusterHandle): Promise<EddyContro
   return control;
 }
 
-export async function describeBrokers(control: EddyControl): Promise<readonly object[]> {
-  const { nodes } = await control.request({ type: 'status' }, 'status');
-  return nodes.map(({ nodeId, state, networkFault, faults }) => ({
+export async function describeFaults(control: EddyControl): Promise<object> {
+  const { nodes, schemaRegistry } = await control.request({ type: 'status' }, 'status');
+  const brokers = nodes.map(({ nodeId, state, networkFault, faults }) => ({
     id: nodeId,
     state,
     networkFault,
     faults: faults?.length ? faults.map(formatFault) : undefined,
   }));
+  return { brokers, isRegistryUnavailable: schemaRegistry?.isUnavailable || undefined };
 }
 
 async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
@@ -68,7 +69,7 @@ async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
     environment: getClusterVariables(bootstrapServers.join(','), registryUrl),
     clusterFile,
     login: security.sasl && `SASL ${security.sasl.mechanism}, with a user of the cluster file`,
-    brokers: await getControl(cluster).then(describeBrokers),
+    ...(await getControl(cluster).then(describeFaults)),
   };
 }
 

@@ -25,24 +25,28 @@ const templates = new TemplateFunctionLoader();
 /**
  * Returns the input, or an error message if the file or one of its `.eddy` files is invalid.
  * @param name the name of the environment
+ * @param root If set, the run is restricted. It reads no file outside of this folder, and no environment
+ * variable of the process, so it has no secrets either.
  */
 export async function readRunInput(
   path: string,
   name: string | undefined,
   overrides: ReadonlyMap<string, string> = new Map(),
+  root?: string,
 ): Promise<RunInput | { readonly failure: string }> {
-  const result = await readTextFile(path, undefined, englishLocalizer);
+  const result = await readTextFile(path, root, englishLocalizer);
   if ('failure' in result) return result;
   const file = parseKafkaFile(result.text);
   const folder = dirname(resolve(path));
   const [environments, choices] = await Promise.all([
-    readEnvironments(folder, englishLocalizer),
-    findNearestChoices(folder),
+    readEnvironments(folder, englishLocalizer, root),
+    findNearestChoices(folder, root),
   ]);
   const [problem] = [...environments.problems, ...choices.problems];
   if (problem !== undefined) return { failure: problem };
   const environment = selectEnvironment(environments, ...(name === undefined ? [] : [name]));
   const functions = callsFunctions(file) ? await templates.load() : undefined;
+  const processEnvironment = root === undefined ? process.env : undefined;
   return {
     path,
     file,
@@ -50,6 +54,6 @@ export async function readRunInput(
     hasEnvironment: environment.name !== undefined,
     folder,
     choices,
-    variables: createRunVariables({ environment, overrides, functions, processEnvironment: process.env }),
+    variables: createRunVariables({ environment, overrides, functions, processEnvironment }),
   };
 }

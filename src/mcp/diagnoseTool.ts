@@ -1,0 +1,60 @@
+/** The `diagnose` tool: returns the findings of a cluster, with their locations in the code. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
+import type { FindingsReport } from '../client/diagnosis/findingsReader.ts';
+import { toExplainedFinding } from '../diagnosis/explainedFinding.ts';
+import { locateFinding } from '../project/locateFinding.ts';
+import type { ClusterHandle } from './clusters.ts';
+import { getWorkspaceCode } from './codeIndex.ts';
+import { clusterArgument, defineTool } from './tool.ts';
+
+const pollIntervalMs = 1_000;
+
+export const diagnoseTool = defineTool({
+  name: 'diagnose',
+  description: `Finds mistakes in running producers and consumers from their traffic, such as a stuck consumer, wrong or missing commits, skipped messages, a misspelt topic, mixed formats or partitioners, and open transactions. Each finding has evidence, a fix and the place in the code.
+Keep the application running and publish messages first. A finding needs up to 30 s to appear, so set waitSeconds. After a fix, restart the application and check again.`,
+  input: z.strictObject({
+    cluster: clusterArgument,
+    waitSeconds: z.number().min(0).max(50).default(0).describe('Wait up to this long for the first finding'),
+  }),
+  annotations: { readOnlyHint: true },
+  async run({ cluster: name, waitSeconds }, { clusters, root, signal }) {
+    const cluster = await clusters.get(name);
+    const endMs = performance.now() + waitSeconds * 1_000;
+    while (performance.now() < endMs && (await cluster.findings.read()).findings.length === 0)
+      await sleep(pollIntervalMs, undefined, { signal });
+    return await readFindings(cluster, root);
+  },
+});
+
+/** Returns the current findings, and notes on everything that was not checked. */
+export async function readFindings(
+  cluster: ClusterHandle,
+  root: string,
+): Promise<{ readonly findings: readonly object[]; readonly notes: readonly string[] }> {
+  const report = await cluster.findings.read();
+  const code = report.findings.length === 0 ? undefined : await getWorkspaceCode(root).findTopicUses();
+  const findings: object[] = [];
+  for (const finding of report.findings) {
+    const { evidence, ...explained } = toExplainedFinding(finding);
+    const locations = await locateFinding(finding.subject, code?.references ?? []);
+    const places = locations.map(({ reference }) => `${reference.path}:${reference.line + 1}`);
+    findings.push({ ...explained, code: places, untrustedEvidence: evidence });
+  }
+  return { findings, notes: [...describeGaps(report), ...(code?.problem ? [code.problem] : [])] };
+}
+
+function describeGaps(report: FindingsReport): readonly string[] {
+  const { findings, isPaused, unavailableRules, omittedTopicCount } = report;
+  return [
+    isPaused &&
+      'The diagnosis is paused, because a fault is active or a broker has just failed. Call fault with "heal", and try again after 5 s.',
+    !isPaused &&
+      findings.length === 0 &&
+      'No findings so far. A finding needs up to 30 s of traffic from the running application.',
+    unavailableRules.length > 0 &&
+      `These rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}.`,
+    omittedTopicCount > 0 && `The cluster is large. Topics not checked: ${omittedTopicCount}.`,
+  ].filter((note) => note !== false);
+}

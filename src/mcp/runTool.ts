@@ -1,0 +1,62 @@
+/** The `run` tool: runs a `.kafka` file of the workspace. */
+import { z } from 'zod';
+import { englishLocalizer } from '../base/localizer.ts';
+import { resultText } from '../run/outcome.ts';
+import { readRunInput } from '../run/readRunInput.ts';
+import { connectBrokerControl } from '../run/remoteBrokers.ts';
+import { runFile } from '../run/runFile.ts';
+import { clusterArgument, defineTool } from './tool.ts';
+import { resolveWorkspacePath } from './workspacePath.ts';
+
+export const runTool = defineTool({
+  name: 'run',
+  description: `Runs a .kafka test file that you wrote in the workspace, while the application runs. "eddy run FILE" runs it in CI. Example:
+
+PRODUCER created
+topic: orders
+key: order-1
+headers: source=test
+{ "id": "{{string.uuid}}", "amount": 12 }
+
+###
+
+CONSUMER the order is paid
+topic: payments
+-- @expect: value.orderId == "{{created.value.id}}" && value.status == "PAID"
+-- @within: 10s
+
+### separates blocks. @expect is a CEL condition on key, value and headers. Others: "-- @expect-count: 3", "-- @expect-none". A CONSUMER sees only messages published during the run, unless it has "from: earliest". Its topic must exist. After ###, "-- @do: kill 2" or "-- @do: wait 3s" is a step; faults end with the run.
+Restricted Mode always applies: no files outside the workspace, no environment variables, no secrets.`,
+  input: z.strictObject({
+    path: z.string().max(1_000).endsWith('.kafka').describe('Relative to the workspace'),
+    cluster: clusterArgument,
+    timeoutSeconds: z.number().min(1).max(300).default(50),
+  }),
+  annotations: { readOnlyHint: false, destructiveHint: true },
+  async run({ path, cluster, timeoutSeconds }, { clusters, root, signal: cancellation }) {
+    const absolutePath = await resolveWorkspacePath(root, path);
+    const { name, service, registry, isEmbedded } = await clusters.get(cluster);
+    const input = await readRunInput(absolutePath, name, new Map(), root);
+    if ('failure' in input) throw new Error(input.failure);
+    const brokers = isEmbedded ? await connectBrokerControl(service) : undefined;
+    const timeout = AbortSignal.timeout(Math.round(timeoutSeconds * 1_000));
+    const signal = AbortSignal.any([cancellation, timeout]);
+    const context = { ...input, root, service, registry, brokers, signal, l10n: englishLocalizer };
+    const results = await runFile(input.file, context);
+    const problems = results.filter(({ state }) => state === 'failed' || state === 'errored');
+    return {
+      passed: problems.length === 0 && !timeout.aborted,
+      expectationCount: results.filter(({ kind }) => kind === 'expectation').length,
+      note: timeout.aborted
+        ? `The run was stopped after ${timeoutSeconds} s. Raise timeoutSeconds.`
+        : undefined,
+      // Problems come first, so that they remain if the list is cut.
+      results: [...new Set([...problems, ...results])].map((result) => ({
+        line: result.line + 1,
+        title: result.title,
+        state: result.state,
+        untrustedText: resultText(result),
+      })),
+    };
+  },
+});
