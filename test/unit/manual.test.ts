@@ -21,7 +21,7 @@ interface Manifest {
 }
 
 /** Labels that the manual prints in bold, but that belong to VS Code. */
-const vsCodeLabels = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window'];
+const vsCodeLabels = ['Install from VSIX…', 'Reload Window', 'Developer: Reload Window', 'MCP: List Servers'];
 
 function findAll(text: string, pattern: RegExp): readonly string[] {
   return [...text.matchAll(pattern)].map(([, match = '']) => match);
