@@ -1,0 +1,192 @@
+/** The `describe` tool: the cluster, one topic, one group or one subject, or the check of a topic name. */
+import { z } from 'zod';
+import { errorMessage } from '../../base/errors.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
+import { totalLag } from '../../client/groups/lag.ts';
+import type { GroupDetail } from '../../client/model.ts';
+import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
+import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
+import type { ClusterHandle } from '../clusters.ts';
+import { getWorkspaceCode } from '../codeIndex.ts';
+import { clusterArgument, defineTool } from '../tool.ts';
+import { nameArgument } from './messageSupport.ts';
+
+/** The overview requests the offsets of only this many topics. */
+const maxCountedTopics = 200;
+
+export const describeTool = defineTool({
+  name: 'describe',
+  description:
+    'Without arguments, lists topics, consumer groups with lag, clients and schema subjects. Or pass one of topic, group, subject and checkName.',
+  input: z.strictObject({
+    cluster: clusterArgument,
+    topic: nameArgument
+      .optional()
+      .describe('Partitions, configs, publishers, groups, schemas, and the code that uses it'),
+    group: nameArgument.optional().describe('Members, offsets and lag'),
+    subject: nameArgument.optional().describe('Versions and the latest schema'),
+    checkName: nameArgument.optional().describe("Checks a new topic name against the project's convention"),
+  }),
+  annotations: { readOnlyHint: true },
+  async run({ cluster: clusterName, ...args }, { clusters, root }) {
+    if (Object.keys(args).length > 1)
+      throw new Error('Pass only one of topic, group, subject and checkName.');
+    const cluster = await clusters.get(clusterName);
+    if (args.topic !== undefined) return await describeTopic(cluster, args.topic, root);
+    if (args.group !== undefined) return await describeGroup(cluster, args.group);
+    if (args.checkName !== undefined) return await checkName(cluster, args.checkName, root);
+    if (args.subject === undefined) return await describeCluster(cluster);
+    const schema = await describeSubject(cluster, args.subject);
+    if (schema === undefined) throw notFound('subject', args.subject);
+    return schema;
+  },
+});
+
+async function describeCluster({ service, registry }: ClusterHandle) {
+  const topics = (await service.metadata()).topics.filter(
+    ({ name, internal }) => !internal && name !== '_schemas',
+  );
+  const [offsets, groups, clients, subjects] = await Promise.all([
+    service.offsets(topics.slice(0, maxCountedTopics).map(({ name }) => name)),
+    service.describeGroups().then((all) => all.map(summarizeGroup), describeFailure),
+    listClients(service).catch(describeFailure),
+    registry?.subjects().catch(describeFailure),
+  ]);
+  const countMessages = (name: string) =>
+    offsets.reduce((sum, { topic, low, high }) => sum + (topic === name ? high - low : 0), 0);
+  const summaries = topics.map(({ name, partitions }, index) => ({
+    name,
+    partitions: partitions.length,
+    messages: index < maxCountedTopics ? countMessages(name) : undefined,
+  }));
+  return { topics: summaries, groups, clients, subjects };
+}
+
+async function describeTopic(cluster: ClusterHandle, name: string, root: string) {
+  const { service } = cluster;
+  const [{ topics }, { references, problem }] = await Promise.all([
+    service.metadata(),
+    getWorkspaceCode(root).findTopicUses(),
+  ]);
+  const uses = references.filter((reference) => reference.name === name);
+  const code =
+    problem ?? uses.map(({ act, service, path, line }) => ({ act, service, at: `${path}:${line + 1}` }));
+  const topic = topics.find((candidate) => candidate.name === name);
+  if (topic === undefined && code.length === 0) throw notFound('topic', name);
+  if (topic === undefined) return { exists: false, code };
+  const choices = await findNearestChoices(root);
+  const describeSide = async (side: 'key' | 'value') => {
+    const { file, format, subject = `${name}-${side}` } = findTopicChoice(choices, name, side) ?? {};
+    return { file, format, registered: await describeSubject(cluster, subject).catch(describeFailure) };
+  };
+  const [offsets, configs, groups, publishers, key, value] = await Promise.all([
+    service.offsets([name]),
+    service.admin.describeTopicConfigs([name]).then(({ values }) => {
+      const entries = values
+        .get(name)
+        ?.filter((entry) => !entry.isDefault || entry.name === 'cleanup.policy');
+      return entries && Object.fromEntries(entries.map((entry) => [entry.name, entry.value]));
+    }, describeFailure),
+    service
+      .describeGroups()
+      .then(
+        (all) =>
+          (groupsByTopic(all).get(name) ?? []).map(({ group, partitions }) =>
+            summarizeGroup({ ...group, partitions }),
+          ),
+        describeFailure,
+      ),
+    listClients(service, name).catch(describeFailure),
+    describeSide('key'),
+    describeSide('value'),
+  ]);
+  const partitions = topic.partitions.map(({ partition, leader, replicas, isr }) => {
+    const { low, high } = offsets.find((candidate) => candidate.partition === partition) ?? {};
+    return { partition, leader, replicas, isr, start: low, end: high };
+  });
+  return { configs, publishers, groups, schemas: { key, value }, code, partitions };
+}
+
+async function describeGroup({ service }: ClusterHandle, groupId: string) {
+  const group = await service.describeGroup(groupId);
+  if (group.state === 'Dead') throw notFound('group', groupId);
+  const members = group.members.map(({ clientId, subscribedTopics, assignment }) => ({
+    clientId,
+    subscribedTopics,
+    assignment,
+  }));
+  const partitions = group.partitions.map(({ topic, partition, committed, end, lag }) => ({
+    topic,
+    partition,
+    committed,
+    end,
+    lag,
+  }));
+  return { ...summarizeGroup(group), type: group.type, members, partitions };
+}
+
+async function describeSubject({ registry }: ClusterHandle, subject: string) {
+  const latest = await registry?.version(subject, 'latest');
+  return latest && { ...latest, versions: await registry?.versions(subject) };
+}
+
+async function checkName({ service }: ClusterHandle, name: string, root: string) {
+  const code = getWorkspaceCode(root);
+  const [{ topics }, { references, problem }] = await Promise.all([service.metadata(), code.findTopicUses()]);
+  const { verdict, findings } = await code.checkName(
+    name,
+    [...topics, ...references].map((known) => known.name),
+  );
+  return {
+    verdict: verdict === 'convention' ? 'violates the convention' : verdict,
+    exists: topics.some((topic) => topic.name === name),
+    problems: findings.map(({ message, suggestion }) => ({ message, suggestion })),
+    note: problem,
+  };
+}
+
+function summarizeGroup({ groupId, state, members, partitions, failure }: GroupDetail) {
+  const topics = [...new Set(partitions.map(({ topic }) => topic))];
+  return {
+    groupId,
+    state,
+    members: members.length,
+    topics,
+    lag: totalLag(partitions).lag,
+    error: failure?.message,
+  };
+}
+
+/** With a topic, returns only its publishers. */
+async function listClients(service: ClusterService, topic?: string) {
+  const response = await (await service.eddy())?.request({ type: 'listClients' }, 'clients');
+  if (response === undefined) return 'Only an Eddy cluster reports its clients.';
+  return response.list.clients.flatMap(
+    ({ clientId, library, connectionCount, reads, lastError, ...client }) => {
+      const writes = client.writes
+        .filter((written) => topic === undefined || written.topic === topic)
+        .map(({ topic, messageCount, acks, lastSentAt }) => ({
+          topic,
+          messageCount,
+          acks,
+          lastSent: new Date(lastSentAt).toJSON(),
+        }));
+      const isListed = topic === undefined || writes.length > 0;
+      return isListed
+        ? [{ clientId, library, isConnected: connectionCount > 0, writes, reads, lastError }]
+        : [];
+    },
+  );
+}
+
+/** A missing permission or a failed registry affects only its part of the result. */
+function describeFailure(error: unknown): string {
+  return `Unavailable: ${errorMessage(error)}`;
+}
+
+function notFound(kind: string, name: string): Error {
+  return new Error(
+    `The ${kind} "${name}" does not exist. Call describe without arguments to list the ${kind}s.`,
+  );
+}

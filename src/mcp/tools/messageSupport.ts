@@ -1,0 +1,66 @@
+/** The arguments, decoding and wording that the message tools share. */
+import { z } from 'zod';
+import { englishLocalizer as l10n } from '../../base/localizer.ts';
+import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
+import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
+import { compileConditions } from '../../messages/conditions.ts';
+import { parseReadFormat } from '../../messages/formats/readFormats.ts';
+import type { ClusterHandle } from '../clusters.ts';
+
+export const filterExample = 'key == 13 && value.status == "PAID" && headers["source"] == "web"';
+export const nameArgument = z.string().min(1).max(249);
+export const filterArgument = z.string().min(1).max(2_000).optional();
+
+/** A format has no argument here, because an argument could name a file outside the workspace. */
+const formatArgument = z
+  .string()
+  .regex(/^[\w-]+$/, 'Expected a format name, such as long')
+  .optional();
+export const formatArguments = {
+  keyFormat: formatArgument.describe('Overrides detection: string, long, integer, uuid, bytes…'),
+  valueFormat: formatArgument,
+};
+
+/** Decodes with the registry and `.eddy/schemas.json`, and detects other formats. */
+export async function loadDecoders(
+  { registry }: ClusterHandle,
+  root: string,
+  formats: { readonly keyFormat?: string | undefined; readonly valueFormat?: string | undefined } = {},
+) {
+  for (const name of ['keyFormat', 'valueFormat'] as const) {
+    const parsed = parseReadFormat(formats[name] ?? 'auto');
+    if ('problem' in parsed)
+      throw new Error(`${name}: ${l10n.t(parsed.problem.template, ...parsed.problem.values)}`);
+  }
+  const teamChoices = await findNearestChoices(root);
+  const override = (field: string) => {
+    const format = field === 'key' ? formats.keyFormat : field === 'value' ? formats.valueFormat : undefined;
+    return format === undefined ? undefined : { format };
+  };
+  return {
+    problems: teamChoices.problems,
+    createDecoder: (topic: string) =>
+      createTopicDecoder(topic, { registry, teamChoices, override, detects: true, l10n }),
+  };
+}
+
+export function parseFilter(filter: string | undefined) {
+  const compiled = filter === undefined ? { conditions: [] } : compileConditions(filter);
+  if ('conditions' in compiled) return compiled.conditions;
+  const { kind, detail } = compiled.error;
+  const reason = kind === 'result' ? `The result must be true or false, not ${detail}` : detail;
+  throw new Error(`Invalid filter: ${reason}. Example: ${filterExample}`);
+}
+
+/**
+ * Replaces the options of the command line and of `.kafka` files in a shared text with the tools' arguments.
+ */
+export function toArgumentNames(text: string): string {
+  return text
+    .replace(
+      /(?:--)?\b(key|value)-(format|schema|message)\b/g,
+      (_, side: string, name: string) => side + name.charAt(0).toUpperCase() + name.slice(1),
+    )
+    .replace(/^--where/, 'filter')
+    .replace(/ If the whole line is the value.*| Add --header-format auto\./, '');
+}

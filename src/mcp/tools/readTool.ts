@@ -1,0 +1,99 @@
+/** The `read` tool: returns one page of a topic's messages. */
+import { z } from 'zod';
+import { MessageSelection } from '../../client/consume/messageSelection.ts';
+import { readPage } from '../../client/consume/readPage.ts';
+import { planRead } from '../../client/consume/readPlan.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
+import type { BoundedRange } from '../../client/consume/readRanges.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import { previewMessage } from '../../messages/messagePreview.ts';
+import { clusterArgument, defineTool } from '../tool.ts';
+import {
+  filterArgument,
+  filterExample,
+  formatArguments,
+  loadDecoders,
+  nameArgument,
+  parseFilter,
+  toArgumentNames,
+} from './messageSupport.ts';
+
+/** Less than the limit of a result, so that the cursor accounts for every omitted message. */
+const maxPageBytes = 28_000;
+
+export const readTool = defineTool({
+  name: 'read',
+  description:
+    'Reads and decodes messages of a topic, by default the newest. Joins no group and commits nothing. To wait for a message, use wait_for.',
+  input: z.strictObject({
+    cluster: clusterArgument,
+    topic: nameArgument,
+    filter: filterArgument.describe(`CEL, e.g. ${filterExample}`),
+    from: z.string().optional().describe('Read forward from: "earliest", an offset, an ISO time or "-10m"'),
+    to: z.string().optional().describe('Exclusive end: an offset or a time'),
+    partition: z.int().min(0).max(1e6).optional(),
+    limit: z.int().min(1).max(200).default(20),
+    cursor: z
+      .string()
+      .regex(/^(\d+:\d+-\d+,?)+$/, 'Expected the cursor of the previous result')
+      .optional(),
+    ...formatArguments,
+  }),
+  annotations: { readOnlyHint: true },
+  async run(args, { clusters, root, signal }) {
+    const { topic, filter, limit, partition, cursor } = args;
+    if (topic.includes('*')) throw new Error('topic must be one name. To search several topics, use trace.');
+    const tests = parseFilter(filter).map(({ test }) => test);
+    const from = parseReadPosition(args.from ?? 'earliest', 'from', Date.now());
+    const to = parseReadPosition(args.to ?? 'latest', 'to', Date.now());
+    if (to.kind === 'newest' || to.kind === 'earliest') throw new Error('to must be an offset or a time.');
+    const cluster = await clusters.get(args.cluster);
+    const { createDecoder, problems } = await loadDecoders(cluster, root, args);
+    const partitions = partition === undefined ? undefined : new Set([partition]);
+    const { ranges, leaderless } = await planRead(cluster.service, { topics: [topic], from, to, partitions });
+    const selection = new MessageSelection({
+      from,
+      to,
+      tests,
+      where: filter,
+      isMultiTopic: false,
+      max: Infinity,
+    });
+    const decoder = createDecoder(topic);
+    const preview = (record: StoredRecord) => previewMessage(record, limit === 1 ? 20_000 : undefined);
+    const isBackward = args.from === undefined;
+    const { records, scannedCount, remaining } = await readPage(cluster.service, {
+      ranges: cursor === undefined ? ranges : applyCursor(ranges, cursor),
+      isBackward,
+      isFiltered: tests.length > 0 || to.kind === 'time',
+      maxMessages: limit,
+      maxSize: maxPageBytes,
+      measure: (record) => Buffer.byteLength(JSON.stringify(preview(record))),
+      select: async (batch) => selection.select(await decoder.decode(batch)),
+      signal,
+    });
+    const messages = records.map(preview);
+    const hasCutValue = limit > 1 && messages.some((message) => 'valueCutFromBytes' in message);
+    const notes = [
+      ...problems,
+      decoder.schemaProblem,
+      ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
+      ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),
+      hasCutValue &&
+        'Long values were cut. To see more of one, set partition, from (its offset) and limit 1.',
+      remaining.length > 0 &&
+        `The result was cut. For ${isBackward ? 'older' : 'newer'} messages, repeat the call with this cursor.`,
+    ].filter(Boolean);
+    const next = remaining.map((range) => `${range.partition}:${range.offset}-${range.until}`).join();
+    return { scannedCount, notes, cursor: next || undefined, untrustedMessages: messages };
+  },
+});
+
+/** Limits the ranges to those of the cursor, which has the form `PARTITION:OFFSET-UNTIL,…`. */
+function applyCursor(ranges: readonly BoundedRange[], cursor: string): readonly BoundedRange[] {
+  const parts = cursor.split(',').map((part) => part.split(/[:-]/).map(Number));
+  return ranges.map((range) => {
+    const [, offset = 0, until = 0] = parts.find(([partition]) => partition === range.partition) ?? [];
+    return { ...range, offset: Math.max(range.offset, offset), until: Math.min(range.until, until) };
+  });
+}

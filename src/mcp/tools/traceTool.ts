@@ -1,0 +1,52 @@
+/** The `trace` tool: follows one value through all topics. */
+import { z } from 'zod';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
+import { maxTraceValueLength, type TraceOrigin, traceValue } from '../../client/trace/traceValue.ts';
+import { previewMessage } from '../../messages/messagePreview.ts';
+import { clusterArgument, defineTool } from '../tool.ts';
+import { loadDecoders, nameArgument } from './messageSupport.ts';
+
+const maxSteps = 30;
+const maxValueLength = 600;
+const timeoutMs = 30_000;
+
+export const traceTool = defineTool({
+  name: 'trace',
+  description:
+    'Follows one value, such as an order ID, through the keys, headers and fields of all topics. Returns the messages in time order, which shows where a flow stopped.',
+  input: z.strictObject({
+    cluster: clusterArgument,
+    value: z.union([z.string().min(1).max(maxTraceValueLength), z.number()]),
+    in: z
+      .string()
+      .regex(/^(key|(value|headers)\..+)$/, 'Expected key, value.FIELD or headers.NAME')
+      .optional()
+      .describe('Where the value is from, to avoid chance matches: key, value.orderId or headers.traceId'),
+    topics: z.array(nameArgument).min(1).max(100).optional().describe('Names or * patterns'),
+  }),
+  annotations: { readOnlyHint: true },
+  async run(args, { clusters, root, signal }) {
+    const cluster = await clusters.get(args.cluster);
+    const { createDecoder, problems } = await loadDecoders(cluster, root);
+    const request = { value: String(args.value), origin: toOrigin(args.in), topics: args.topics };
+    const options = { createDecoder, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
+    const { steps, scanned, gaps } = await traceValue(cluster.service, request, options);
+    const notes = [...problems, ...describeTraceGaps(gaps, englishLocalizer)];
+    if (steps.length > maxSteps)
+      notes.push(`The result was cut to the newest ${maxSteps} matches. Narrow it with in or topics.`);
+    const untrustedSteps = steps.slice(-maxSteps).map(({ record, matchedIn }) => ({
+      topic: record.topic,
+      matchedIn,
+      ...previewMessage(record, maxValueLength),
+    }));
+    return { matchCount: steps.length, scannedCount: scanned, notes, untrustedSteps };
+  },
+});
+
+function toOrigin(place: string | undefined): TraceOrigin | undefined {
+  if (place === undefined) return undefined;
+  if (place === 'key') return { kind: 'key' };
+  if (place.startsWith('headers.')) return { kind: 'header', name: place.slice('headers.'.length) };
+  return { kind: 'field', path: place.match(/[^.[\]"*]+/g) ?? [] };
+}

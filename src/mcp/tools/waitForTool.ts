@@ -1,0 +1,155 @@
+/** The `wait_for` tool: waits for a message or a group. A timeout is a result that explains the state. */
+import { z } from 'zod';
+import { errorMessage } from '../../base/errors.ts';
+import { englishLocalizer as l10n } from '../../base/localizer.ts';
+import { pollUntil } from '../../base/retry.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { planRead } from '../../client/consume/readPlan.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
+import { checkGroup } from '../../client/groups/checkGroup.ts';
+import { toExplainedFinding } from '../../diagnosis/explainedFinding.ts';
+import { previewMessage } from '../../messages/messagePreview.ts';
+import { MatchCounter } from '../../run/expectations/matchCounter.ts';
+import { isRetriable } from '../../run/expectations/topicOffsets.ts';
+import { TopicWatch } from '../../run/expectations/topicWatch.ts';
+import type { ClusterHandle } from '../clusters.ts';
+import { clusterArgument, defineTool, type ToolContext } from '../tool.ts';
+import {
+  filterArgument,
+  formatArguments,
+  loadDecoders,
+  nameArgument,
+  parseFilter,
+  toArgumentNames,
+} from './messageSupport.ts';
+import { publishMarks } from './publishMark.ts';
+
+/** The time after the deadline for reading the messages that arrived before it. */
+const graceMs = 5_000;
+const defaultLookBack = '-1m';
+
+const input = z.strictObject({
+  cluster: clusterArgument,
+  topic: nameArgument.optional(),
+  filter: filterArgument.describe('CEL as in read, e.g. value.id == 13'),
+  from: z.string().optional().describe('"earliest", "latest", an offset or a time such as "-10m"'),
+  ...formatArguments,
+  group: nameArgument.optional(),
+  until: z.enum(['assigned', 'lag0']).optional().describe('For group. Default: assigned'),
+  // Many clients cancel a call after 60 s.
+  timeoutSeconds: z.number().min(0).max(45).default(15),
+});
+type Arguments = z.infer<typeof input>;
+
+export const waitForTool = defineTool({
+  name: 'wait_for',
+  description:
+    'Waits for a matching message in topic, or until group has its partitions or lag 0. Messages count from just before your last publish (without one, from a minute ago), so a reply that already arrived is found. On timeout returns met: false with the closest message and the diagnosis findings.',
+  input,
+  annotations: { readOnlyHint: true },
+  async run(args, context) {
+    const { topic, group } = args;
+    const name = topic ?? group;
+    const isMixed = (group === undefined ? args.until : (topic ?? args.filter ?? args.from)) !== undefined;
+    if (name === undefined || isMixed)
+      throw new Error('Pass either topic (with filter and from) or group (with until).');
+    const cluster = await context.clusters.get(args.cluster);
+    const result = await (topic === undefined ? waitForGroup : waitForMessage)(name, args, cluster, context);
+    context.signal.throwIfAborted();
+    if (result.met) return result;
+    // The cause of a missing reply is often in another topic, so unrelated findings follow the related ones.
+    const isRelated = (finding: { topic?: string | undefined; groupId?: string | undefined }) =>
+      Number((topic === undefined ? finding.groupId : finding.topic) === name);
+    const findings = await cluster.findings.read().then(
+      (report) => report.findings.map(toExplainedFinding).sort((a, b) => isRelated(b) - isRelated(a)),
+      (error: unknown) => `The findings could not be read: ${errorMessage(error)}`,
+    );
+    if (typeof findings === 'string' || findings.length <= 5) return { ...result, findings };
+    return { ...result, findings: findings.slice(0, 5), moreFindings: 'Call diagnose for all findings.' };
+  },
+});
+
+async function waitForGroup(
+  groupId: string,
+  args: Arguments,
+  { service }: ClusterHandle,
+  { signal }: ToolContext,
+) {
+  let state: string | undefined;
+  const isReady = async (): Promise<boolean> => {
+    state = await checkGroup(service, { groupId, isCaughtUp: args.until === 'lag0' }).catch(
+      (error: unknown) => {
+        if (isRetriable(error)) return errorMessage(error);
+        throw error;
+      },
+    );
+    return state === undefined;
+  };
+  return {
+    met: await pollUntil(isReady, { timeoutMs: args.timeoutSeconds * 1000, delayMs: 200, signal }),
+    state,
+  };
+}
+
+async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHandle, context: ToolContext) {
+  const { service } = cluster;
+  const withinMs = args.timeoutSeconds * 1000;
+  const matchCounter = new MatchCounter(parseFilter(args.filter), { count: undefined, withinMs });
+  const { createDecoder, problems } = await loadDecoders(cluster, context.root, args);
+  const decoder = createDecoder(topic);
+  const { starts, from } = await findStarts(service, topic, args.from);
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(Math.ceil(withinMs) + graceMs)]);
+  const decode = decoder.decode.bind(decoder);
+  const watch = new TopicWatch({
+    service,
+    topic,
+    partitions: undefined,
+    starts,
+    matchCounter,
+    decode,
+    signal,
+    l10n,
+  });
+  const failure = await watch
+    .watch(withinMs)
+    .catch((error: unknown) =>
+      signal.aborted
+        ? 'The topic could not be read to its end in time. Check for open transactions and stopped brokers, or set a later from.'
+        : errorMessage(error),
+    );
+  const [record] = matchCounter.messages;
+  if (matchCounter.isMet) return { met: true, from, untrustedMessage: record && previewMessage(record) };
+  const state =
+    failure ?? (record ? 'No message matched.' : 'No message arrived. To include older messages, set from.');
+  const reasons =
+    record && matchCounter.explainMismatches(record, l10n).map((reason) => reason.slice(0, 300));
+  const notes = [...problems, ...matchCounter.describeWarnings(l10n).map(toArgumentNames)];
+  return {
+    met: false,
+    from,
+    state,
+    notes,
+    untrustedClosest: record && { ...previewMessage(record), reasons },
+  };
+}
+
+async function findStarts(service: ClusterService, topic: string, requested: string | undefined) {
+  const mark = requested === undefined ? publishMarks.get(service) : undefined;
+  const position = parseReadPosition(requested ?? String(mark?.time ?? defaultLookBack), 'from', Date.now());
+  const from =
+    mark === undefined ? (requested ?? defaultLookBack) : `last publish, ${new Date(mark.time).toJSON()}`;
+  // The service under test may create the topic later.
+  if (!(await service.metadata()).topics.some(({ name }) => name === topic)) return { starts: [], from };
+  const marked = mark?.offsets?.filter((offsets) => offsets.topic === topic);
+  const { ranges } = await planRead(service, {
+    topics: [topic],
+    from: marked === undefined ? position : { kind: 'earliest' },
+    to: { kind: 'latest' },
+    partitions: undefined,
+  });
+  const starts = ranges.map((range) => {
+    const end = marked?.find(({ partition }) => partition === range.partition)?.high ?? 0;
+    return { ...range, offset: Math.max(range.offset, Math.min(end, range.until)) };
+  });
+  return { starts, from };
+}
