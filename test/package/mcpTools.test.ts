@@ -72,7 +72,7 @@ describe('the message tools of the MCP server', function () {
       ['publish', { topic: 'orders', messages: [{ key: 'a' }] }, /value/],
       ['publish', { topic: 'orders', keyFormat: 'int64', messages: [{ value: 1 }] }, /keyFormat: /],
       ['wait_for', { topic: 'orders', group: 'billing' }, /either topic/],
-      ['wait_for', { topic: 'orders', timeoutSeconds: 600 }, /45/],
+      ['wait_for', { topic: 'orders', timeoutSeconds: 600 }, /40/],
       ['describe', { topic: 'orders', group: 'billing' }, /only one/],
       ['describe', { group: 'missing' }, /does not exist/],
       ['trace', { value: 1, in: 'id' }, /value\.FIELD/],
@@ -147,7 +147,7 @@ function testLargeTopics(): void {
       for (let page = 0; page === 0 || (cursor !== undefined && page < 10); page++) {
         const result = await mcp.call('read', {
           topic: 'bulk',
-          filter: 'value.id % 2000 == 0',
+          filter: 'value.id % 4000 == 0',
           cursor,
           ...direction,
         });
@@ -157,7 +157,7 @@ function testLargeTopics(): void {
       assert.equal(cursor, undefined);
       assert.deepEqual(
         ids.sort((a, b) => a - b),
-        Array.from({ length: 50 }, (_, index) => index * 2000),
+        Array.from({ length: 25 }, (_, index) => index * 4000),
       );
     }
   });

@@ -29,7 +29,7 @@ export async function loadPublishEncoders(
   registry: RegistryService | undefined,
   root?: string,
 ): Promise<PayloadEncoders> {
-  const choices = await findNearestChoices(root);
+  const choices = await findNearestChoices(root, root);
   const context = { registry, choices, folder: root ?? process.cwd(), root, l10n: englishLocalizer };
   const encoders = new Map<RecordSide, PayloadEncoder>();
   for (const side of ['key', 'value'] as const) {

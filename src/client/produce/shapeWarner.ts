@@ -20,9 +20,9 @@ export async function createShapeWarner(
   registry: RegistryService | undefined,
   topic: string,
   onWarning: (line: number, text: string) => void,
-  folder?: string,
+  root?: string,
 ): Promise<(batch: readonly LineMessage[]) => void> {
-  const teamChoices = await findNearestChoices(folder);
+  const teamChoices = await findNearestChoices(root, root);
   const decoder = createTopicDecoder(topic, {
     registry,
     teamChoices,

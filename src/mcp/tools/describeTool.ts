@@ -75,7 +75,7 @@ async function describeTopic(cluster: ClusterHandle, name: string, root: string)
   const topic = topics.find((candidate) => candidate.name === name);
   if (topic === undefined && code.length === 0) throw notFound('topic', name);
   if (topic === undefined) return { exists: false, code };
-  const choices = await findNearestChoices(root);
+  const choices = await findNearestChoices(root, root);
   const describeSide = async (side: 'key' | 'value') => {
     const { file, format, subject = `${name}-${side}` } = findTopicChoice(choices, name, side) ?? {};
     return { file, format, registered: await describeSubject(cluster, subject).catch(describeFailure) };

@@ -32,7 +32,7 @@ export async function loadDecoders(
     if ('problem' in parsed)
       throw new Error(`${name}: ${l10n.t(parsed.problem.template, ...parsed.problem.values)}`);
   }
-  const teamChoices = await findNearestChoices(root);
+  const teamChoices = await findNearestChoices(root, root);
   const override = (field: string) => {
     const format = field === 'key' ? formats.keyFormat : field === 'value' ? formats.valueFormat : undefined;
     return format === undefined ? undefined : { format };

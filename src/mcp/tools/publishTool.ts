@@ -96,7 +96,7 @@ async function loadEncoders(
     'no-schema-id': false,
   };
   const selected = await loadPublishEncoders(options, args.topic, registry, root);
-  const context = { registry, choices: await findNearestChoices(root), folder: root, root, l10n };
+  const context = { registry, choices: await findNearestChoices(root, root), folder: root, root, l10n };
   const otherSides = (['key', 'value'] as const).filter((side) => !selected.has(side));
   const defaults = await loadTopicEncoders(args.topic, context, otherSides);
   if ('failure' in defaults) throw new Error(defaults.failure.message);

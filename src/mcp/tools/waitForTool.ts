@@ -7,12 +7,12 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { planRead } from '../../client/consume/readPlan.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import { checkGroup } from '../../client/groups/checkGroup.ts';
-import { toExplainedFinding } from '../../diagnosis/explainedFinding.ts';
 import { previewMessage } from '../../messages/messagePreview.ts';
 import { MatchCounter } from '../../run/expectations/matchCounter.ts';
 import { isRetriable } from '../../run/expectations/topicOffsets.ts';
 import { TopicWatch } from '../../run/expectations/topicWatch.ts';
 import type { ClusterHandle } from '../clusters.ts';
+import { readFindings } from '../diagnoseTool.ts';
 import { clusterArgument, defineTool, type ToolContext } from '../tool.ts';
 import {
   filterArgument,
@@ -26,6 +26,7 @@ import { publishMarks } from './publishMark.ts';
 
 /** The time after the deadline for reading the messages that arrived before it. */
 const graceMs = 5_000;
+const maxFindings = 5;
 const defaultLookBack = '-1m';
 
 const input = z.strictObject({
@@ -36,8 +37,8 @@ const input = z.strictObject({
   ...formatArguments,
   group: nameArgument.optional(),
   until: z.enum(['assigned', 'lag0']).optional().describe('For group. Default: assigned'),
-  // Many clients cancel a call after 60 s.
-  timeoutSeconds: z.number().min(0).max(45).default(15),
+  // Many clients cancel a call after 60 s. The last read and the findings also need time.
+  timeoutSeconds: z.number().min(0).max(40).default(15),
 });
 type Arguments = z.infer<typeof input>;
 
@@ -57,15 +58,16 @@ export const waitForTool = defineTool({
     const result = await (topic === undefined ? waitForGroup : waitForMessage)(name, args, cluster, context);
     context.signal.throwIfAborted();
     if (result.met) return result;
+    const { findings } = await readFindings(cluster, context.root).catch((error: unknown) => ({
+      findings: [{ error: `The findings could not be read: ${errorMessage(error)}` }],
+    }));
     // The cause of a missing reply is often in another topic, so unrelated findings follow the related ones.
-    const isRelated = (finding: { topic?: string | undefined; groupId?: string | undefined }) =>
-      Number((topic === undefined ? finding.groupId : finding.topic) === name);
-    const findings = await cluster.findings.read().then(
-      (report) => report.findings.map(toExplainedFinding).sort((a, b) => isRelated(b) - isRelated(a)),
-      (error: unknown) => `The findings could not be read: ${errorMessage(error)}`,
-    );
-    if (typeof findings === 'string' || findings.length <= 5) return { ...result, findings };
-    return { ...result, findings: findings.slice(0, 5), moreFindings: 'Call diagnose for all findings.' };
+    const rank = (finding: object): number => (Object.values(finding).includes(name) ? 0 : 1);
+    return {
+      ...result,
+      findings: findings.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxFindings),
+      moreFindings: findings.length > maxFindings ? 'Call diagnose for all findings.' : undefined,
+    };
   },
 });
 
