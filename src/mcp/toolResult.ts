@@ -48,7 +48,7 @@ function serialize(value: object, secrets: Masker, scale: number): string {
   };
   const limited: object = JSON.parse(JSON.stringify(value, limit));
   return JSON.stringify({
-    ...(hasUntrusted && { notice: untrustedNotice }),
+    notice: hasUntrusted ? untrustedNotice : undefined,
     ...limited,
     ...(cuts.size > 0 && { truncated: `Cut to ${[...cuts].join('; ')}. Request less data to see the rest.` }),
   });

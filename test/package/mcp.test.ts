@@ -257,11 +257,11 @@ describe('eddy mcp', () => {
     const folder = await createWorkspace({
       '.eddy/cluster.json': { brokers: 1, topics, users: { app: 'file-password' }, seed: ['seed.kafka'] },
       '.eddy/environments.json': { embedded: { pin: { secret: true } } },
-      'seed.kafka': producerBlock('seeded file-password {{pin}} {{$env.API_TOKEN}}'),
+      'seed.kafka': producerBlock('seeded file-password {{pin}} {{env.API_TOKEN}}'),
       'rows.kafka': producerBlock('-- @messages: ../outside.csv'),
       'schema.kafka': producerBlock('value-format: avro(../outside.avsc)\n"text"'),
       'secret.kafka': producerBlock('{{pin}}'),
-      'variable.kafka': producerBlock('{{$env.PLAIN}}'),
+      'variable.kafka': producerBlock('{{env.PLAIN}}'),
     });
     await symlink(join(parent, 'outside.kafka'), join(folder, 'link.kafka'));
     const mcp = await open(folder, {
