@@ -12,8 +12,8 @@ import { MatchCounter } from '../../run/expectations/matchCounter.ts';
 import { isRetriable } from '../../run/expectations/topicOffsets.ts';
 import { TopicWatch } from '../../run/expectations/topicWatch.ts';
 import type { ClusterHandle } from '../clusters.ts';
-import { readFindings } from '../diagnoseTool.ts';
 import { clusterArgument, defineTool, type ToolContext } from '../tool.ts';
+import { readFindings } from './diagnoseTool.ts';
 import {
   filterArgument,
   formatArguments,

@@ -1,12 +1,12 @@
 /** The `cluster` tool: starts, describes and resets the embedded cluster. */
 import { z } from 'zod';
-import type { EddyControl } from '../client/eddyControl.ts';
-import { formatFault } from '../faults/faultSyntax.ts';
-import { getClusterVariables } from '../project/clusterVariables.ts';
-import { findEditorCluster } from '../project/editorCluster.ts';
-import { resetCluster } from '../project/resetCluster.ts';
-import type { ClusterHandle, Clusters, EmbeddedCluster } from './clusters.ts';
-import { defineTool } from './tool.ts';
+import type { EddyControl } from '../../client/eddyControl.ts';
+import { formatFault } from '../../faults/faultSyntax.ts';
+import { getClusterVariables } from '../../project/clusterVariables.ts';
+import { findEditorCluster } from '../../project/editorCluster.ts';
+import { resetCluster } from '../../project/resetCluster.ts';
+import type { ClusterHandle, Clusters, EmbeddedCluster } from '../clusters.ts';
+import { defineTool } from '../tool.ts';
 
 export const clusterTool = defineTool({
   name: 'cluster',

@@ -1,11 +1,11 @@
 /** The `fault` tool: applies a fault step of the `.kafka` language, or moves the embedded cluster's clock. */
 import { z } from 'zod';
-import { englishLocalizer } from '../base/localizer.ts';
-import { readStep } from '../kafkaFile/steps.ts';
-import { RunFaults } from '../run/faults.ts';
-import { connectBrokerControl } from '../run/remoteBrokers.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { readStep } from '../../kafkaFile/steps.ts';
+import { RunFaults } from '../../run/faults.ts';
+import { connectBrokerControl } from '../../run/remoteBrokers.ts';
+import { defineTool } from '../tool.ts';
 import { describeFaults, getControl } from './clusterTool.ts';
-import { defineTool } from './tool.ts';
 
 const commands = `kill N (crash broker N), stop N, start N, isolate N, slow N 200ms
 fault [N] API WHAT [times] [P%] [topic=T] [group=G] [client-id=C]: client requests fail. WHAT is a Kafka error name, disconnect, drop-response, delay=MS or duplicate. Examples: "fault Produce NOT_ENOUGH_REPLICAS 3 topic=orders", "fault Produce duplicate"

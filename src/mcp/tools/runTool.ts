@@ -1,12 +1,12 @@
 /** The `run` tool: runs a `.kafka` file of the workspace. */
 import { z } from 'zod';
-import { englishLocalizer } from '../base/localizer.ts';
-import { resultText } from '../run/outcome.ts';
-import { readRunInput } from '../run/readRunInput.ts';
-import { connectBrokerControl } from '../run/remoteBrokers.ts';
-import { runFile } from '../run/runFile.ts';
-import { clusterArgument, defineTool } from './tool.ts';
-import { resolveWorkspacePath } from './workspacePath.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { resultText } from '../../run/outcome.ts';
+import { readRunInput } from '../../run/readRunInput.ts';
+import { connectBrokerControl } from '../../run/remoteBrokers.ts';
+import { runFile } from '../../run/runFile.ts';
+import { clusterArgument, defineTool } from '../tool.ts';
+import { resolveWorkspacePath } from '../workspacePath.ts';
 
 export const runTool = defineTool({
   name: 'run',

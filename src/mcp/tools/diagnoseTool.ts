@@ -1,12 +1,12 @@
 /** The `diagnose` tool: returns the findings of a cluster, with their locations in the code. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import type { FindingsReport } from '../client/diagnosis/findingsReader.ts';
-import { toExplainedFinding } from '../diagnosis/explainedFinding.ts';
-import { locateFinding } from '../project/locateFinding.ts';
-import type { ClusterHandle } from './clusters.ts';
-import { getWorkspaceCode } from './codeIndex.ts';
-import { clusterArgument, defineTool } from './tool.ts';
+import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
+import { toExplainedFinding } from '../../diagnosis/explainedFinding.ts';
+import { locateFinding } from '../../project/locateFinding.ts';
+import type { ClusterHandle } from '../clusters.ts';
+import { getWorkspaceCode } from '../codeIndex.ts';
+import { clusterArgument, defineTool } from '../tool.ts';
 
 const pollIntervalMs = 1_000;
 
