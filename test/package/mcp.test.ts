@@ -96,7 +96,7 @@ async function runWorkflow(protocolVersion: string): Promise<void> {
   const env = { ...environment, NODE_PATH: join(import.meta.dirname, '../../node_modules') };
   const service = spawn(process.execPath, ['billing.js'], { cwd: folder, env, stdio: 'ignore' });
   cleanups.push(() => service.kill());
-  assert.equal((await mcp.call('wait_for', { group: 'billing', timeoutSeconds: 45 })).met, true);
+  assert.equal((await mcp.call('wait_for', { group: 'billing', timeoutSeconds: 40 })).met, true);
   await mcp.call('publish', { topic: 'orders', messages: [{ value: { id: 7 } }] });
   const reply = await mcp.call('wait_for', { topic: 'payments', filter: 'value.orderId == 7' });
   assert.equal(reply.met, true);
