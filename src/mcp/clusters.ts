@@ -88,7 +88,9 @@ export class Clusters {
     const environments = await readEnvironments(this.#sources.root, englishLocalizer);
     this.#secrets.addVariables(selectEnvironment(environments, embeddedName).secrets);
     this.#file = path === undefined ? undefined : await loadClusterFile(path);
-    this.#secrets.add(Object.values(this.#file?.content.users ?? {}));
+    // A password that equals its user name is no secret, and masking it would hide that name in all results.
+    const users = Object.entries(this.#file?.content.users ?? {});
+    this.#secrets.add(users.flatMap(([name, password]) => (password === name ? [] : [password])));
     return this.#file;
   }
 
@@ -100,7 +102,10 @@ export class Clusters {
   async #select(mode: SelectionMode): Promise<EmbeddedCluster | undefined> {
     const current = this.#embedded;
     if (current?.owner === 'server' && mode !== 'editor') return current;
-    const editor = await findEditorCluster(this.#sources.root);
+    const editor = await findEditorCluster(
+      this.#sources.root,
+      current?.owner === 'editor' ? current.address : undefined,
+    );
     if (editor === undefined) {
       if (mode === 'current') return undefined;
       if (mode === 'start' || (mode === 'default' && current === undefined)) return await this.#start();

@@ -7,6 +7,7 @@ import { rmSync, type Stats } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { isAbsolute, join, relative, sep } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterSecurity } from '../client/model.ts';
 
@@ -53,8 +54,12 @@ export async function announceEditorCluster(
 /**
  * Returns the cluster of the window whose workspace contains the folder. The closest workspace folder has
  * priority. The window's process must be alive, and the cluster must report the announced ID. Never rejects.
+ * @param known an earlier result. While it is announced, it is not queried again, so a fault cannot hide it.
  */
-export async function findEditorCluster(workspaceRoot: string): Promise<EditorCluster | undefined> {
+export async function findEditorCluster(
+  workspaceRoot: string,
+  known?: EditorCluster,
+): Promise<EditorCluster | undefined> {
   const root = await realpath(workspaceRoot).catch(() => undefined);
   if (root === undefined) return undefined;
   // The process is checked first, so that the login is not sent to a program that has taken over the ports.
@@ -64,8 +69,9 @@ export async function findEditorCluster(workspaceRoot: string): Promise<EditorCl
   ).flat();
   for (const { announcement } of matches.sort((a, b) => b.folder.length - a.folder.length)) {
     const { bootstrapServers, registryUrl, security, clusterFile } = announcement;
-    if (await isRunning(announcement).catch(() => false))
-      return { bootstrapServers, registryUrl, security, clusterFile };
+    const cluster = { bootstrapServers, registryUrl, security, clusterFile };
+    if (isDeepStrictEqual(cluster, known) || (await isRunning(announcement).catch(() => false)))
+      return cluster;
   }
   return undefined;
 }

@@ -179,6 +179,9 @@ describe('eddy mcp', () => {
     assert.match(status.note, /useEditor/);
     const joined = await mcp.call('cluster', { action: 'start', useEditor: true });
     assert.deepEqual([joined.owner, joined.bootstrapServers], ['editor', first.bootstrapServers]);
+    // This fault must not hide the cluster, because the agent could then not heal it.
+    await mcp.call('fault', { command: 'fault Metadata disconnect' });
+    await mcp.call('fault', { command: 'heal' });
     first.withdraw();
     assert.match(await mcp.fail('diagnose'), /editor's cluster is not running/);
     const second = await startEditor(folder);
