@@ -4,7 +4,6 @@ import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { type DataFormat, readFormat } from '../../kafkaFile/formats.ts';
-import { toEnglish } from '../../naming/sentence.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { loadEncoder } from '../schemas/encoder.ts';
@@ -53,7 +52,9 @@ function parseFormatOption(options: EncoderOptions, side: RecordSide): DataForma
   const text = options[`${side}-format`];
   const parsed = text === undefined ? undefined : readFormat(text, false);
   if (parsed === undefined || 'value' in parsed) return parsed?.value;
-  throw new UsageError(`--${side}-format: ${toEnglish(parsed.problem)}`);
+  throw new UsageError(
+    `--${side}-format: ${englishLocalizer.t(parsed.problem.template, ...parsed.problem.values)}`,
+  );
 }
 
 /** Returns undefined if the side uses no schema. */
