@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { RawClient } from '../storedData/rawClient.ts';
-import { captureTestEnd, openEddy, openWorkbench, runCommand, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  openEddy,
+  openWorkbench,
+  repeatUntil,
+  runCommand,
+  type Workbench,
+} from './workbench.ts';
 
 const seededTopic = 'ecommerce.order.event.seeded.v1';
 const addedTopic = 'ecommerce.order.event.added.v1';
@@ -68,6 +75,13 @@ describe('project with a cluster file', function () {
     await runCommand(page, 'MCP: List Servers');
     await row('Eddy').click();
     await row('Start Server').click();
-    await page.locator('.part.panel .view-line', { hasText: /Discovered\s[1-9]\d*\stools/ }).waitFor();
+    // The workbench may switch the Output view to its own log while the server starts.
+    const panel = page.locator('.part.panel');
+    await repeatUntil(
+      page,
+      async () => void (await panel.locator('select:visible').selectOption({ label: 'MCP: Eddy' })),
+      () =>
+        panel.locator('.view-line', { hasText: /Discovered\s[1-9]\d*\stools/ }).waitFor({ timeout: 10_000 }),
+    );
   });
 });
