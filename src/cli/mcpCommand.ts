@@ -24,7 +24,9 @@ export async function mcpCommand(args: readonly string[]): Promise<number> {
     version: process.env.EDDY_VERSION ?? '0.0.0',
     root: await realpath(workspace),
     remoteClusters,
-    startCluster: (file) => startRunCluster(file === undefined ? { 'no-file': true } : { file }),
+    // An agent restarts the application often, as a developer does in the editor.
+    startCluster: (file) =>
+      startRunCluster({ 'fast-rejoin': true, ...(file === undefined ? { 'no-file': true } : { file }) }),
   });
   // Cancelled tool calls may still have timers and threads.
   return process.exit(0);

@@ -279,7 +279,7 @@ export const pragmaTerms: readonly LanguageTerm[] = [
     name: 'do',
     locations: ['outside'],
     example: '-- @do: kill 2',
-    description: 'A step between blocks when the file is run. Faults require the embedded cluster.',
+    description: 'A step between blocks when the file is run. Faults require an Eddy cluster.',
     choices: steps,
   },
 ];

@@ -44,7 +44,7 @@ export const skippedMessages: Rule<Evidence> = {
       topic,
       evidence.skippedCount,
     ),
-    fix: `${describeSetting(family, l10n)} ${l10n.t('Then reset the offsets of the group, or use a new group ID.')}`,
+    fix: `${describeSetting(family, l10n)} ${l10n.t('If the group has committed offsets by now, also reset them or use a new group ID.')}`,
   }),
 };
 

@@ -13,7 +13,7 @@ import type { Check, Problem, Rule, Subject } from '../rule.ts';
 
 type Evidence =
   | { readonly type: 'missing'; readonly errorCount: number; readonly similarTopic: string | undefined }
-  | { readonly type: 'autoCreated'; readonly similarTopic: string };
+  | { readonly type: 'autoCreated' | 'abandoned'; readonly similarTopic: string };
 
 type Role = Subject['role'];
 
@@ -31,6 +31,13 @@ interface MissingTopic {
   errorCount: number;
 }
 
+interface Creation {
+  readonly at: number;
+  readonly clientId: string;
+  /** Set when a connection of the client has closed. */
+  disconnectedClient?: ObservedClient;
+}
+
 const maxSuspects = 100;
 const maxUsedTopics = 10_000;
 /** The time in which a topic is usually created, or its other side starts. */
@@ -43,14 +50,16 @@ const minRetryMs = 5_000;
 
 class TopicNameCheck implements Check<Evidence> {
   readonly #missing = new BoundedMap<string, MissingTopic>(maxSuspects);
-  readonly #creationTimes = new BoundedMap<string, number>(maxSuspects);
+  readonly #creations = new BoundedMap<string, Creation>(maxSuspects);
   readonly #uses = new BoundedMap<string, TopicUse>(maxUsedTopics);
   readonly #similarNames = new BoundedMap<string, { at: number; names: readonly string[] }>(2 * maxSuspects);
 
   observe(activity: ClientActivity): void {
     if (activity.type === 'batchSent') this.#getUse(activity.topic).producer = activity;
     else if (activity.type === 'fetched') this.#getUse(activity.topic).consumer = activity;
-    else if (activity.type === 'topicAutoCreated') this.#creationTimes.set(activity.topic, activity.at);
+    else if (activity.type === 'topicAutoCreated')
+      this.#creations.set(activity.topic, { at: activity.at, clientId: activity.clientId });
+    else if (activity.type === 'disconnected') this.#recordDisconnect(activity.client);
     else if (activity.type === 'rejected' && activity.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
       const { api, topic, at } = activity;
       if (api !== 'Metadata' || topic === undefined) return;
@@ -65,7 +74,7 @@ class TopicNameCheck implements Check<Evidence> {
   }
 
   evaluate(state: ClusterState): readonly Problem<Evidence>[] {
-    if (this.#missing.size === 0 && this.#creationTimes.size === 0) return [];
+    if (this.#missing.size === 0 && this.#creations.size === 0) return [];
     // A consumer with a fetch session sends no positions while its topic is empty.
     for (const { groupId, members } of state.groups)
       for (const client of members)
@@ -78,10 +87,12 @@ class TopicNameCheck implements Check<Evidence> {
       ([topic, missing]) => this.#checkMissing(topic, missing, names, state.now) ?? [],
     );
     // If both names of a pair were created automatically, only the newer one is reported.
-    for (const [topic, createdAt] of [...this.#creationTimes].reverse()) {
+    for (const [topic, creation] of [...this.#creations].reverse()) {
       const isReported = problems.some(({ evidence }) => evidence.similarTopic === topic);
-      if (isReported || !names.has(topic) || state.now - createdAt < graceMs) continue;
-      const problem = this.#checkAutoCreated(topic, names, state.now);
+      if (isReported || !names.has(topic) || state.now - creation.at < graceMs) continue;
+      const problem =
+        this.#checkAutoCreated(topic, names, state.now) ??
+        this.#checkAbandoned(topic, creation, names, state.now);
       if (problem !== undefined) problems.push(problem);
     }
     return problems;
@@ -116,11 +127,33 @@ class TopicNameCheck implements Check<Evidence> {
       const other = this.#uses.get(name) ?? {};
       // A client that uses both names has been fixed, or means both.
       if (other[role]?.client.clientId === last.client.clientId) return false;
-      return other[otherRole] !== undefined || !this.#creationTimes.has(name);
+      return other[otherRole] !== undefined || !this.#creations.has(name);
     });
     return similarTopic === undefined
       ? undefined
       : toProblem(topic, role, last, { type: 'autoCreated', similarTopic });
+  }
+
+  /** The request that creates a topic fails, and a KafkaJS consumer exits on that error. */
+  #checkAbandoned(
+    topic: string,
+    { at, disconnectedClient: client }: Creation,
+    names: ReadonlySet<string>,
+    now: number,
+  ) {
+    if (client === undefined || this.#uses.has(topic) || now - at >= idleMs) return undefined;
+    const similarTopic = this.#listSimilar(topic, names, now).find((name) => {
+      const users = Object.values(this.#uses.get(name) ?? {});
+      return !this.#creations.has(name) && users.every((use) => use.client.clientId !== client.clientId);
+    });
+    return similarTopic === undefined
+      ? undefined
+      : toProblem(topic, 'consumer', { client }, { type: 'abandoned', similarTopic });
+  }
+
+  #recordDisconnect(client: ObservedClient): void {
+    for (const creation of this.#creations.values())
+      if (creation.clientId === client.clientId) creation.disconnectedClient = client;
   }
 
   #getUse(topic: string): TopicUse {
@@ -164,6 +197,37 @@ const topicArguments: Partial<Record<ClientFamily, Readonly<Record<Role, string>
   go: { producer: 'Topic', consumer: 'ConsumeTopics() / Consume() / ReaderConfig' },
 };
 
+function describeUse(
+  { topic = '', clientId = '', role }: Subject,
+  evidence: Evidence,
+  l10n: Localizer,
+): string {
+  if (evidence.type === 'missing')
+    return l10n.t(
+      'Client {0} requested topic {1} {2} times, but it does not exist.',
+      clientId,
+      topic,
+      evidence.errorCount,
+    );
+  if (evidence.type === 'abandoned')
+    return l10n.t(
+      'Topic {0} was created automatically. Client {1} requested it, and disconnected without using it.',
+      topic,
+      clientId,
+    );
+  return role === 'producer'
+    ? l10n.t(
+        'Topic {0} was created automatically. Client {1} publishes to it, but it has no consumer.',
+        topic,
+        clientId,
+      )
+    : l10n.t(
+        'Topic {0} was created automatically. Client {1} reads it, but it has no producer.',
+        topic,
+        clientId,
+      );
+}
+
 function describeFix({ role, family }: Subject, { type }: Evidence, l10n: Localizer): string {
   const place = family && topicArguments[family]?.[role];
   return [
@@ -181,27 +245,7 @@ export const unknownTopic: Rule<Evidence> = {
   needsActivity: true,
   createCheck: () => new TopicNameCheck(),
   explain({ subject, evidence }, l10n) {
-    const { topic = '', clientId = '', role } = subject;
-    const sentences = [
-      evidence.type === 'missing'
-        ? l10n.t(
-            'Client {0} requested topic {1} {2} times, but it does not exist.',
-            clientId,
-            topic,
-            evidence.errorCount,
-          )
-        : role === 'producer'
-          ? l10n.t(
-              'Topic {0} was created automatically. Client {1} publishes to it, but it has no consumer.',
-              topic,
-              clientId,
-            )
-          : l10n.t(
-              'Topic {0} was created automatically. Client {1} reads it, but it has no producer.',
-              topic,
-              clientId,
-            ),
-    ];
+    const sentences = [describeUse(subject, evidence, l10n)];
     if (evidence.similarTopic !== undefined)
       sentences.push(l10n.t('Topic {0} has a similar name.', evidence.similarTopic));
     return {

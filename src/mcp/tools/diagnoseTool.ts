@@ -52,7 +52,8 @@ function describeGaps(report: FindingsReport): readonly string[] {
       'The diagnosis is paused, because a fault is active or a broker has just failed. Call fault with "heal", and try again after 5 s.',
     !isPaused &&
       findings.length === 0 &&
-      'No findings so far. A finding needs up to 30 s of traffic from the running application.',
+      'No findings. This is conclusive if the application has been running with traffic for 30 s.',
+    findings.length > 0 && 'Other findings can follow until the application has been running for 30 s.',
     unavailableRules.length > 0 &&
       `These rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}.`,
     omittedTopicCount > 0 && `The cluster is large. Topics not checked: ${omittedTopicCount}.`,

@@ -55,9 +55,10 @@ export const waitForTool = defineTool({
     if (name === undefined || isMixed)
       throw new Error('Pass either topic (with filter and from) or group (with until).');
     const cluster = await context.clusters.get(args.cluster);
+    const startMs = performance.now();
     const result = await (topic === undefined ? waitForGroup : waitForMessage)(name, args, cluster, context);
     context.signal.throwIfAborted();
-    if (result.met) return result;
+    if (result.met) return { ...result, waitedMs: Math.round(performance.now() - startMs) };
     const { findings } = await readFindings(cluster, context.root).catch((error: unknown) => ({
       findings: [{ error: `The findings could not be read: ${errorMessage(error)}` }],
     }));

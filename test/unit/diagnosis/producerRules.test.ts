@@ -42,6 +42,21 @@ describe('unknown-topic', () => {
     return cluster;
   }
 
+  it('reports a client that created a misspelt topic and exited, until it uses the correct one', () => {
+    const cluster = new FakeCluster(unknownTopic);
+    const client = fakeClient('notify');
+    for (const topic of ['refunds', 'refnuds']) cluster.createTopic(topic);
+    cluster.observe({ type: 'topicAutoCreated', topic: 'refnuds', clientId: 'notify' });
+    assert.deepEqual(cluster.run(15), []);
+    cluster.observe({ type: 'disconnected', client });
+    assert.match(
+      cluster.run()[0]?.message ?? '',
+      /refnuds .* notify .* disconnected .* Topic refunds has a similar name/,
+    );
+    cluster.observe({ type: 'fetched', client, topic: 'refunds', partition: 0, offset: 0 });
+    assert.deepEqual(cluster.run(), []);
+  });
+
   for (const name of ['ordres', 'order', 'Orders']) {
     it(`reports ${name} and orders once, until the consumer is fixed`, () => {
       const cluster = connect('orders', name);
