@@ -2,6 +2,7 @@
  * The `apply` command: shows how a cluster differs from the project's cluster file, and applies the changes.
  */
 
+import { UsageError } from '../base/errors.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../project/applyClusterFile.ts';
 import { clusterFilePath } from '../project/clusterFile.ts';
@@ -14,7 +15,6 @@ import {
 } from '../project/loadClusterFile.ts';
 import { checkSeeds, SeedError, type SeedTarget, seedCluster } from '../project/seedCluster.ts';
 import { SchemaError } from '../schema/schema.ts';
-import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { confirm } from './confirm.ts';
 import { parseFormat } from './formats.ts';

@@ -1,6 +1,7 @@
 /** Parses and validates the authorization options of the `broker` command. */
+
+import { UsageError } from '../base/errors.ts';
 import type { AuthorizerSettings } from '../server/control.ts';
-import { UsageError } from '../server/usageError.ts';
 
 export interface AuthorizerArguments {
   readonly authorizer?: boolean | undefined;

@@ -2,7 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { errorMessage, errorStack } from '../base/errors.ts';
+import { errorMessage, errorStack, UsageError } from '../base/errors.ts';
 import { defaultConvention } from '../naming/convention.ts';
 import { containerListenerOptions } from '../project/containerAccess.ts';
 import type { LoadedClusterFile } from '../project/loadClusterFile.ts';
@@ -11,7 +11,6 @@ import type { FlushPolicy, StorageLoss } from '../server/control.ts';
 import { runControlCommand } from '../server/controlCommands.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
 import { StorageError } from '../server/storageError.ts';
-import { UsageError } from '../server/usageError.ts';
 import { type LaunchedCluster, launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
 import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import {

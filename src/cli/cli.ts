@@ -1,6 +1,5 @@
 /** The entry point of the command line. It selects the command; each command has its own file. */
-import { errorMessage } from '../base/errors.ts';
-import { UsageError } from '../server/usageError.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { helpText, suggestCommand } from './help.ts';
 import { exitOnBrokenPipe, getTerminal } from './output.ts';
 

@@ -5,7 +5,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
@@ -26,7 +26,6 @@ import {
 import { readProperties } from '../connection/import/propertiesFile.ts';
 import type { ClientSettings, ConfigDocument } from '../connection/import/settings.ts';
 import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/savedCluster.ts';
-import { UsageError } from '../server/usageError.ts';
 
 /**
  * The importer reports problems as notes. A note of one of these kinds is an error, because the command would

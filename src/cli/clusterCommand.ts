@@ -1,7 +1,7 @@
 /** Shared code for the commands that connect to a cluster: the connection options and error reporting. */
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
@@ -13,7 +13,6 @@ import { type RegistryAdmin, RegistryError } from '../client/schemas/registrySer
 import { formatFinding } from '../connection/formatFinding.ts';
 import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
-import { UsageError } from '../server/usageError.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printError } from './output.ts';
 

@@ -1,6 +1,6 @@
 /** Confirmation of a change, after the command has printed its preview. */
 import { createInterface } from 'node:readline';
-import { UsageError } from '../server/usageError.ts';
+import { UsageError } from '../base/errors.ts';
 
 export interface PromptStreams {
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };

@@ -1,6 +1,7 @@
 /** Selects the schemas and formats that `read` decodes with, and reports decoding failures. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { createTopicDecoder } from '../client/formats/createTopicDecoder.ts';
@@ -18,7 +19,6 @@ import {
 import type { StoredRecord } from '../messages/message.ts';
 import { parseSchemaOrigin } from '../schema/origin.ts';
 import type { RecordSide } from '../schema/wire.ts';
-import { UsageError } from '../server/usageError.ts';
 import { anyHeader, parseFormatOption } from './formatOptions.ts';
 import { getTerminal, printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';

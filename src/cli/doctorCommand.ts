@@ -1,6 +1,7 @@
 /** The `doctor` command: checks the connection, and prints the findings of the diagnosis rules. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseDuration } from '../base/duration.ts';
+import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
@@ -10,7 +11,6 @@ import { formatFinding } from '../connection/formatFinding.ts';
 import { type ExplainedFinding, toExplainedFinding } from '../diagnosis/explainedFinding.ts';
 import type { ClusterFile } from '../project/clusterFile.ts';
 import { ClusterFileError, findClusterFile, loadClusterFile } from '../project/loadClusterFile.ts';
-import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { getLocalAddresses } from './localAddresses.ts';

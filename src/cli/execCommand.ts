@@ -3,9 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { parseArgs } from 'node:util';
-import { errorCode, errorMessage } from '../base/errors.ts';
+import { errorCode, errorMessage, UsageError } from '../base/errors.ts';
 import { getClusterVariables } from '../project/clusterVariables.ts';
-import { UsageError } from '../server/usageError.ts';
 import { ignoreBrokenPipe, printError } from './output.ts';
 import { type StartOptionValues, startOptions, startRunCluster } from './runCluster.ts';
 

@@ -1,8 +1,9 @@
 /** Parses the `--key-format`, `--value-format` and `--header-format` options of `read`. */
+
+import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { isPlainFormat } from '../messages/formats/decodeToJson.ts';
 import { parseReadFormat, type ReadFormat } from '../messages/formats/readFormats.ts';
-import { UsageError } from '../server/usageError.ts';
 
 /** The name under which `parseHeaderFormats` stores the format for all other headers. */
 export const anyHeader = '*';

@@ -1,5 +1,5 @@
 /** Parses the `--format` option. */
-import { UsageError } from '../server/usageError.ts';
+import { UsageError } from '../base/errors.ts';
 
 /**
  * The first entry of `formats` is the default.

@@ -1,7 +1,8 @@
 /** The `groups` command: prints the offsets and lag of each consumer group, one row per partition. */
+
+import { UsageError } from '../base/errors.ts';
 import { isBeyondEnd } from '../client/groups/lag.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
-import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';

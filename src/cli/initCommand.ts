@@ -1,7 +1,7 @@
 /** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { clusterFilePath } from '../project/clusterFile.ts';
 import { overridePath } from '../project/compose/composeOverride.ts';
 import { findComposeFiles } from '../project/compose/findComposeFiles.ts';
@@ -15,7 +15,6 @@ import {
 import { ComposeError } from '../project/compose/projectFolder.ts';
 import { ClusterFileError, loadClusterFile } from '../project/loadClusterFile.ts';
 import { configRules } from '../server/configRules.ts';
-import { UsageError } from '../server/usageError.ts';
 import { writeStdout } from './output.ts';
 
 const options = {

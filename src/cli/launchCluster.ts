@@ -1,5 +1,5 @@
 /** Starts the cluster of `broker`, `run` and `exec` from the cluster file and the command's options. */
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import type { ClusterSecurity } from '../client/model.ts';
 import { checkFileConfigs } from '../project/checkFileConfigs.ts';
 import { addInternalUser } from '../project/internalUser.ts';
@@ -15,7 +15,6 @@ import type { ServerOptions } from '../server/control.ts';
 import { PortInUseError } from '../server/portInUse.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { startCluster } from '../server/startCluster.ts';
-import { UsageError } from '../server/usageError.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 import { printError } from './output.ts';

@@ -1,9 +1,8 @@
 /** The `mcp` command: reads the options and the client configs, and runs the MCP server. */
 import { realpath, stat } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import type { ClusterProfile } from '../client/model.ts';
-import { UsageError } from '../server/usageError.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printError } from './output.ts';
 import { startRunCluster } from './runCluster.ts';

@@ -1,4 +1,6 @@
 /** Parses the arguments of the `read` command. */
+
+import { UsageError } from '../base/errors.ts';
 import { isPattern } from '../base/wildcard.ts';
 import type { SelectionQuery } from '../client/consume/messageSelection.ts';
 import type { ReadScope } from '../client/consume/readPlan.ts';
@@ -6,7 +8,6 @@ import { parseReadPosition } from '../client/consume/readPosition.ts';
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
-import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { parseFormatOption, parseHeaderFormats } from './formatOptions.ts';
 import { parseFormat } from './formats.ts';

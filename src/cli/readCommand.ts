@@ -2,6 +2,8 @@
  * The `read` command: prints the messages of topics, oldest first, up to their current ends. With `--follow`,
  * it also prints new messages.
  */
+
+import { UsageError } from '../base/errors.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { MessageSelection } from '../client/consume/messageSelection.ts';
 import { readInOrder } from '../client/consume/readInOrder.ts';
@@ -17,7 +19,6 @@ import {
 } from '../messages/csvRow.ts';
 import { JsonLinesWriter } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
-import { UsageError } from '../server/usageError.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
 import { followRanges } from './followRanges.ts';

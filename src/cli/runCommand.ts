@@ -5,7 +5,7 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { BrokerControl } from '../run/faults.ts';
@@ -15,7 +15,6 @@ import { checkClusterGuard } from '../run/preconditions.ts';
 import type { RunInput } from '../run/readRunInput.ts';
 import { connectBrokerControl } from '../run/remoteBrokers.ts';
 import { notRunResult, runFile } from '../run/runFile.ts';
-import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { getTerminal, ignoreBrokenPipe, printError, writeStdout } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';

@@ -3,10 +3,10 @@
  */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { environmentsPath } from '../run/environments.ts';
 import { type RunInput, readRunInput } from '../run/readRunInput.ts';
-import { UsageError } from '../server/usageError.ts';
 
 /**
  * @param name the name of the environment

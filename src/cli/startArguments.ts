@@ -1,6 +1,7 @@
 /** Parses the cluster options that `broker`, `run` and `exec` share. */
+
+import { UsageError } from '../base/errors.ts';
 import type { ExplicitOptions, ExplicitTopic } from '../project/mergeServerOptions.ts';
-import { UsageError } from '../server/usageError.ts';
 import { validateBrokerConfig } from '../server/validateConfigs.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 

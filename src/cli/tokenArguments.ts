@@ -2,10 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../base/decodeText.ts';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { parseTokenKeys } from '../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../server/control.ts';
-import { UsageError } from '../server/usageError.ts';
 
 export interface TokenArguments {
   readonly 'token-keys'?: readonly string[] | undefined;

@@ -3,9 +3,8 @@
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import { signToken } from '../client/auth/signToken.ts';
-import { UsageError } from '../server/usageError.ts';
 import { writeStdout } from './output.ts';
 
 const options = {

@@ -1,7 +1,8 @@
 /** The `topics` command: lists all non-internal topics with an upper bound on their message counts. */
+
+import { UsageError } from '../base/errors.ts';
 import { groupByTopic } from '../client/connection/metadata.ts';
 import type { TopicInfo } from '../client/model.ts';
-import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { getTerminal, writeStdout } from './output.ts';

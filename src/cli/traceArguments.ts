@@ -1,6 +1,7 @@
 /** Parses the arguments of the `trace` command. */
+
+import { UsageError } from '../base/errors.ts';
 import { maxTraceValueLength, type TraceOrigin, type TraceRequest } from '../client/trace/traceValue.ts';
-import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { parseCount } from './readArguments.ts';

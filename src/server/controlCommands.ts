@@ -1,13 +1,12 @@
 /** Parses and runs the commands that control a running cluster from standard input. */
 
-import { errorMessage } from '../base/errors.ts';
+import { errorMessage, UsageError } from '../base/errors.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { Fault } from '../faults/fault.ts';
 import { formatFault, parseFault } from '../faults/faultSyntax.ts';
 import type { NodeRequest, NodeStatus } from './control.ts';
 import { applyNodeRequest, type NodeControls } from './nodeRequests.ts';
 import type { KafkaServer } from './server.ts';
-import { UsageError } from './usageError.ts';
 
 /**
  * The default delay for `slow N`. It is noticeable in every acknowledgement, but too short for the broker to

@@ -1,10 +1,11 @@
 /** The `group` command: describes or deletes one consumer group, or resets its offsets. */
+
+import { UsageError } from '../../base/errors.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { applyReset, previewReset } from '../../client/groups/previewReset.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
-import { UsageError } from '../../server/usageError.ts';
 import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';

@@ -1,10 +1,11 @@
 /** The `schema` command: lists, prints, registers and checks schemas. It does not connect to a broker. */
+
+import { UsageError } from '../../base/errors.ts';
 import { lookUpSource, registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
 import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
-import { UsageError } from '../../server/usageError.ts';
 import { parseClusterArguments, withRegistry } from '../clusterCommand.ts';
 import { parseFormat } from '../formats.ts';
 import { getTerminal, ignoreBrokenPipe, printError } from '../output.ts';

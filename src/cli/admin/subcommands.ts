@@ -1,6 +1,7 @@
 /** Shared code of the commands that have subcommands: argument checks and output. */
+
+import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../kafkaFile/typos.ts';
-import { UsageError } from '../../server/usageError.ts';
 import { writeStdout } from '../output.ts';
 
 export type OutputFormat = 'text' | 'json';

@@ -1,5 +1,5 @@
 /** Parses the arguments of the `topic` command. */
-import { UsageError } from '../../server/usageError.ts';
+import { UsageError } from '../../base/errors.ts';
 import { type ClusterArguments, parseClusterArguments } from '../clusterCommand.ts';
 import { parseFormat } from '../formats.ts';
 import { type OutputFormat, parseCount, selectSubcommand } from './subcommands.ts';

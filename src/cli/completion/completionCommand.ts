@@ -1,7 +1,6 @@
 /** The `completion` command: prints the completion script of a shell. */
 import { parseArgs } from 'node:util';
-import { errorMessage } from '../../base/errors.ts';
-import { UsageError } from '../../server/usageError.ts';
+import { errorMessage, UsageError } from '../../base/errors.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseFormat } from '../formats.ts';
 import { commandHelps } from '../help.ts';

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { UsageError } from '../../../src/base/errors.ts';
 import { readClientConfig } from '../../../src/cli/clientConfig.ts';
-import { UsageError } from '../../../src/server/usageError.ts';
 import { fixture } from '../connection/keyStore/support.ts';
 import { temporaryDirectory } from '../server/temporaryDirectory.ts';
 
