@@ -69,14 +69,15 @@ function explanationText({ message, fix }: ExplainedFinding): string {
   return `${message}\n${fix}`;
 }
 
-/** Returns the reasons why findings may be missing. They appear only in tooltips. */
+/**
+ * Returns the reasons why findings may be missing, for tooltips. A pause is not among them: it ends seconds
+ * after a fault, and a change of the cluster's row cancels the context menu of a broker below it.
+ */
 function statusNotes(
-  { isPaused, unavailableRules, omittedTopicCount = 0, failure }: FindingsState,
+  { unavailableRules, omittedTopicCount = 0, failure }: FindingsState,
   l10n: FormattingLocalizer,
 ): readonly string[] {
   if (failure !== undefined) return [l10n.t('Cannot check for problems: {0}', failure)];
-  if (isPaused)
-    return [l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')];
   return [
     ...(unavailableRules.length === 0
       ? []
@@ -94,7 +95,8 @@ function problemsNodes(
 ): readonly TreeNode[] {
   // Without this row, the problems would appear to be fixed.
   if (hasSuspendedFindings) {
-    const view = { label: l10n.t('Diagnosis paused'), tooltip: notes.join('\n'), icon: 'debug-pause' };
+    const tooltip = l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.');
+    const view = { label: l10n.t('Diagnosis paused'), tooltip, icon: 'debug-pause' };
     return [noticeNode('diagnosis paused', view)];
   }
   if (findings.length === 0) return [];

@@ -56,7 +56,12 @@ export const argumentResolvers = {
     const topicRows = rows.filter(({ group, partition }) => group === undefined && partition === undefined);
     return [...new Set(topicRows.flatMap(({ topic }) => topic ?? []))];
   },
-  broker: ([row]) => readRow(row).broker,
+  /** VS Code passes no row if the tree was redrawn while the context menu was open. */
+  broker: ([row]) =>
+    readRow(row).broker ??
+    void vscode.window.showWarningMessage(
+      vscode.l10n.t('The tree was being updated, so the command did not run. Select it again.'),
+    ),
   user: ([row]) => ({ user: typeof row === 'string' ? row : readRow(row).user }),
   clusterId: ([row]) => ({ id: readClusterId(row) }),
   savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),

@@ -46,17 +46,20 @@ describe('findings in the tree', () => {
     );
   });
 
-  it('mentions unavailable rules, a pause and a failure only in the tooltip of the cluster', () => {
+  it('mentions unavailable rules and a failure only in the tooltip of the cluster', () => {
     for (const [change, note] of [
       [{ unavailableRules: ['poll-timeout'] }, /cannot run on this cluster: poll-timeout/],
       [{ omittedTopicCount: 7 }, /not checked for problems: 7/],
-      [{ isPaused: true }, /paused/],
       [{ failure: 'Timed out.' }, /Timed out/],
     ] as const) {
       const cluster = buildCluster(change);
       assert.deepEqual(childLabels(cluster), [orders, 'other']);
       assert.match(cluster.view.tooltip ?? '', note);
     }
+  });
+
+  it('does not change the row of the cluster for a pause', () => {
+    assert.deepEqual(buildCluster({ isPaused: true }).view, buildCluster({}).view);
   });
 
   it('shows a row if a pause has removed findings', () => {
