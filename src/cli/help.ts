@@ -270,7 +270,6 @@ function overview(): string {
 
 Commands:
 ${rows.join('')}
-Run "eddy COMMAND --help" for options and examples.
-Run "eddy --version" for the version.
+Run "eddy COMMAND --help" for options and examples, or "eddy --version".
 `;
 }

@@ -2,7 +2,7 @@
 import type { CommandHelp } from './commandHelp.ts';
 
 export const mcpHelp: CommandHelp = {
-  summary: 'let a coding agent use a cluster, through the Model Context Protocol',
+  summary: 'let a coding agent use a cluster, as an MCP server',
   usage: '[options]',
   text: `Runs an MCP server on standard input and output. An MCP client starts this command.
 The server uses the editor's cluster if one runs for the workspace. Otherwise it starts a cluster on free ports,
