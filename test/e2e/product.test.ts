@@ -318,6 +318,9 @@ describe('packaged extension', function () {
   it('reports the lost majority in every view while two of three brokers are down', async () => {
     const dashboard = dashboardFrame(page);
     const text = 'No majority: no leader can be elected';
+    // The tree is redrawn until the cluster has recovered, and a redraw cancels the command of an open menu.
+    for (const id of [1, 2, 3])
+      await page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*leader of 1`) }).waitFor();
     const controller = await findBrokerId(page, 'controller');
     const killedIds = [controller, (controller % 3) + 1];
     for (const id of killedIds) await killBroker(page, id);
