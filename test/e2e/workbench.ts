@@ -190,17 +190,40 @@ export async function expand(page: Page, name: string | RegExp): Promise<void> {
 }
 
 export async function killBroker(page: Page, id: number): Promise<void> {
-  await runContextMenuItem(page, `Broker ${id} ·`, 'Kill Broker');
-  await killedBroker(page, id).waitFor();
+  await runBrokerMenuItem(page, `Broker ${id} ·`, 'Kill Broker', new RegExp(`^Broker ${id} .*killed`));
 }
 
 export async function startBroker(page: Page, id: number): Promise<void> {
-  await runContextMenuItem(page, `Broker ${id} · killed`, 'Start Broker');
-  await killedBroker(page, id).waitFor({ state: 'detached' });
+  await runBrokerMenuItem(
+    page,
+    `Broker ${id} · killed`,
+    'Start Broker',
+    new RegExp(`^Broker ${id} (?!.*killed)`),
+  );
 }
 
-function killedBroker(page: Page, id: number): Locator {
-  return page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
+/**
+ * Runs a command of a broker's row, and waits for the resulting row. VS Code passes no row to a command while
+ * it redraws the tree. Eddy then prompts the user to select the command again, and only that prompt repeats
+ * it.
+ */
+async function runBrokerMenuItem(
+  page: Page,
+  row: string,
+  entry: string,
+  resultingRow: RegExp,
+): Promise<void> {
+  const result = page.getByRole('treeitem', { name: resultingRow });
+  const prompt = page.locator('.notification-list-item', { hasText: 'the command did not run' });
+  for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
+    await runContextMenuItem(page, row, entry);
+    await result.or(prompt).first().waitFor();
+    if (await result.isVisible()) return;
+    process.stdout.write(`${entry} was cancelled by a redraw of the tree\n`);
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await prompt.waitFor({ state: 'hidden' });
+  }
+  assert.fail(`${entry} did not run in ${maxAttempts} attempts`);
 }
 
 /** Enters text in the input box that shows this prompt. */
