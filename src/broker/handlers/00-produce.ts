@@ -3,7 +3,8 @@
  * response follows the append. With acks=all it is sent when the high watermark has passed the batch, so that
  * every in-sync replica has it.
  *
- * v8 adds error messages, v10 leader hints (KIP-951), and v13 topic IDs.
+ * v8 adds error messages and the errors of single records (KIP-467), v10 leader hints (KIP-951), and v13
+ * topic IDs.
  */
 import type { Fault } from '../../faults/fault.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -20,6 +21,7 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
 import { isInternalTopic } from '../internalTopics.ts';
+import type { BatchRecordError } from '../log/validateRecords.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import { appendCopy } from '../replica/appendCopy.ts';
 import type { Partition } from '../replica/partition.ts';
@@ -180,9 +182,22 @@ function append(
   index: number,
   records: Buffer | null,
 ): PartitionStatus {
-  const fail = (errorCode: number, errorMessage: string | null = null): PartitionStatus => ({
+  const fail = (
+    errorCode: number,
+    errorMessage: string | null = null,
+    recordErrors: readonly BatchRecordError[] = [],
+  ): PartitionStatus => ({
     topic,
-    response: { index, errorCode, baseOffset: -1, errorMessage },
+    response: {
+      index,
+      errorCode,
+      baseOffset: -1,
+      errorMessage,
+      recordErrors: recordErrors.map(({ batchIndex, message }) => ({
+        batchIndex,
+        batchIndexErrorMessage: message,
+      })),
+    },
     pending: undefined,
   });
   if (acks !== -1 && acks !== 0 && acks !== 1) return fail(errorCodes.INVALID_REQUIRED_ACKS);
@@ -196,7 +211,7 @@ function append(
     return fail(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
   }
   const result = partition.append(records ?? emptyRecords, 'client');
-  if (result.error !== errorCodes.NONE) return fail(result.error, result.errorMessage ?? null);
+  if (result.error !== errorCodes.NONE) return fail(result.error, result.errorMessage, result.recordErrors);
   const response: PartitionResponse = {
     index,
     errorCode: errorCodes.NONE,

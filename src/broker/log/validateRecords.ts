@@ -1,7 +1,7 @@
 /**
  * Validates batches before the leader appends them (Kafka's LogValidator). Layout, CRC, counts, sizes and
- * timestamps are checked from the batch header. Records are decoded only to check the keys on compacted
- * topics.
+ * timestamps are checked from the batch header. Records are decoded only on compacted topics, on topics
+ * with a limit for old timestamps, and to name the invalid ones.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import { compressionCodec } from '../../protocol/compression.ts';
@@ -26,7 +26,7 @@ import {
   readProducerId,
   readRecordCount,
 } from '../../protocol/recordBatch.ts';
-import { decodeRecords } from '../../protocol/records.ts';
+import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import type { LogConfig } from './logConfig.ts';
 
 /**
@@ -46,6 +46,12 @@ export interface AppendRejection {
   readonly error: number;
   readonly message: string;
   readonly recordErrors?: readonly BatchRecordError[];
+}
+
+interface RecordRules {
+  readonly requiresKey: boolean;
+  readonly minTimestamp: number;
+  readonly maxTimestamp: number;
 }
 
 interface ValidationContext {
@@ -114,8 +120,7 @@ function validateBatch(
   }
   return (
     (origin === 'client' ? validateClientBatch(records, position) : validateOffsets(records, position)) ??
-    validateTimestamps(records, position, context) ??
-    validateKeys(records, position, context)
+    validateContents(records, position, context)
   );
 }
 
@@ -146,50 +151,66 @@ function validateOffsets(records: Buffer, position: number): AppendRejection | u
 }
 
 /**
- * Checks the first and the largest timestamp in the batch header against `message.timestamp.before.max.ms`
- * and `message.timestamp.after.max.ms`. A record in the middle of the batch that is too old is not detected.
- * Kafka detects it, because it decodes every batch.
+ * Checks the keys on a compacted topic, and the timestamps against `message.timestamp.before.max.ms` and
+ * `message.timestamp.after.max.ms`. The records are decoded only if the batch header cannot show that they
+ * are valid.
  */
-function validateTimestamps(
+function validateContents(
   records: Buffer,
   position: number,
-  { config, now }: ValidationContext,
+  { config, now, compression }: ValidationContext,
 ): AppendRejection | undefined {
   const newest = readMaxTimestamp(records, position);
-  const first = readBaseTimestamp(records, position);
-  if (config.messageTimestampType === 'CreateTime' && newest !== noTimestamp) {
-    const oldestAllowed = now - config.messageTimestampBeforeMaxMs;
-    const newestAllowed = now + config.messageTimestampAfterMaxMs;
-    if (first >= oldestAllowed && newest <= newestAllowed) return undefined;
-    const invalidTimestamp = newest > newestAllowed ? newest : first;
-    const message = `Timestamp ${invalidTimestamp} is out of range [${oldestAllowed}, ${newestAllowed}]`;
-    return { error: errorCodes.INVALID_TIMESTAMP, message };
+  const hasCreateTimes = config.messageTimestampType === 'CreateTime' && newest !== noTimestamp;
+  if (!hasCreateTimes && isLogAppendTime(records, position))
+    return invalidTimestamp('Producers must not set the timestamp type to LogAppendTime');
+  const rules: RecordRules = {
+    requiresKey: config.cleanupPolicy.includes('compact'),
+    minTimestamp: hasCreateTimes ? now - config.messageTimestampBeforeMaxMs : Number.NEGATIVE_INFINITY,
+    maxTimestamp: hasCreateTimes ? now + config.messageTimestampAfterMaxMs : Number.POSITIVE_INFINITY,
+  };
+  const headerError =
+    checkTimestamp(newest, rules) ?? checkTimestamp(readBaseTimestamp(records, position), rules);
+  // The header has no minimum timestamp. With Kafka's default, no timestamp is too old.
+  const needsRecords = rules.requiresKey || rules.minTimestamp > 0 || headerError !== undefined;
+  const canDecode = readCompressionCodec(records, position) === 0 || compression !== undefined;
+  if (needsRecords && canDecode && !isControl(records, position)) {
+    const rejection = validateEachRecord(decodeRecords(batchView(records, position), compression), rules);
+    if (rejection !== undefined) return rejection;
   }
-  if (!isLogAppendTime(records, position)) return undefined;
-  const message = 'Producers must not set the timestamp type to LogAppendTime';
-  return { error: errorCodes.INVALID_TIMESTAMP, message };
+  return headerError === undefined ? undefined : invalidTimestamp(headerError);
 }
 
-/** Rejects records without a key on a compacted topic. */
-function validateKeys(
-  records: Buffer,
-  position: number,
-  { config, compression }: ValidationContext,
+/** As in Kafka, a record has at most one error, and an invalid timestamp determines the error code. */
+function validateEachRecord(
+  records: Iterable<DecodedRecord>,
+  rules: RecordRules,
 ): AppendRejection | undefined {
-  if (!config.cleanupPolicy.includes('compact') || isControl(records, position)) return undefined;
-  // If no codecs are available, a compressed batch is accepted without checking its keys, as on topics that
-  // are not compacted.
-  if (readCompressionCodec(records, position) !== 0 && compression === undefined) return undefined;
   const recordErrors: BatchRecordError[] = [];
+  let firstTimestampError: string | undefined;
   let batchIndex = 0;
-  for (const record of decodeRecords(batchView(records, position), compression)) {
-    if (record.key === null)
-      recordErrors.push({ batchIndex, message: 'Compacted topics require a key in every record' });
+  for (const { key, timestamp } of records) {
+    const lacksKey = rules.requiresKey && key === null;
+    const message = lacksKey
+      ? 'Compacted topics require a key in every record'
+      : checkTimestamp(timestamp, rules);
+    if (message !== undefined) recordErrors.push({ batchIndex, message });
+    if (!lacksKey) firstTimestampError ??= message;
     batchIndex++;
   }
+  if (firstTimestampError !== undefined) return { ...invalidTimestamp(firstTimestampError), recordErrors };
   if (recordErrors.length === 0) return undefined;
   const message = 'One or more records have been rejected: compacted topics require a key in every record';
-  return { error: errorCodes.INVALID_RECORD, message, recordErrors };
+  return { ...invalidRecord(message), recordErrors };
+}
+
+function checkTimestamp(timestamp: number, { minTimestamp, maxTimestamp }: RecordRules): string | undefined {
+  if (timestamp === noTimestamp || (timestamp >= minTimestamp && timestamp <= maxTimestamp)) return undefined;
+  return `Timestamp ${timestamp} is out of range [${minTimestamp}, ${maxTimestamp}]`;
+}
+
+function invalidTimestamp(message: string): AppendRejection {
+  return { error: errorCodes.INVALID_TIMESTAMP, message };
 }
 
 function invalidRecord(message: string): AppendRejection {
