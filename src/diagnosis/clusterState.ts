@@ -83,3 +83,7 @@ export interface ClusterState {
 export function formatPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
+
+export function isSamePartition(a: TopicPartition, b: TopicPartition): boolean {
+  return a.topic === b.topic && a.partition === b.partition;
+}

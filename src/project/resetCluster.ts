@@ -3,7 +3,7 @@ import { ClusterClient } from '../client/clusterClient.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
 import type { StartedCluster } from './prepareCluster.ts';
-import { checkSeeds, seedCluster } from './seedCluster.ts';
+import { reseedCluster } from './seedCluster.ts';
 
 /**
  * Checks the seed files first, so that an invalid one does not leave the cluster empty.
@@ -24,9 +24,7 @@ export async function resetCluster(
   });
   const registry = registryUrl === undefined ? undefined : new RegistryClient({ url: registryUrl });
   try {
-    await checkSeeds(file, { service, registry });
-    await removeMessages();
-    await seedCluster(file, { service, registry });
+    await reseedCluster(file, { service, registry }, removeMessages);
   } finally {
     await service.close();
   }

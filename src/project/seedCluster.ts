@@ -28,6 +28,20 @@ export async function seedCluster(file: LoadedClusterFile, target: SeedTarget): 
 }
 
 /**
+ * Removes all messages and seeds again. An invalid seed file is reported before any message is removed.
+ * @throws {SeedError}
+ */
+export async function reseedCluster(
+  file: LoadedClusterFile,
+  target: SeedTarget,
+  removeMessages: () => Promise<void>,
+): Promise<void> {
+  await checkSeeds(file, target);
+  await removeMessages();
+  await seedCluster(file, target);
+}
+
+/**
  * Loads the seed files and checks their syntax, variables and `@cluster:` lines. It publishes nothing.
  * @throws {SeedError}
  */

@@ -181,7 +181,7 @@ function validateContents(
   return headerError === undefined ? undefined : invalidTimestamp(headerError);
 }
 
-/** As in Kafka, a record has at most one error, and an invalid timestamp determines the error code. */
+/** Reports at most one error per record. An invalid timestamp determines the error code, as in Kafka. */
 function validateEachRecord(
   records: Iterable<DecodedRecord>,
   rules: RecordRules,

@@ -1,7 +1,7 @@
 /** Returns a running cluster to the messages of its seed files. */
 import type { TargetCluster } from '../../project/clusterPlan.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
-import { checkSeeds, seedCluster } from '../../project/seedCluster.ts';
+import { reseedCluster } from '../../project/seedCluster.ts';
 
 /** @throws {SeedError} An invalid seed file is reported before any message is removed. */
 export async function resetCluster(
@@ -10,8 +10,5 @@ export async function resetCluster(
   removeMessages: () => Promise<void>,
 ): Promise<void> {
   if (file === undefined) return await removeMessages();
-  const target = { service, registry, environment: 'embedded' };
-  await checkSeeds(file, target);
-  await removeMessages();
-  await seedCluster(file, target);
+  await reseedCluster(file, { service, registry, environment: 'embedded' }, removeMessages);
 }

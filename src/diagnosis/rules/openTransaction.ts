@@ -3,6 +3,7 @@ import {
   type ClusterState,
   formatPartition,
   type GroupState,
+  isSamePartition,
   type TopicPartition,
   type TransactionState,
 } from '../clusterState.ts';
@@ -81,8 +82,7 @@ function isWaitingAt(
   lastStable: number,
   start: number,
 ): boolean {
-  const isSame = (other: TopicPartition): boolean =>
-    other.topic === partition.topic && other.partition === partition.partition;
+  const isSame = (other: TopicPartition): boolean => isSamePartition(other, partition);
   const position = offsets.find(isSame)?.offset ?? start;
   return (
     members.some(({ assignment }) => assignment.some(isSame)) &&

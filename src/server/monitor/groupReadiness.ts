@@ -1,12 +1,13 @@
 /** Decides whether a consumer group receives new messages, and whether it has committed all of them. */
 import { type ClusterInspector, hasMessagesFrom } from '../../broker/clusterInspector.ts';
 import type { GroupSnapshot, NamedPartition } from '../../broker/group/groupSnapshot.ts';
+import { formatPartition, isSamePartition } from '../../diagnosis/clusterState.ts';
 import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
 
 const maxListedPartitions = 10;
 
-interface ClusterState {
+interface GroupSources {
   readonly inspector: ClusterInspector;
   readonly fetches: FetchIndex;
 }
@@ -15,7 +16,7 @@ interface ClusterState {
  * Returns a description of the group's state, or undefined if the group meets the condition.
  * @throws RangeError if the lag of a share group is requested
  */
-export function findGroupObstacle(state: ClusterState, condition: GroupCondition): string | undefined {
+export function findGroupObstacle(state: GroupSources, condition: GroupCondition): string | undefined {
   const groups = state.inspector.listGroups();
   const group = groups.find(({ groupId }) => groupId === condition.groupId);
   if (group === undefined)
@@ -38,7 +39,7 @@ function checkAssignment({ state, members }: GroupSnapshot): string | undefined 
 }
 
 function checkFetching(
-  { inspector, fetches }: ClusterState,
+  { inspector, fetches }: GroupSources,
   group: GroupSnapshot,
   groups: readonly GroupSnapshot[],
 ): string | undefined {
@@ -81,14 +82,6 @@ function checkLag(inspector: ClusterInspector, group: GroupSnapshot): string | u
 
 function findCommitted({ offsets }: GroupSnapshot, partition: NamedPartition): number | undefined {
   return offsets.find((committed) => isSamePartition(committed, partition))?.offset;
-}
-
-function isSamePartition(a: NamedPartition, b: NamedPartition): boolean {
-  return a.topic === b.topic && a.partition === b.partition;
-}
-
-function formatPartition({ topic, partition }: NamedPartition): string {
-  return `${topic}-${partition}`;
 }
 
 function formatList(items: readonly string[]): string {
