@@ -1,4 +1,5 @@
 /** Scenario commands for consumer processes, which keep their own connections until they exit. */
+import type { TopicPartitions } from '../../../src/broker/group/consumer/partitions.ts';
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
@@ -28,18 +29,21 @@ export interface ScenarioProcess {
   memberId: string;
   /** The generation or the member epoch. */
   epoch: number;
+  /** The last assignment of a `consumer` process. Its next heartbeat acknowledges it. */
+  owned: readonly TopicPartitions[];
 }
 
 /**
  * `launch alice classic billing orders [instance=a] [pending]` starts a process that joins in the background.
  * The other protocols are `consumer`, `share` and `streams`. With `pending`, it only requests its member ID.
+ * For `consumer`, a topic that starts with `^` is a regular expression.
  */
 const launch: RunCommand = (scenario, { words, options }) => {
   const [name = '', protocol = '', groupId = '', topic = '', mode] = words;
   const client = new WireClient(scenario.cluster.clients, name);
   const instanceId = options.get('instance') ?? null;
   const memberId = protocol === 'classic' ? '' : name;
-  const process = { name, protocol, groupId, topic, instanceId, client, memberId, epoch: 0 };
+  const process = { name, protocol, groupId, topic, instanceId, client, memberId, epoch: 0, owned: [] };
   scenario.processes.set(name, process);
   if (protocol === 'classic') joinClassicGroup(scenario, process, mode === 'pending');
   else sendHeartbeat(scenario, process);
@@ -138,7 +142,9 @@ function sendHeartbeat(scenario: Scenario, process: ScenarioProcess): void {
   }
   const member = { groupId, memberId, memberEpoch: epoch };
   const ifJoining = <Fields>(fields: Fields) => (epoch === 0 ? fields : {});
-  const subscription = { subscribedTopicNames: [topic] };
+  const subscription = topic.startsWith('^')
+    ? { subscribedTopicRegex: topic }
+    : { subscribedTopicNames: [topic] };
   const response =
     protocol === 'streams'
       ? send(streamsGroupHeartbeatApi, {
@@ -149,17 +155,19 @@ function sendHeartbeat(scenario: Scenario, process: ScenarioProcess): void {
           ...ifJoining({ topology: createWordCountTopology(topic, groupId) }),
         })
       : protocol === 'share'
-        ? send(shareGroupHeartbeatApi, { ...member, ...subscription })
+        ? send(shareGroupHeartbeatApi, { ...member, subscribedTopicNames: [topic] })
         : send(consumerGroupHeartbeatApi, {
             ...member,
             instanceId,
-            ...ifJoining({ ...subscription, rebalanceTimeoutMs, topicPartitions: [] }),
+            topicPartitions: process.owned,
+            ...ifJoining({ ...subscription, rebalanceTimeoutMs }),
           });
   if (response?.errorCode !== errorCodes.NONE) {
     scenario.cluster.note(`${name}: ${response ? errorByCode(response.errorCode).name : 'no response yet'}`);
     return;
   }
   process.epoch = response.memberEpoch;
+  if ('assignment' in response) process.owned = response.assignment?.topicPartitions ?? process.owned;
   const assigned = 'activeTasks' in response ? response.activeTasks : response.assignment?.topicPartitions;
   const change = assigned
     ? `has [${assigned.flatMap(({ partitions }) => partitions)}]`
