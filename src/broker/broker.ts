@@ -341,6 +341,7 @@ export class Broker {
       if (changes.some(({ type }) => type === 'broker')) this.replicas.brokersChanged();
     });
     this.replicas.restartFetchers();
+    this.#lifecycle.retryNow();
   }
 
   /**
@@ -400,6 +401,7 @@ export class Broker {
   #controllerChanged(leaderId: number): void {
     this.#controller?.close();
     this.#controller = undefined;
+    this.#lifecycle.retryNow();
     if (leaderId !== this.nodeId) return;
     const { configs, createTopicPolicy, scramHashes, random, newUuid } = this.#options;
     const image = this.image.clone();

@@ -38,6 +38,8 @@ export class BrokerLifecycle {
   readonly #options: BrokerLifecycleOptions;
   #brokerEpoch = -1;
   #timer: Timer | undefined;
+  /** The request that waits for its backoff, while the broker is unregistered or fenced. */
+  #pendingRetry: (() => void) | undefined;
   #onShutdown: (() => void) | undefined;
   #isShutDown = false;
 
@@ -60,12 +62,21 @@ export class BrokerLifecycle {
   }
 
   /**
+   * Ends the backoff of a broker that is unregistered or fenced. Call it when the controller or the metadata
+   * changes, because the broker is waiting for one of them.
+   */
+  retryNow(): void {
+    if (this.#pendingRetry !== undefined) this.#scheduleNext(0, this.#pendingRetry);
+  }
+
+  /**
    * Requests that the controller move this broker's leaderships, and calls `done` when the broker can stop.
    * Also calls `done` after a timeout, for example when too few nodes are left for a quorum.
    */
   beginControlledShutdown(done: () => void): void {
     const { timers } = this.#options;
     this.#onShutdown = done;
+    this.#pendingRetry = undefined;
     this.#timer?.cancel();
     timers.schedule(timers.now + controlledShutdownTimeoutMs, () => this.#finishShutdown());
     if (this.#brokerEpoch === -1) this.#finishShutdown();
@@ -90,7 +101,7 @@ export class BrokerLifecycle {
           this.#brokerEpoch = response.brokerEpoch ?? -1;
           this.#sendHeartbeat();
         } else {
-          this.#scheduleNext(retryBackoffMs, () => this.#register());
+          this.#scheduleRetry(() => this.#register());
         }
       },
     );
@@ -118,17 +129,25 @@ export class BrokerLifecycle {
         this.#register();
         return;
       }
-      const isRunningNormally =
-        response?.errorCode === errorCodes.NONE && response.isFenced === false && !isShuttingDown;
-      this.#scheduleNext(isRunningNormally ? heartbeatIntervalMs : retryBackoffMs, () =>
-        this.#sendHeartbeat(),
-      );
+      const sendNext = (): void => this.#sendHeartbeat();
+      const isUnfenced = response?.errorCode === errorCodes.NONE && response.isFenced === false;
+      if (isShuttingDown) this.#scheduleNext(retryBackoffMs, sendNext);
+      else if (isUnfenced) this.#scheduleNext(heartbeatIntervalMs, sendNext);
+      else this.#scheduleRetry(sendNext);
     });
+  }
+
+  #scheduleRetry(retry: () => void): void {
+    this.#pendingRetry = retry;
+    this.#scheduleNext(retryBackoffMs, retry);
   }
 
   #scheduleNext(delayMs: number, run: () => void): void {
     const { timers } = this.#options;
     this.#timer?.cancel();
-    this.#timer = timers.schedule(timers.now + delayMs, run);
+    this.#timer = timers.schedule(timers.now + delayMs, () => {
+      this.#pendingRetry = undefined;
+      run();
+    });
   }
 }

@@ -202,6 +202,17 @@ export class Cluster {
     this.#runUntilIdle();
   }
 
+  /**
+   * Starts all nodes. They have no leader to wait for, so the node with the longest metadata log starts an
+   * election immediately. If it loses, the election timeouts apply as usual.
+   */
+  start(): void {
+    for (const id of this.nodeIds) this.startNode(id);
+    const quorumNodes = [...this.#nodes.values()].flatMap(({ broker }) => broker?.quorum ?? []);
+    quorumNodes.sort((a, b) => b.logEndOffset - a.logEndOffset)[0]?.startElection();
+    this.#runUntilIdle();
+  }
+
   startNode(id: number): void {
     const node = this.#node(id);
     if (node.broker !== undefined) return;

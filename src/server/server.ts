@@ -159,9 +159,7 @@ export class KafkaServer {
     for (const listener of listeners) server.#sockets.serve(listener);
     await new Promise<void>((resolve) => {
       server.#onReady = resolve;
-      server.#run(() => {
-        for (const { nodeId } of listeners) server.#cluster.startNode(nodeId);
-      });
+      server.#run(() => server.#cluster.start());
     });
     serverHost.registry?.serve({
       cluster: server.#cluster,

@@ -6,13 +6,24 @@ import { TestCluster } from '../unit/broker/testCluster.ts';
 const rebalanceTimeoutMs = 10_000;
 
 describe('full cluster restart', () => {
+  for (const nodes of [1, 2, 3, 5]) {
+    it(`starts and restarts ${nodes} nodes without waiting for a timer`, () => {
+      const { cluster } = new TestCluster({ nodes });
+      cluster.start();
+      assert.ok(cluster.isReady);
+      cluster.close();
+      cluster.start();
+      assert.ok(cluster.isReady);
+    });
+  }
+
   for (const seed of [1, 2, 3, 4, 5]) {
     it(`balances the leaders across the brokers within seconds (seed ${seed})`, () => {
       const test = TestCluster.started({ seed, configs: developmentConfigs });
       const assignments = [1, 2, 3, 1, 2, 3].map((first) => [first, (first % 3) + 1, ((first + 1) % 3) + 1]);
       test.createTopic('orders', assignments);
       test.cluster.close();
-      for (const nodeId of test.cluster.nodeIds) test.cluster.startNode(nodeId);
+      test.cluster.start();
       test.until('the cluster is ready', () => test.cluster.isReady);
       test.until(
         'the leaders are balanced',

@@ -114,6 +114,14 @@ export class QuorumNode {
   }
 
   /**
+   * Starts an election now, unless this node is the leader. This is safe at any time, because an election
+   * timeout could have the same effect.
+   */
+  startElection(): void {
+    if (this.#running) this.#state.startElection();
+  }
+
+  /**
    * Stops immediately without notifying other nodes, like a crash. The log and the saved election state
    * remain for the next start.
    */

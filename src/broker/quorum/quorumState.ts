@@ -187,6 +187,13 @@ export class QuorumState {
     this.#enter(new Prospective(this), this.#election);
   }
 
+  /** Starts a pre-vote without waiting for a timeout. A resigned leader must first leave its own epoch. */
+  startElection(): void {
+    if (this.leader !== undefined) return;
+    if (this.#role instanceof Resigned) this.becomeUnattached(this.epoch + 1);
+    this.becomeProspective();
+  }
+
   becomeCandidate(): void {
     assert(this.#role instanceof Prospective, 'only a prospective node becomes a candidate');
     const election = { epoch: this.epoch + 1, votedId: this.environment.nodeId, leaderId: -1 };

@@ -58,12 +58,12 @@ const quit: RunCommand = ({ cluster }) => {
 
 /**
  * `start 1` starts a node and waits until it is registered and unfenced. `start all`, after `quit`, waits
- * until the cluster is ready.
+ * until the cluster is ready, except with `wait=false`.
  */
 const start: RunCommand = ({ cluster }, command) => {
   if (command.words[0] === 'all') {
-    for (const nodeId of cluster.cluster.nodeIds) cluster.cluster.startNode(nodeId);
-    cluster.waitFor('every node serves', () => cluster.cluster.isReady);
+    cluster.cluster.start();
+    if (command.options.get('wait') !== 'false') cluster.waitFor('every node serves', () => cluster.cluster.isReady);
     return [];
   }
   const nodeId = parseNodeId(cluster, command);
