@@ -222,7 +222,7 @@ class ClusterSimulator {
 
   run(): SimulationResult {
     this.#note(this.#profile.name);
-    for (const nodeId of this.#cluster.nodeIds) this.#cluster.startNode(nodeId);
+    this.#cluster.start();
     this.#waitFor('the cluster starts', () => this.#cluster.isReady);
     this.#workload.start();
     this.#waitFor('the topics are created', () => this.#workload.isReady);

@@ -180,7 +180,8 @@ export class FaultInjector {
       powerCuts.markDamaged(nodeId);
       damageFiles(this.#host, spared, nodeId, files);
     });
-    for (const nodeId of cluster.nodeIds) this.#startNode(nodeId);
+    this.#host.note('start all nodes');
+    cluster.start();
     return true;
   }
 
