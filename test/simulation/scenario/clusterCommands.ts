@@ -63,7 +63,8 @@ const quit: RunCommand = ({ cluster }) => {
 const start: RunCommand = ({ cluster }, command) => {
   if (command.words[0] === 'all') {
     cluster.cluster.start();
-    if (command.options.get('wait') !== 'false') cluster.waitFor('every node serves', () => cluster.cluster.isReady);
+    if (command.options.get('wait') !== 'false')
+      cluster.waitFor('every node serves', () => cluster.cluster.isReady);
     return [];
   }
   const nodeId = parseNodeId(cluster, command);
