@@ -1,9 +1,9 @@
 /**
- * Computes CRC-32C (Castagnoli), the checksum of record batches. The checksum accounts for 40% of a small
- * broker's work, so this code processes 16 bytes at a time and uses WebAssembly if available. It must stay
- * synchronous, because batches are checked while the Produce request is handled.
+ * Computes CRC-32C (Castagnoli), the checksum of record batches. Every produced byte passes through it, so
+ * this code processes 16 bytes at a time and uses WebAssembly if available. It must stay synchronous, because
+ * batches are checked while the Produce request is handled.
  */
-import { crc32cModule, tableBytes } from './crc32cModule.ts';
+import { crc32cModule, maxLagBytes, tableBytes, vectorBytes } from './crc32cModule.ts';
 
 /** The polynomial 0x1EDC6F41 with its bits reversed. */
 const polynomial = 0x82f63b78;
@@ -14,8 +14,17 @@ const polynomial = 0x82f63b78;
 const sliceCount = 16;
 /** For inputs smaller than this, JavaScript is faster, because WebAssembly needs a copy of the input. */
 const minWasmBytes = 96;
+/** The remainder of a shorter input would overwrite the zeros before it. See `crc32cModule.ts`. */
+const minReducedBytes = 2 * maxLagBytes + vectorBytes;
+/** The address of the input in the WebAssembly memory. Only zeros are between the tables and the input. */
+const inputStart = tableBytes + Math.ceil(maxLagBytes / vectorBytes) * vectorBytes;
 
 type Update = (crc: number, bytes: Uint8Array, start: number, end: number) => number;
+
+interface WasmExports {
+  update(crc: number, start: number, end: number): number;
+  reduce(split: number, start: number, end: number): void;
+}
 
 const pageSize = 65536;
 const memory = createMemory();
@@ -62,14 +71,23 @@ function fillTables(): void {
 function createWasmUpdate(memory: WebAssembly.Memory): Update | undefined {
   try {
     const instance = new WebAssembly.Instance(new WebAssembly.Module(crc32cModule()), { host: { memory } });
-    const run = instance.exports.update as (crc: number, start: number, end: number) => number;
-    const input = new Uint8Array(memory.buffer, tableBytes, pageSize - tableBytes);
+    const wasm = instance.exports as unknown as WasmExports;
+    const input = Buffer.from(memory.buffer, inputStart);
+    const updateWithInput = (crc: number, length: number): number => {
+      const end = inputStart + length;
+      if (length < minReducedBytes) return wasm.update(crc, inputStart, end);
+      // Starting with a CRC is the same as starting with 0 after XORing that CRC into the first four bytes.
+      input.writeInt32LE(input.readInt32LE(0) ^ crc, 0);
+      const split = inputStart + Math.floor((length - maxLagBytes) / vectorBytes) * vectorBytes;
+      wasm.reduce(split, inputStart, end);
+      return wasm.update(0, split - maxLagBytes, end - maxLagBytes);
+    };
     return (initial, bytes, start, end) => {
       let crc = initial;
       for (let position = start; position < end; position += input.length) {
         const length = Math.min(input.length, end - position);
         input.set(bytes.subarray(position, position + length));
-        crc = run(crc, tableBytes, tableBytes + length);
+        crc = updateWithInput(crc, length);
       }
       return crc;
     };

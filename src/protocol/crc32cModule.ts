@@ -1,15 +1,34 @@
 /**
  * Assembles the WebAssembly module for `crc32c.ts` from its instructions, so that the repository contains no
- * opaque binary. The module only folds bytes into a CRC. The caller provides the memory and the tables, and
- * copies the input.
+ * opaque binary. The caller provides the memory and the tables, and copies the input.
  *
  * ```
  * (import "host" "memory") ;; tables at 0, followed by the input
  * (func (export "update") (param $crc $position $end) (result i32)
  *   while ($end - $position >= 16) { fold 16 bytes with tables 15…0 }
  *   while ($position < $end) { fold one byte with table 0 })
+ * (func (export "reduce") (param $split $position $end)
+ *   while ($position < $split) { [$position] = XOR of the vectors at $position and at each lag before it }
+ *   while ($position < $end) { [$position - maxLag] = the same XOR; [$position] = 0 })
  * ```
+ *
+ * `reduce` shortens a long input without table lookups. It divides the input by a multiple of the CRC
+ * polynomial that has only six terms, so the remainder has the same CRC as the input. The technique is
+ * known as Chorba. The first loop computes the quotient in place. The second computes the remainder, and
+ * overwrites only quotient bytes that are no longer needed.
  */
+
+/**
+ * The exponents of x^209 + x^144 + x^54 + x^39 + x^14 + 1, which is a multiple of the CRC polynomial.
+ * Squaring such a polynomial doubles its exponents, so it remains a multiple if the unit is 32 bits instead
+ * of one.
+ */
+const [degree, ...lowerExponents] = [209, 144, 54, 39, 14, 0] as const;
+const bytesPerExponent = 4;
+const lagsBytes = lowerExponents.map((exponent) => (degree - exponent) * bytesPerExponent);
+/** The minimum size of the remainder. This many zero bytes must precede the input of `reduce`. */
+export const maxLagBytes = degree * bytesPerExponent;
+export const vectorBytes = 16;
 
 /** The size of the 16 tables of 256 words at the start of the memory. */
 export const tableBytes = 16 * 256 * 4;
@@ -34,26 +53,39 @@ const opcode = {
   shiftLeft: 0x74,
   shiftRight: 0x76,
 } as const;
+const vectorOpcode = { load: [0xfd, 0x00], store: [0xfd, 0x0b], constant: [0xfd, 0x0c], xor: [0xfd, 0x51] };
 const emptyType = 0x40;
 const i32 = 0x7f;
+/** The locals of `update`. `reduce` has `split` in place of `crc`. */
 const crc = 0;
+const split = 0;
 const position = 1;
 const end = 2;
 const word = 3;
 
-/**
- * Returns the module's bytes. It imports `host.memory` and exports `update(crc, position, end)`, which
- * returns the new CRC.
- */
+/** Returns the module's bytes. */
 export function crc32cModule(): Uint8Array<ArrayBuffer> {
-  const body = [...vector([[1, i32]]), ...foldSixteenBytes(), ...foldSingleBytes(), ...get(crc), opcode.end];
+  const update = [
+    ...vector([[1, i32]]),
+    ...foldSixteenBytes(),
+    ...foldSingleBytes(),
+    ...get(crc),
+    opcode.end,
+  ];
+  const reduce = [...vector([]), ...computeQuotient(), ...computeRemainder(), opcode.end];
+  const functionType = [0x60, ...vector([[i32], [i32], [i32]])];
+  const types = [
+    [...functionType, ...vector([[i32]])],
+    [...functionType, ...vector([])],
+  ];
+  const exports = ['update', 'reduce'].map((text, index) => [...name(text), 0x00, index]);
   return Uint8Array.from([
     ...[0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00],
-    ...section(1, vector([[0x60, ...vector([[i32], [i32], [i32]]), ...vector([[i32]])]])),
+    ...section(1, vector(types)),
     ...section(2, vector([[...name('host'), ...name('memory'), 0x02, 0x01, 1, 1]])),
-    ...section(3, vector([[0]])),
-    ...section(7, vector([[...name('update'), 0x00, 0]])),
-    ...section(10, vector([[...unsigned(body.length), ...body]])),
+    ...section(3, vector([[0], [1]])),
+    ...section(7, vector(exports)),
+    ...section(10, vector([update, reduce].map((body) => [...unsigned(body.length), ...body]))),
   ]);
 }
 
@@ -74,7 +106,7 @@ function foldSixteenBytes(): readonly number[] {
   }
   return whileLoop(
     [...get(end), ...get(position), opcode.subtract, ...constant(16), opcode.lessUnsigned],
-    [...fold, ...get(position), ...constant(16), opcode.add, opcode.localSet, position],
+    [...fold, ...advance(16)],
   );
 }
 
@@ -84,9 +116,51 @@ function foldSingleBytes(): readonly number[] {
     [
       ...[...get(crc), ...get(position), opcode.loadByte, 0, 0, opcode.xor, opcode.localSet, word],
       ...[...lookUp(0, 0), ...get(crc), ...constant(8), opcode.shiftRight, opcode.xor, opcode.localSet, crc],
-      ...[...get(position), ...constant(1), opcode.add, opcode.localSet, position],
+      ...advance(1),
     ],
   );
+}
+
+function computeQuotient(): readonly number[] {
+  return whileLoop(
+    [...get(position), ...get(split), opcode.greaterOrEqualUnsigned],
+    [...storeVector(0, xorLaggedVectors()), ...advance(vectorBytes)],
+  );
+}
+
+function computeRemainder(): readonly number[] {
+  const zero = [...vectorOpcode.constant, ...new Uint8Array(vectorBytes)];
+  return whileLoop(
+    [...get(position), ...get(end), opcode.greaterOrEqualUnsigned],
+    [...storeVector(maxLagBytes, xorLaggedVectors()), ...storeVector(0, zero), ...advance(vectorBytes)],
+  );
+}
+
+function xorLaggedVectors(): readonly number[] {
+  return [
+    ...loadVector(0),
+    ...lagsBytes.flatMap((lagBytes) => [...loadVector(lagBytes), ...vectorOpcode.xor]),
+  ];
+}
+
+/**
+ * Pushes the vector that starts `lagBytes` before the position. An instruction's offset cannot be negative,
+ * so all addresses are relative to the largest lag.
+ */
+function loadVector(lagBytes: number): readonly number[] {
+  return [...windowStart(), ...vectorOpcode.load, 0, ...unsigned(maxLagBytes - lagBytes)];
+}
+
+function storeVector(lagBytes: number, value: readonly number[]): readonly number[] {
+  return [...windowStart(), ...value, ...vectorOpcode.store, 0, ...unsigned(maxLagBytes - lagBytes)];
+}
+
+function windowStart(): readonly number[] {
+  return [...get(position), ...constant(maxLagBytes), opcode.subtract];
+}
+
+function advance(bytes: number): readonly number[] {
+  return [...get(position), ...constant(bytes), opcode.add, opcode.localSet, position];
 }
 
 /** Pushes `table[slice][(word >>> 8 * byte) & 255]`. */

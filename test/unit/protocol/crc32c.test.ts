@@ -47,9 +47,15 @@ describe('crc32c', () => {
     );
   });
 
+  it('matches the fallback around the length at which the input is reduced first', () => {
+    const bytes = Uint8Array.from({ length: 2_000 }, (_, index) => (index * 7919) >>> 3);
+    for (let length = bytes.length; length >= 1_600; length--)
+      assert.equal(crc32c(bytes, 0, length), crc32cScript(bytes, 0, length), `length ${length}`);
+  });
+
   it('handles input larger than one WebAssembly memory page', () => {
     const bytes = Uint8Array.from({ length: 200_003 }, (_, index) => (index * 7919) >>> 3);
-    for (const length of [49_151, 49_152, 49_153, 98_304, 200_003]) {
+    for (const length of [48_303, 48_304, 48_305, 96_608, 200_003]) {
       assert.equal(crc32c(bytes, 0, length), crc32cScript(bytes, 0, length), `length ${length}`);
     }
     assert.equal(crc32c(bytes), referenceCrc(bytes));
