@@ -73,6 +73,12 @@ export class MemberIndex {
     return now - (this.#byMemberId.get(memberId)?.activeAt ?? now) > maxHeartbeatAgeMs;
   }
 
+  /** Returns true if the member has disconnected, and was already silent at the given time. */
+  hadStopped(memberId: string, at: number): boolean {
+    const connectionId = this.#byMemberId.get(memberId)?.client.connectionId;
+    return connectionId !== undefined && !this.#byConnection.has(connectionId) && this.isSilent(memberId, at);
+  }
+
   /** Returns the evictions of connected consumers, unless the next one is overdue. */
   listEvictions(now: number): readonly Evictions[] {
     return [...this.#byConnection.values()]

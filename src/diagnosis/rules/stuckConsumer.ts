@@ -77,9 +77,9 @@ export const stuckConsumer: Rule<Evidence> = {
 
 /** Returns undefined if a correct consumer could cause the stall. */
 export function findSymptom(stall: Stall, index: StallIndex, now: number): Symptom | undefined {
-  const { backlog, readers, restarts, restartedAt = 0 } = stall;
+  const { backlog, client, readers, restarts, restartedAt = 0 } = stall;
   const [outlier] = backlog.outliers;
-  // A retry from a later offset can belong to another group with the same client ID.
+  // Another group with the same client ID can retry a later offset, or retry after this member has stopped.
   const lastSuspect = outlier?.offset ?? backlog.firstOffset;
   const retry = readers
     .flatMap((reader) => reader.retry ?? [])
@@ -88,7 +88,8 @@ export function findSymptom(stall: Stall, index: StallIndex, now: number): Sympt
         count >= minDeliveries &&
         now - at <= maxRetryAgeMs &&
         offset >= (stall.committed ?? 0) &&
-        offset <= lastSuspect,
+        offset <= lastSuspect &&
+        !index.members.hadStopped(client.memberId, at),
     );
   if (retry !== undefined) return { symptom: 'retries', count: retry.count, outlier };
   if (restarts >= minRestarts && now - restartedAt <= maxRestartAgeMs && !isReplaying(stall, now))

@@ -64,6 +64,14 @@ describe('stuck-consumer', () => {
     assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
   });
 
+  it('reports retries that outlast the session of the member', () => {
+    const scenario = caughtUp('kafkajs').publish(1);
+    scenario.fetch(24).run(10, 'silent');
+    scenario.remove('sessionTimeout');
+    repeat(4, () => scenario.fetch(24).run(4));
+    assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
+  });
+
   it('finds the message in a crash loop of a group that has never committed', () => {
     const scenario = new ConsumerScenario('librdkafka').publish(7).poison().publish(2);
     repeat(5, () => scenario.start().fetch(0, 10).stop().run(4));
@@ -164,6 +172,11 @@ describe('correct consumers', () => {
       scenario.stop().start().fetch(24, 29).run(60);
     },
     'a stopped application': (scenario) => scenario.stop().poison().run(60),
+    'a stopped application, while another group with its client ID retries': (scenario) => {
+      scenario.stop().run(10);
+      scenario.publish(1).switchToOtherGroup();
+      repeat(8, () => scenario.fetch(24).run(4));
+    },
     'a killed application that starts after an unusual message': (scenario) => {
       scenario.kill().poison().run(45, 'silent');
       scenario.remove('sessionTimeout').start().fetch(24).run(5, 'blocked');

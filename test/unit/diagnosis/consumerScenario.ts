@@ -68,6 +68,12 @@ export class ConsumerScenario {
     return this.join();
   }
 
+  /** Sends the following fetches from a consumer of another group, which has the same client ID. */
+  switchToOtherGroup(): this {
+    this.#connectionId++;
+    return this;
+  }
+
   join(): this {
     this.#memberCount++;
     this.#isMember = true;
