@@ -181,9 +181,16 @@ describe('closing the dashboard', function () {
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').waitFor();
     await page.locator('.markers-panel').getByText('Group invoices is stuck at').dblclick();
     await page.locator('.tab.active', { hasText: 'invoices.js' }).waitFor();
-    await runCommand(page, 'Quick Fix...');
-    await page.locator('.action-widget .monaco-list-row', { hasText: 'Skip message…' }).waitFor();
+    const quickFix = page.locator('.action-widget .monaco-list-row', { hasText: 'Skip message…' });
+    // VS Code cancels the request if the file's diagnostics change, and the message contains a duration.
+    await repeatUntil(
+      page,
+      () => runCommand(page, 'Quick Fix...'),
+      () => quickFix.waitFor({ timeout: 10_000 }),
+    );
     await page.keyboard.press('Escape');
+    // The groups of the previous test have the same client ID, but they have stopped.
+    assert.equal(await row(/^stuck on a message/).count(), 1);
     await finding.click();
     await dashboard.getByRole('button', { name: 'Skip message…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();

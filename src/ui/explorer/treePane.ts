@@ -3,6 +3,7 @@
  */
 import * as vscode from 'vscode';
 import { diffTrees, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
+import { RowCommands } from './rowCommands.ts';
 
 /**
  * The element that VS Code holds for a row and passes to commands. It stays the same object for as long as
@@ -17,6 +18,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly #changed = new vscode.EventEmitter<RowHandle | undefined>();
   readonly #childrenRequested = new vscode.EventEmitter<RowHandle>();
   readonly #handles = new Map<string, RowHandle>();
+  readonly #commands: RowCommands;
   #roots: readonly TreeNode[] = [];
   #nodes: ReadonlyMap<string, TreeNode> = new Map();
   #parents: ReadonlyMap<string, string> = new Map();
@@ -29,6 +31,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly onDidRequestChildren = this.#childrenRequested.event;
 
   constructor(viewId: string) {
+    this.#commands = new RowCommands(viewId);
     this.view = vscode.window.createTreeView(viewId, {
       treeDataProvider: this,
       canSelectMany: true,
@@ -38,7 +41,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   getTreeItem(handle: RowHandle): vscode.TreeItem {
     const node = this.#nodes.get(handle.id);
-    return node === undefined ? new vscode.TreeItem('') : toTreeItem(node);
+    return node === undefined ? new vscode.TreeItem('') : toTreeItem(node, this.#commands.get(node));
   }
 
   getChildren(handle?: RowHandle): RowHandle[] {
@@ -66,6 +69,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     this.#roots = roots;
     this.#nodes = indexTree(roots);
     this.#parents = indexParents(roots);
+    this.#commands.update(this.#nodes);
     for (const id of this.#handles.keys()) {
       if (!this.#nodes.has(id)) this.#handles.delete(id);
     }
@@ -90,6 +94,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   dispose(): void {
     this.view.dispose();
+    this.#commands.dispose();
     this.#changed.dispose();
     this.#childrenRequested.dispose();
   }
@@ -115,7 +120,7 @@ function indexParents(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
   return parents;
 }
 
-function toTreeItem({ id, target, view }: TreeNode): vscode.TreeItem {
+function toTreeItem({ id, view }: TreeNode, command: vscode.Command | undefined): vscode.TreeItem {
   const item = new vscode.TreeItem(view.label, collapsibleStates[view.collapsible]);
   item.id = id;
   if (view.icon !== undefined) {
@@ -130,10 +135,8 @@ function toTreeItem({ id, target, view }: TreeNode): vscode.TreeItem {
   if (view.tooltip !== undefined) {
     item.tooltip = view.tooltip;
   }
-  if (view.command !== undefined) {
-    const argument = view.passesTarget ? target : view.argument;
-    const commandArguments = argument === undefined ? {} : { arguments: [argument] };
-    item.command = { command: view.command, title: view.label, ...commandArguments };
+  if (command !== undefined) {
+    item.command = command;
   }
   return item;
 }

@@ -59,6 +59,8 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
         if (version !== this.#version) return;
       }
     }
+    // VS Code cancels a pending Quick Fix whenever diagnostics are set, even if they are the same.
+    if (serialize(markers) === serialize(this.#markers)) return;
     // An entry without diagnostics clears its file. VS Code merges the entries that follow it.
     this.#collection.set([
       ...this.#markers.map(({ uri }): [vscode.Uri, undefined] => [uri, undefined]),
@@ -66,6 +68,17 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
     ]);
     this.#markers = markers;
   }
+}
+
+function serialize(markers: readonly Marker[]): string {
+  return JSON.stringify(
+    markers.map(({ uri, finding, diagnostic: { range, relatedInformation } }) => [
+      uri.toString(),
+      finding,
+      range,
+      relatedInformation?.map(({ location }) => [location.uri.toString(), location.range]),
+    ]),
+  );
 }
 
 /** Returns no marker if several services match equally well, because it could blame the wrong one. */
