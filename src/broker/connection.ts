@@ -6,6 +6,7 @@
  */
 
 import type { Fault } from '../faults/fault.ts';
+import { BufferPool } from '../protocol/bufferPool.ts';
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorCodes } from '../protocol/errors.ts';
 import {
@@ -74,6 +75,9 @@ export interface ConnectedClient {
 
 type Respond = (response: Encodable<Api['response']> | undefined) => void;
 
+/** Shared by all connections, so that an idle connection holds no buffer. */
+const framePool = new BufferPool();
+
 export class Connection {
   readonly #host: ConnectionHost;
   readonly #frames: FrameReader;
@@ -92,7 +96,7 @@ export class Connection {
   constructor(host: ConnectionHost, client: ConnectedClient) {
     this.#host = host;
     this.#client = client;
-    this.#frames = new FrameReader(host.maxRequestBytes);
+    this.#frames = new FrameReader(host.maxRequestBytes, framePool);
     this.#responses = new ResponseQueue(host.write);
   }
 
@@ -117,14 +121,16 @@ export class Connection {
 
   /**
    * Processes the next bytes from the client, in chunks of any size. Malformed input closes the connection.
-   * @param chunk the received bytes. The connection does not modify them. The caller must not reuse the
-   * buffer while `backlogBytes` is above zero.
+   * @param chunk the received bytes. The connection neither modifies nor retains them.
    */
   receive(chunk: Buffer): void {
     if (this.#closed) return;
+    const backlog = this.#backlog;
+    let receivedCount = 0;
     try {
       this.#frames.feed(chunk, (frame) => {
-        this.#backlog.push(frame);
+        receivedCount += 1;
+        backlog.push(frame);
         this.#backlogBytes += frame.length;
       });
     } catch (error) {
@@ -132,6 +138,10 @@ export class Connection {
       return;
     }
     this.#processBacklog();
+    // The requests that could not start yet outlive the chunk.
+    for (let index = Math.max(0, backlog.length - receivedCount); index < backlog.length; index++)
+      backlog[index] = Buffer.from(backlog[index] as Buffer);
+    this.#frames.releaseFrames();
   }
 
   /** Cancels all pending requests after the connection has closed. */
@@ -171,7 +181,8 @@ export class Connection {
   #startRequest(frame: Buffer): void {
     this.#backlogBytes -= frame.length;
     try {
-      this.#handle(frame, this.#responses.enqueue(frame.length));
+      // The frame's memory is reused. Only the Produce handler copies the bytes that it retains.
+      this.#handle(isProduce(frame) ? frame : Buffer.from(frame), this.#responses.enqueue(frame.length));
     } catch (error) {
       this.#fail(error);
     }

@@ -2,9 +2,11 @@
 import type { Fault, FaultableApi } from '../faults/fault.ts';
 import { errorCodes } from '../protocol/errors.ts';
 import { fetchApi } from '../protocol/messages/fetch.ts';
+import { produceApi } from '../protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import type { Broker } from './broker.ts';
 import type { FetchRequest } from './fetch/fetchSession.ts';
+import { copyProduceRequest, type ProduceRequest } from './handlers/00-produce.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import type { FaultTarget } from './requestFaults.ts';
 import { handleAuthorized } from './security/handleAuthorized.ts';
@@ -85,7 +87,13 @@ export class FaultableRequest implements FaultTarget {
         this.#execute(() => disconnect(`an injected fault dropped the response to ${this.api}`));
         return;
       case 'delay': {
-        const timer = timers.schedule(timers.now + effect.delayMs, () => this.#execute(respond));
+        const request =
+          this.#handler.api === produceApi
+            ? copyProduceRequest(this.#request as ProduceRequest)
+            : this.#request;
+        const timer = timers.schedule(timers.now + effect.delayMs, () =>
+          this.#execute(respond, undefined, request),
+        );
         this.#context.onClose(() => timer.cancel());
         return;
       }

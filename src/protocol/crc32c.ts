@@ -26,7 +26,6 @@ interface WasmExports {
   reduce(split: number, start: number, end: number): void;
 }
 
-const pageSize = 65536;
 const memory = createMemory();
 const tables = new Uint32Array(memory?.buffer ?? new ArrayBuffer(tableBytes), 0, sliceCount * 256);
 fillTables();

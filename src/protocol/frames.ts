@@ -2,6 +2,7 @@
  * Frames requests and responses with their length prefix and header. It does no I/O and does not interpret
  * message bodies.
  */
+import type { BufferPool } from './bufferPool.ts';
 import { ProtocolError, type Reader, Writer } from './bytes.ts';
 import { requestHeader, responseHeader } from './messages/headers.ts';
 import type { Api, Decoded, Encodable } from './schema.ts';
@@ -12,15 +13,22 @@ const emptyBuffer = Buffer.alloc(0);
 /** Splits a byte stream into frames. */
 export class FrameReader {
   readonly #maxFrameBytes: number;
+  readonly #pool: BufferPool | undefined;
   /**
    * The incomplete frame, including its length prefix. The buffer grows with the received bytes, not with the
    * declared length.
    */
-  #partialFrame = emptyBuffer;
+  #partialFrame: Buffer = emptyBuffer;
   #bufferedBytes = 0;
+  /** The pooled buffer of the last frame that spanned chunks. */
+  #completedFrame: Buffer | undefined;
 
-  /** @param maxFrameBytes the maximum frame size without the length prefix (`socket.request.max.bytes`) */
-  constructor(maxFrameBytes: number) {
+  /**
+   * @param maxFrameBytes the maximum frame size without the length prefix (`socket.request.max.bytes`)
+   * @param pool provides the buffers for frames that span chunks. See `releaseFrames`.
+   */
+  constructor(maxFrameBytes: number, pool?: BufferPool) {
+    this.#pool = pool;
     this.#maxFrameBytes = maxFrameBytes;
   }
 
@@ -46,6 +54,12 @@ export class FrameReader {
     }
   }
 
+  /** Returns the memory of the last `feed` call's frames to the pool. They must not be used afterward. */
+  releaseFrames(): void {
+    if (this.#completedFrame !== undefined) this.#pool?.release(this.#completedFrame);
+    this.#completedFrame = undefined;
+  }
+
   /** Appends to the incomplete frame and returns the position of the rest of the chunk. */
   #continuePartial(chunk: Buffer, onFrame: (frame: Buffer) => void): number {
     let position = 0;
@@ -59,6 +73,7 @@ export class FrameReader {
     this.#buffer(chunk.subarray(position, end), frameSize);
     if (this.#bufferedBytes === frameSize) {
       const frame = this.#partialFrame.subarray(lengthBytes, frameSize);
+      if (this.#pool !== undefined) this.#completedFrame = this.#partialFrame;
       this.#partialFrame = emptyBuffer;
       this.#bufferedBytes = 0;
       onFrame(frame);
@@ -73,7 +88,8 @@ export class FrameReader {
   #buffer(bytes: Buffer, frameSize: number): void {
     const bufferedBytes = this.#bufferedBytes + bytes.length;
     if (bufferedBytes > this.#partialFrame.length) {
-      const grown = Buffer.allocUnsafe(Math.min(4 * bufferedBytes, frameSize));
+      const size = Math.min(4 * bufferedBytes, frameSize);
+      const grown = this.#pool?.take(size) ?? Buffer.allocUnsafe(size);
       this.#partialFrame.copy(grown, 0, 0, this.#bufferedBytes);
       this.#partialFrame = grown;
     }

@@ -7,6 +7,7 @@ import type { Cluster } from '../broker/cluster.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import { acceptClients, hasCapacity, type NodeListener, writeToSocket } from './listener.ts';
 import type { Persistence } from './persistence.ts';
+import { readSocket } from './readSocket.ts';
 import { getNodeState } from './status.ts';
 
 interface ClientSocketsHost {
@@ -50,9 +51,13 @@ export class ClientSockets {
       for (const [socket, connection] of sockets) this.#resume(socket, connection);
   }
 
-  #accept(listener: NodeListener, socket: Socket, client: ConnectedClient): void {
+  #accept(listener: NodeListener, accepted: Socket, client: ConnectedClient): void {
     const { cluster, persistence, maxIdleMs, run, log } = this.#host;
     const { nodeId } = listener;
+    const socket = readSocket(accepted, (chunk) => {
+      run(() => cluster.receive(connection, chunk));
+      if (!this.#canRead(socket, connection)) socket.pause();
+    });
     socket.setNoDelay(true);
     socket.setTimeout(maxIdleMs, () => socket.destroy());
     const afterWrite = (send: () => void): void => {
@@ -74,10 +79,6 @@ export class ClientSockets {
       client,
     );
     listener.sockets.set(socket, connection);
-    socket.on('data', (chunk) => {
-      run(() => cluster.receive(connection, chunk));
-      if (!this.#canRead(socket, connection)) socket.pause();
-    });
     if (this.#isStarting) socket.pause();
     socket.on('drain', () => this.#resume(socket, connection));
     // Neither event occurs if the server destroys the socket, for example after the idle timeout.

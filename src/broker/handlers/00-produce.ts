@@ -31,7 +31,7 @@ import { brokerEndpoints } from './brokerList.ts';
 import { handler, type RequestContext } from './handler.ts';
 import { findLeaderPartition, findTopic, leaderHint } from './leaderPartition.ts';
 
-type Request = Decoded<typeof produceApi.request>;
+export type ProduceRequest = Decoded<typeof produceApi.request>;
 type Response = Encodable<typeof produceApi.response>;
 type PartitionResponse = Response['responses'][number]['partitionResponses'][number];
 
@@ -80,7 +80,7 @@ export const produce = handler({
     }
     let requestToAppend = request;
     const copyBuffers = (): void => {
-      requestToAppend = copyRequest(requestToAppend);
+      requestToAppend = copyProduceRequest(requestToAppend);
     };
     broker.transactionalWrites.verify({ ...write, copyBuffers }, (rejections) =>
       appendAll(broker, requestToAppend, context, respond, rejections),
@@ -89,7 +89,8 @@ export const produce = handler({
   failed: failedProduce,
 });
 
-function copyRequest(request: Request): Request {
+/** Copies the records. A request that waits before its append needs this, because its frame is reused. */
+export function copyProduceRequest(request: ProduceRequest): ProduceRequest {
   const topicData = request.topicData.map((topic) => ({
     ...topic,
     partitionData: topic.partitionData.map(({ index, records }) => ({
@@ -102,7 +103,7 @@ function copyRequest(request: Request): Request {
 
 function appendAll(
   broker: Broker,
-  request: Request,
+  request: ProduceRequest,
   context: RequestContext,
   respond: (response: Response | undefined) => void,
   rejections: PartitionErrors,
@@ -143,7 +144,7 @@ function appendAll(
  */
 function toTransactionalWrite(
   broker: Broker,
-  { transactionalId, topicData }: Request,
+  { transactionalId, topicData }: ProduceRequest,
   apiVersion: number,
 ): TransactionalWrite | undefined {
   if (transactionalId === null) return undefined;
@@ -279,7 +280,7 @@ function failPartition(status: PartitionStatus, errorCode: number): void {
 
 function buildResponse(
   broker: Broker,
-  request: Request,
+  request: ProduceRequest,
   statuses: readonly (readonly PartitionStatus[])[],
   includeLeaderHints: boolean,
 ): Response {
@@ -302,7 +303,7 @@ function withLeaderHint({ topic, response }: PartitionStatus): PartitionResponse
   return leader === undefined ? response : { ...response, currentLeader: leader };
 }
 
-function failedProduce({ acks, topicData }: Request, errorCode: number): Response | undefined {
+function failedProduce({ acks, topicData }: ProduceRequest, errorCode: number): Response | undefined {
   if (acks === 0) return undefined;
   return {
     responses: topicData.map(({ name, topicId, partitionData }) => ({

@@ -396,6 +396,19 @@ describe('pipelined Produce requests', () => {
     assert.equal(client.received.length, 21);
   });
 
+  it('retain their records while they wait to start or are delayed by a fault', () => {
+    const test = startCluster();
+    test.cluster.faults(1).inject({ api: 'Produce', effect: { kind: 'delay', delayMs: 50 } });
+    const clients = [test.client(1), test.client(1)];
+    const bytes = Buffer.concat([1, 2, 3].map((correlationId) => encodeProduce(test, correlationId, -1)));
+    // The first frame spans both chunks, so it is assembled in a pooled buffer.
+    for (const client of clients)
+      for (const chunk of [bytes.subarray(0, 40), bytes.subarray(40)]) client.send(chunk);
+    test.client(1).send(bytes.subarray(0, 40).fill(0xee, 4));
+    test.until('all responses arrive', () => clients.every(({ received }) => received.length === 3));
+    assert.equal(test.replica(1, 'orders').log.logEndOffset, 6);
+  });
+
   it('block a following request of another API', () => {
     const test = startCluster();
     const client = test.client(1);

@@ -220,8 +220,11 @@ export class TestClient {
     this.#connection = test.cluster.connect(nodeId, link, { host: '/127.0.0.1', ...client });
   }
 
+  /** Overwrites the chunk afterward, as the next read of a socket does. */
   send(bytes: Buffer): void {
-    this.#test.cluster.receive(this.#connection, bytes);
+    const chunk = Buffer.from(bytes);
+    this.#test.cluster.receive(this.#connection, chunk);
+    chunk.fill(0xee);
   }
 
   disconnect(): void {
