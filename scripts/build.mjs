@@ -4,7 +4,7 @@
  * into separate bundles that load on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { chmod, copyFile, mkdir, rm, stat } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 
 const { context } = await import('esbuild').catch(() => {
@@ -97,8 +97,8 @@ const builds = {
   faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
   worker: {
     ...node,
-    entryPoints: { worker: 'src/server/worker.ts' },
-    plugins: [lazyBundles('schemas'), sharedLibraries()],
+    entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
+    plugins: [lazyBundles('schemas'), sharedLibraries(), lazyNodeModules()],
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
   javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
@@ -110,16 +110,14 @@ const builds = {
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cli: {
     ...node,
-    entryPoints: { cli: 'src/cli/cli.ts' },
-    banner: { js: `#!/usr/bin/env node\n${node.banner.js}` },
+    entryPoints: { cli: 'src/cli/launcher.ts', cliMain: 'src/cli/cli.ts' },
     define: {
       ...node.define,
       'import.meta.main': 'true',
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
-    // Include the encodings, so that this single file is enough to start a cluster.
-    charset: 'utf8',
-    plugins: [lazyBundles(), withoutUnusedEncodings()],
+    // Include the encodings, so that the code cache covers them.
+    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyNodeModules(), asciiOutput()],
   },
   mcp: {
     ...node,
@@ -243,6 +241,44 @@ function withoutUnusedEncodings() {
     setup(build) {
       const filter = /iconv-lite.encodings.tables.(big5|cp936|cp950|eucjp|gb|shiftjis)/;
       build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
+    },
+  };
+}
+
+/**
+ * Loads Node's `crypto` and `tls` on the first use of an export. They take a tenth of the startup time, and
+ * a cluster without security does not need them.
+ */
+function lazyNodeModules() {
+  const namespace = 'lazy-node-module';
+  return {
+    name: 'lazy-node-modules',
+    setup(build) {
+      build.onResolve({ filter: /^node:(crypto|tls)$/, namespace: 'file' }, ({ kind, path }) =>
+        kind === 'import-statement' ? { path, namespace } : undefined,
+      );
+      build.onLoad({ filter: /./, namespace }, async ({ path }) => {
+        const names = Object.keys((await import(path)).default);
+        const getters = names.map((name) => `get ${name}() { return require('${path}').${name}; }`);
+        return { contents: `module.exports = { ${getters.join(', ')} };` };
+      });
+    },
+  };
+}
+
+/**
+ * Escapes the non-ASCII characters of regular expressions, which esbuild leaves unchanged. With one such
+ * character, Node decodes the whole bundle into a string with two bytes per character, which is much slower.
+ */
+function asciiOutput() {
+  const toEscape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return {
+    name: 'ascii-output',
+    setup(build) {
+      build.onEnd(async ({ metafile }) => {
+        for (const file of Object.keys(metafile?.outputs ?? {}).filter((name) => name.endsWith('.cjs')))
+          await writeFile(file, (await readFile(file, 'utf8')).replace(/[\u0080-\uffff]/g, toEscape));
+      });
     },
   };
 }

@@ -49,7 +49,8 @@ async function main(args: readonly string[]): Promise<void> {
   process.exitCode = await run(rest);
 }
 
-main(process.argv.slice(2)).catch((error: unknown) => {
+/** Resolves when the command has ended, or when the cluster of `broker` is ready (see `codeCache.ts`). */
+export const warmedUp = main(process.argv.slice(2)).catch((error: unknown) => {
   const message = errorMessage(error);
   process.stderr.write(`eddy: ${message}\n`);
   if (error instanceof UsageError) process.stderr.write('Try --help.\n');

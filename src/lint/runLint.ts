@@ -2,8 +2,8 @@
  * The entry point of the bundle that `eddy lint` loads. It connects the command to the process and to the
  * linter's thread.
  */
-import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { getUserCacheFolder } from '../base/userCacheFolder.ts';
 import { LintThread } from '../host/lintThread.ts';
 import { runLintCommand } from './command.ts';
 import type { TerminalInfo } from './report/terminalReport.ts';
@@ -13,7 +13,9 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
   const openScanner = (usesCache: boolean) =>
     new LintThread(join(__dirname, 'lintWorker.cjs'), {
       ownsProcess: true,
-      cacheDirectory: usesCache ? join(getCacheRoot(), 'lint') : undefined,
+      cacheDirectory: usesCache
+        ? join(process.env.EDDY_CACHE_DIR || getUserCacheFolder(), 'lint')
+        : undefined,
     });
   return runLintCommand(args, openScanner, process.env.EDDY_VERSION ?? '0.0.0', {
     terminal,
@@ -21,12 +23,4 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
     writeOutput: (text) => process.stdout.write(text),
     writeError: (text) => process.stderr.write(text),
   });
-}
-
-function getCacheRoot(): string {
-  const { EDDY_CACHE_DIR, XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
-  if (EDDY_CACHE_DIR) return EDDY_CACHE_DIR;
-  if (XDG_CACHE_HOME) return join(XDG_CACHE_HOME, 'eddy');
-  if (process.platform === 'win32' && LOCALAPPDATA) return join(LOCALAPPDATA, 'eddy', 'cache');
-  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache', 'eddy');
 }

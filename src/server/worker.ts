@@ -26,6 +26,12 @@ let isTracing = false;
 let memoryStore: MemoryFileStore | undefined;
 /** Serializes requests, so that a stop waits for the preceding start. */
 let lastRequest: Promise<unknown> = Promise.resolve();
+let onStarted = (): void => {};
+
+/** Resolves after the response to the first start (see `codeCache.ts`). */
+export const warmedUp = new Promise<void>((resolve) => {
+  onStarted = resolve;
+});
 
 parentPort?.on('message', (message: ControlMessage) => {
   void enqueue(async () =>
@@ -47,6 +53,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       if (server !== undefined) return badRequest(id, 'The cluster is already running.');
       server = await start(message.options);
       startOptions = message.options;
+      setImmediate(onStarted);
       const { listening: brokers, schemaRegistry } = server;
       return { type: 'listening', id, brokers, schemaRegistry, isRestored: memoryStore?.disks !== undefined };
     }

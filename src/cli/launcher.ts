@@ -1,0 +1,9 @@
+#!/usr/bin/env node
+/** The source of `dist/cli.cjs`. It runs the bundle of `cli.ts`, with one code cache entry per command. */
+import { join } from 'node:path';
+import { runWithCodeCache } from '../base/codeCache.ts';
+
+const [command = '', ...args] = process.argv.slice(2);
+// A help text runs none of the command's code, so it must not create the command's entry.
+const isCommand = /^[a-z]+$/.test(command) && !args.includes('--help') && !args.includes('-h');
+void runWithCodeCache(join(__dirname, 'cliMain.cjs'), isCommand ? command : 'help');
