@@ -1,28 +1,37 @@
 /**
- * Compares Eddy with Apache Kafka 4.4 on the same machine. Each has three brokers, and topics with three
- * partitions and three replicas. Kafka's performance tools are the client of both, with acks=all. Kafka runs
- * with the heap and garbage collector of its start script, and keeps its logs in memory if the system
- * supports that. Each result is a median. The first round is a warm-up.
+ * Compares Eddy with Apache Kafka 4.4 and with franz-go's kfake on the same machine. Each has three brokers,
+ * and topics with three partitions and three replicas, but kfake does not replicate. Kafka's performance
+ * tools are the client of all three, with acks=all. Kafka runs with the heap and garbage collector of its
+ * start script, and keeps its logs in memory if the system supports that. Each result is a median.
  */
-import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
-import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
+import { buildKfake } from './buildKfake.ts';
+import { type Figures, measureInTurns } from './measureInTurns.ts';
+import { options } from './options.ts';
 import { PerformanceTools } from './performanceTools.ts';
-import { cpuSeconds, peakResidentBytes, startEddy } from './processes.ts';
-import { requestOnce } from './rawConnection.ts';
-import { mebibytes, median, milliseconds, printHeading, printRow } from './resultTable.ts';
+import { cpuSeconds, peakResidentBytes, type ServerProcess, startEddy, startServer } from './processes.ts';
+import {
+  mebibytes,
+  median,
+  microseconds,
+  milliseconds,
+  perSecond,
+  printHeading,
+  printRow,
+} from './resultTable.ts';
+import { withTopic } from './withTopic.ts';
 
 interface MeasuredCluster {
+  readonly name: string;
   /** `host:port,…` */
   readonly servers: string;
   readonly processIds: readonly number[];
-  /** The measured values, by table row. */
-  readonly samples: Map<string, number[]>;
+  readonly startedInMs: number;
   end(): Promise<void>;
 }
 
-const rounds = 5;
-const startCount = 3;
+const rounds = options.rounds ?? 5;
+const startCount = Math.min(rounds, 3);
 const payloads = [
   { label: '100 B', bytes: 100, messages: 1_000_000 },
   { label: '1 KB', bytes: 1_000, messages: 200_000 },
@@ -47,125 +56,92 @@ const javaFlags = [
  */
 const settings = { 'num.network.threads': '3', 'num.io.threads': '8', 'file.delete.delay.ms': '1000' };
 
+const kfake = await buildKfake();
 const tools = await PerformanceTools.start();
-const clusters = await start();
-for (let round = 0; round <= rounds; round += 1) {
-  for (const payload of payloads) {
-    for (const cluster of alternateOrder(round)) await measure(cluster, payload);
-  }
-  for (const cluster of alternateOrder(round)) await measureLatency(cluster);
-  if (round === 0) for (const cluster of clusters) discardWarmUp(cluster);
+const starts: MeasuredCluster[] = [];
+let clusters: readonly MeasuredCluster[] = [];
+// The clusters start several times to measure their startup. The last ones stay running.
+for (let count = 0; count < startCount; count += 1) {
+  for (const cluster of clusters) await cluster.end();
+  clusters = await startClusters();
+  starts.push(...clusters);
 }
-for (const cluster of clusters) addSample(cluster, 'memory', peakResidentBytes(cluster.processIds));
+const medianOf = await measureInTurns(clusters, rounds, measure);
 print();
 for (const cluster of clusters) await cluster.end();
 tools.end();
 
-/** Starts both clusters several times to measure their startup, and leaves the last pair running. */
-async function start(): Promise<readonly [MeasuredCluster, MeasuredCluster]> {
-  const samples = [new Map<string, number[]>(), new Map<string, number[]>()] as const;
-  for (let remaining = startCount; ; remaining -= 1) {
-    const startMs = performance.now();
-    const { ready: servers, processIds, end } = await startEddy();
-    const eddy = { servers, processIds, end, samples: samples[0] };
-    addSample(eddy, 'start', performance.now() - startMs);
-    const apache = await startApacheKafka({ javaFlags, settings });
-    const kafka = {
-      servers: apache.bootstrapServers,
-      processIds: apache.processIds,
-      end: apache.stop,
-      samples: samples[1],
-    };
-    addSample(kafka, 'start', apache.startedInMs);
-    if (remaining === 1) return [eddy, kafka];
-    await eddy.end();
-    await kafka.end();
+/** Starts the clusters one after the other, Eddy first. */
+async function startClusters(): Promise<readonly MeasuredCluster[]> {
+  const eddy = await timeStart('Eddy', startEddy);
+  const { bootstrapServers, processIds, startedInMs, stop } = await startApacheKafka({ javaFlags, settings });
+  const kafka = { name: 'Kafka 4.4', servers: bootstrapServers, processIds, startedInMs, end: stop };
+  if (kfake === undefined) return [eddy, kafka];
+  return [eddy, kafka, await timeStart('kfake', () => startServer(kfake, []))];
+}
+
+async function timeStart(name: string, start: () => Promise<ServerProcess>): Promise<MeasuredCluster> {
+  const startMs = performance.now();
+  const { ready, processIds, end } = await start();
+  return { name, servers: ready, processIds, startedInMs: performance.now() - startMs, end };
+}
+
+async function measure({ servers, processIds }: MeasuredCluster): Promise<Figures> {
+  const figures: Record<string, number> = {};
+  for (const { label, bytes, messages } of payloads) {
+    await withTopic(servers, async (topic) => {
+      const idle = cpuSeconds(processIds);
+      const { messagesPerSecond } = await tools.produce(servers, { topic, messages, bytes });
+      const produced = cpuSeconds(processIds);
+      figures[`produce ${label}`] = messagesPerSecond;
+      figures[`cpu of produce ${label}`] = (produced - idle) / messages;
+      figures[`consume ${label}`] = await tools.consume(servers, topic, messages);
+      figures[`cpu of consume ${label}`] = (cpuSeconds(processIds) - produced) / messages;
+    });
   }
-}
-
-function alternateOrder(round: number): readonly MeasuredCluster[] {
-  return round % 2 === 0 ? clusters : clusters.toReversed();
-}
-
-async function measure(
-  cluster: MeasuredCluster,
-  { label, bytes, messages }: (typeof payloads)[number],
-): Promise<void> {
-  const topic = await createTopic(cluster);
-  const idle = cpuSeconds(cluster.processIds);
-  const { messagesPerSecond } = await tools.produce(cluster.servers, { topic, messages, bytes });
-  const produced = cpuSeconds(cluster.processIds);
-  addSample(cluster, `produce ${label}`, messagesPerSecond);
-  addSample(cluster, `cpu of produce ${label}`, (produced - idle) / messages);
-  addSample(cluster, `consume ${label}`, await tools.consume(cluster.servers, topic, messages));
-  addSample(cluster, `cpu of consume ${label}`, (cpuSeconds(cluster.processIds) - produced) / messages);
-  await deleteTopic(cluster, topic);
-}
-
-async function measureLatency(cluster: MeasuredCluster): Promise<void> {
-  const topic = await createTopic(cluster);
-  const { latency } = await tools.produce(cluster.servers, { topic, ...latencyOptions });
-  addSample(cluster, 'latency', latency.average);
-  addSample(cluster, 'p99', latency.p99);
-  await deleteTopic(cluster, topic);
-}
-
-async function createTopic({ servers }: MeasuredCluster): Promise<string> {
-  const name = `bench-${performance.now().toFixed(0)}`;
-  const topics = [{ name, numPartitions: 3, replicationFactor: 3 }];
-  await requestOnce(servers.split(',')[0] ?? '', createTopicsApi, 7, { topics });
-  return name;
-}
-
-async function deleteTopic({ servers }: MeasuredCluster, name: string): Promise<void> {
-  await requestOnce(servers.split(',')[0] ?? '', deleteTopicsApi, 5, {
-    topicNames: [name],
-    timeoutMs: 10_000,
-  });
-}
-
-function addSample({ samples }: Pick<MeasuredCluster, 'samples'>, row: string, value: number): void {
-  samples.set(row, [...(samples.get(row) ?? []), value]);
-}
-
-function discardWarmUp({ samples }: MeasuredCluster): void {
-  for (const row of samples.keys()) if (row !== 'start') samples.delete(row);
+  const { latency } = await withTopic(servers, (topic) =>
+    tools.produce(servers, { topic, ...latencyOptions }),
+  );
+  return { ...figures, ...latency };
 }
 
 function print(): void {
-  printHeading(
-    'Kafka’s performance tools, acks=all, 3 replicas',
-    'Eddy',
-    'Apache Kafka 4.4',
-    'Eddy is better',
-  );
-  const rate = (value: number): string => `${Math.round(value).toLocaleString('en')}/s`;
-  const microseconds = (seconds: number): string => `${(seconds * 1e6).toFixed(1)} µs`;
-  for (const { label } of payloads)
-    printComparison(`messages of ${label} produced`, `produce ${label}`, rate, 1);
-  for (const { label } of payloads)
-    printComparison(`messages of ${label} consumed`, `consume ${label}`, rate, 1);
+  const names = clusters.map(({ name }) => name);
+  const advantages = names.slice(1).map((name) => `vs. ${name}`);
+  printHeading('Kafka’s performance tools, acks=all, 3 replicas', ...names, ...advantages);
+  const medians = (figure: string): number[] => clusters.map((cluster) => medianOf(cluster, figure));
+  for (const kind of ['produce', 'consume'])
+    for (const { label } of payloads)
+      printComparison(`messages of ${label} ${kind}d`, medians(`${kind} ${label}`), perSecond, 1);
   for (const kind of ['produce', 'consume'])
     for (const { label } of payloads)
       printComparison(
         `CPU time to ${kind} a message of ${label}`,
-        `cpu of ${kind} ${label}`,
+        medians(`cpu of ${kind} ${label}`),
         microseconds,
         -1,
       );
-  printComparison('latency at 500 messages per second, average', 'latency', milliseconds, -1);
-  printComparison('latency at 500 messages per second, 99th percentile', 'p99', milliseconds, -1);
-  printComparison('peak memory', 'memory', mebibytes, -1);
-  printComparison('startup until all brokers are ready', 'start', milliseconds, -1);
+  printComparison('latency at 500 messages per second, average', medians('average'), milliseconds, -1);
+  printComparison('latency at 500 messages per second, 99th percentile', medians('p99'), milliseconds, -1);
+  const peakBytes = clusters.map(({ processIds }) => peakResidentBytes(processIds));
+  printComparison('peak memory', peakBytes, mebibytes, -1);
+  const startupMs = names.map((name) =>
+    median(starts.filter((cluster) => cluster.name === name).map(({ startedInMs }) => startedInMs)),
+  );
+  printComparison('startup until all brokers are ready', startupMs, milliseconds, -1);
 }
 
-/** @param direction 1 if a higher value is better, -1 if a lower value is better */
+/**
+ * Prints the value of each cluster, and then Eddy's advantage over each other cluster.
+ * @param direction 1 if a higher value is better, -1 if a lower value is better
+ */
 function printComparison(
   label: string,
-  row: string,
+  values: readonly number[],
   unit: (value: number) => string,
   direction: 1 | -1,
 ): void {
-  const [eddy, kafka] = clusters.map(({ samples }) => median(samples.get(row) ?? [])) as [number, number];
-  printRow(label, unit(eddy), unit(kafka), `${((eddy / kafka) ** direction).toFixed(1)} times`);
+  const [eddy = Number.NaN, ...peers] = values;
+  const advantages = peers.map((peer) => `${((eddy / peer) ** direction).toFixed(2)} times`);
+  printRow(label, ...values.map(unit), ...advantages);
 }

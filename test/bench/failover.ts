@@ -10,6 +10,7 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
+import { options } from './options.ts';
 import { requestOnce } from './rawConnection.ts';
 import { medianAndSpread, printHeading, printRow } from './resultTable.ts';
 import { startInProcessCluster } from './startInProcessCluster.ts';
@@ -33,17 +34,17 @@ await measureFailover(
     kill: (nodeId) => server.killNode(nodeId),
     start: (nodeId) => server.startNode(nodeId),
   },
-  10,
+  options.rounds ?? 10,
 );
 server.close();
 
-if (process.argv.includes('--kafka')) {
+if (options.kafka) {
   const kafka = await startApacheKafka();
   const addresses = kafka.bootstrapServers.split(',');
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 3 }];
   await requestOnce(addresses[0] ?? '', createTopicsApi, 7, { topics });
   printHeading('Failover: Apache Kafka 4.4 with default settings');
-  await measureFailover({ addresses, kill: kafka.killBroker, start: kafka.startBroker }, 3);
+  await measureFailover({ addresses, kill: kafka.killBroker, start: kafka.startBroker }, options.rounds ?? 3);
   await kafka.stop();
 }
 

@@ -12,6 +12,7 @@ import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compileJava, javaFlags } from '../interop/javaPrograms.ts';
+import { options } from './options.ts';
 import { startEddy, startServer } from './processes.ts';
 import { requestOnce } from './rawConnection.ts';
 import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
@@ -22,7 +23,7 @@ interface Cluster {
   end(): Promise<void>;
 }
 
-const rounds = 5;
+const rounds = options.rounds ?? 5;
 const parallelClusters = 4;
 const topic = 'first';
 const timeoutMs = 120_000;

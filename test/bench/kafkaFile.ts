@@ -8,11 +8,12 @@ import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
 import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shopData } from '../unit/kafkaFile/service/support.ts';
+import { options } from './options.ts';
 import { median, milliseconds, printGrowthRow, printHeading, printRow } from './resultTable.ts';
 
 const megabyte = 1_000_000;
 const smallBytes = megabyte / 2;
-const rounds = 5;
+const rounds = options.rounds ?? 5;
 
 const head = 'PRODUCER\ntopic: orders\n';
 const json = '{ "id": "{{string.uuid}}", "customer": { "name": "Kim", "at": { "x": 1 } } }';

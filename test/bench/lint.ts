@@ -9,14 +9,15 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { generatedFolders, generateFolder } from './lintFolders.ts';
 import { measureLint, measureLongFiles } from './lintLongFiles.ts';
+import { options } from './options.ts';
 import { mebibyte, mebibytes, median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
-const rounds = 3;
+const rounds = options.rounds ?? 3;
 const cli = process.env.EDDY_CLI ?? join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const hasRipgrep = spawnSync('rg', ['--version']).status === 0;
 
 if (!existsSync(cli)) throw new Error('build first: npm run build');
-const folderArguments = process.argv.slice(2);
+const folderArguments = options.positionals;
 if (folderArguments.length === 0) measureLongFiles(cli);
 printHeading('lint of a folder', 'time', 'memory', 'ripgrep', 'ratio');
 for (const folder of folderArguments) measure(basename(resolve(folder)), folder);

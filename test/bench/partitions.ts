@@ -12,12 +12,16 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
+import { options } from './options.ts';
 import { connectRaw } from './rawConnection.ts';
-import { mebibyte, printRow } from './resultTable.ts';
+import { mebibyte, median, printRow } from './resultTable.ts';
 import { startInProcessCluster } from './startInProcessCluster.ts';
 
 type Measurements = Readonly<Record<string, number>>;
 
+const idleRounds = options.rounds ?? 3;
+/** A round is long enough to include the brokers' periodic tasks. */
+const idleRoundMs = 6_000;
 const sizes = [1_000, 10_000] as const;
 /** The young generation size that the extension gives its cluster: 48 MiB, which V8 divides by three. */
 const nodeFlags = ['--max-semi-space-size=16'];
@@ -30,7 +34,7 @@ const rows: readonly (readonly [part: string, what: string, figure: string, unit
   ['topics', '  idle load of one core', 'idle', '%'],
 ];
 
-const [part, size] = process.argv.slice(2);
+const [part, size] = options.positionals;
 if (part === 'partitions') printAndExit(await measurePartitions(Number(size)));
 else if (part === 'topics') printAndExit(await measureTopics(Number(size)));
 else {
@@ -47,7 +51,15 @@ else {
 function measure(scenario: string, count: number): Measurements {
   const { stdout } = spawnSync(
     process.execPath,
-    [...nodeFlags, import.meta.filename, scenario, String(count)],
+    [
+      ...process.execArgv,
+      ...nodeFlags,
+      import.meta.filename,
+      scenario,
+      String(count),
+      '--rounds',
+      String(idleRounds),
+    ],
     {
       stdio: ['ignore', 'pipe', 'inherit'],
     },
@@ -99,7 +111,7 @@ async function measureProduceLatency(addresses: readonly string[]): Promise<numb
     times.push(performance.now() - startMs);
   }
   leader.close();
-  return times.toSorted((a, b) => a - b)[times.length / 2] ?? 0;
+  return median(times);
 }
 
 async function measureTopics(count: number): Promise<Measurements> {
@@ -116,11 +128,16 @@ async function measureTopics(count: number): Promise<Measurements> {
   const processor = cpuSecondsSince(usedBefore);
   await admin.disconnect();
   await sleep(1_000);
-  const idleSinceMs = performance.now();
-  const usedBeforeIdle = process.cpuUsage();
-  await sleep(6_000);
-  const idle = (100 * cpuSecondsSince(usedBeforeIdle)) / ((performance.now() - idleSinceMs) / 1_000);
-  return { seconds, processor, idle };
+  const idleLoads: number[] = [];
+  for (let round = 0; round < idleRounds; round += 1) idleLoads.push(await measureIdlePercent());
+  return { seconds, processor, idle: median(idleLoads) };
+}
+
+async function measureIdlePercent(): Promise<number> {
+  const startMs = performance.now();
+  const usedBefore = process.cpuUsage();
+  await sleep(idleRoundMs);
+  return (100 * cpuSecondsSince(usedBefore)) / ((performance.now() - startMs) / 1_000);
 }
 
 function cpuSecondsSince(since: NodeJS.CpuUsage): number {

@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
@@ -36,7 +36,9 @@ export async function startServer(program: string, args: readonly string[]): Pro
   process.once('exit', kill);
   const printed: string[] = [];
   const ready = await new Promise<string>((resolve, reject) => {
-    child.once('exit', () => reject(new Error(`${args.join(' ')} ended: ${printed.join('\n')}`)));
+    child.once('exit', () =>
+      reject(new Error(`${[program, ...args].join(' ')} ended: ${printed.join('\n')}`)),
+    );
     createInterface({ input: child.stdout }).on('line', (line) => {
       if (line.startsWith('ready ')) resolve(line.slice('ready '.length));
       else printed.push(line);
@@ -56,7 +58,7 @@ export function startEddy(options: readonly string[] = [], nodeFlags: readonly s
   return startProcess(...nodeFlags, cli, 'broker', '--port', '0', ...options);
 }
 
-/** Returns the total CPU time of the processes in seconds. Linux only. */
+/** Returns the total CPU time of the processes in seconds, in steps of 10 ms. Linux only. */
 export function cpuSeconds(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
     // The process name in parentheses may contain spaces. User and system time are the 12th and 13th fields
@@ -68,6 +70,19 @@ export function cpuSeconds(processIds: readonly number[]): number {
   });
 }
 
+/**
+ * Returns the total CPU time of the processes in seconds, precisely enough for short measurements. It omits
+ * threads that have ended, so it does not suit a JVM. Linux only.
+ */
+export function preciseCpuSeconds(processIds: readonly number[]): number {
+  return sum(processIds, (processId) =>
+    sum(readdirSync(`/proc/${processId}/task`).map(Number), (threadId) => {
+      const [nanoseconds] = readFileSync(`/proc/${processId}/task/${threadId}/schedstat`, 'utf8').split(' ');
+      return Number(nanoseconds) / 1e9;
+    }),
+  );
+}
+
 /** Returns the sum of the peak resident memory of each process. Linux only. */
 export function peakResidentBytes(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
@@ -76,6 +91,6 @@ export function peakResidentBytes(processIds: readonly number[]): number {
   });
 }
 
-function sum(processIds: readonly number[], measure: (processId: number) => number): number {
-  return processIds.reduce((total, processId) => total + measure(processId), 0);
+function sum(ids: readonly number[], measure: (id: number) => number): number {
+  return ids.reduce((total, id) => total + measure(id), 0);
 }

@@ -31,6 +31,14 @@ export function milliseconds(value: number): string {
   return `${value.toFixed(value < 10 ? 1 : 0)} ms`;
 }
 
+export function microseconds(seconds: number): string {
+  return `${(seconds * 1e6).toFixed(1)} µs`;
+}
+
+export function perSecond(value: number): string {
+  return `${Math.round(value).toLocaleString('en')}/s`;
+}
+
 export function mebibytes(bytes: number): string {
   return `${(bytes / mebibyte).toFixed(0)} MiB`;
 }

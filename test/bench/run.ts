@@ -1,35 +1,42 @@
 /**
- * `npm run bench`: runs the benchmarks and prints one table. It covers the editor, a bare Node.js socket,
- * failover, many partitions and topics, GC pauses, the simulation, the linter, large `.kafka` files, the
- * command line and tracing. `-- --kafka` adds comparisons with Apache Kafka 4.4, which need Java. Each script
- * runs in its own process and can also be run alone. Benchmarks are not part of the tests.
+ * `npm run bench`: runs the benchmarks, each of which prints a table. `--kafka` adds the comparisons that
+ * need Java, `--only` selects tables by name, and `--rounds` sets the number of rounds. Each table is the
+ * script of the same name, which runs in its own process and can also be run alone. Benchmarks are not part
+ * of the tests.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { options, rejectOptions } from './options.ts';
 
-const options = process.argv.slice(2);
-const scripts = [
-  ...(options.includes('--kafka') ? ['compareWithKafka', 'firstMessage'] : []),
-  ...[
-    'editor',
-    'socket',
-    'diagnosis',
-    'failover',
-    'partitions',
-    'gcPauses',
-    'simulation',
-    'lint',
-    'kafkaFile',
-    'terminal',
-    'trace',
-  ],
+const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage'];
+const otherTables = [
+  'startup',
+  'editor',
+  'socket',
+  'diagnosis',
+  'failover',
+  'partitions',
+  'gcPauses',
+  'simulation',
+  'lint',
+  'kafkaFile',
+  'terminal',
+  'trace',
 ];
+const allTables = [...javaTables, ...otherTables];
 
-for (const script of scripts) {
-  const path = join(import.meta.dirname, `${script}.ts`);
+const tables = options.only ?? (options.kafka ? allTables : otherTables);
+const unknown = tables.find((table) => !allTables.includes(table));
+if (unknown !== undefined)
+  rejectOptions(`There is no table "${unknown}". The tables are: ${allTables.join(', ')}.`);
+
+for (const table of tables) {
+  const path = join(import.meta.dirname, `${table}.ts`);
   // KafkaJS sets timers with negative delays.
   const quiet = '--disable-warning=TimeoutNegativeWarning';
-  const { status } = spawnSync(process.execPath, [quiet, path, ...options], { stdio: 'inherit' });
+  const { status } = spawnSync(process.execPath, [quiet, path, ...process.argv.slice(2)], {
+    stdio: 'inherit',
+  });
   // A failed benchmark must not look like one that was skipped.
   if (status !== 0) process.exitCode = 1;
 }

@@ -4,12 +4,14 @@
  * include the client and other load on the machine.
  */
 import { join } from 'node:path';
-import { cpuSeconds, startEddy, startProcess } from './processes.ts';
+import { measureInTurns } from './measureInTurns.ts';
+import { options } from './options.ts';
+import { preciseCpuSeconds, startEddy, startProcess } from './processes.ts';
 import { replay } from './replay.ts';
 import { fetchRequest, findLeaderPort, produceRequest, topic } from './requests.ts';
-import { median, printHeading, printRow } from './resultTable.ts';
+import { microseconds, printHeading, printRow } from './resultTable.ts';
 
-const rounds = 5;
+const rounds = options.rounds ?? 5;
 const kibibyte = 1_024;
 /** The default of the Java producer. */
 const maxInFlight = 5;
@@ -50,23 +52,14 @@ async function compare({ label, frame, responseBytes, requests }: (typeof cases)
   const socket = await startProcess(join(import.meta.dirname, 'rawSocket.ts'), String(responseBytes));
   const eddyPort = await findLeaderPort(eddy.ready);
   await replay({ port: eddyPort, frame: produceRequest(16), requests: 100, maxInFlight });
-  const costs = { eddy: [] as number[], socket: [] as number[] };
-  for (let round = 0; round <= rounds; round += 1) {
-    const [eddySeconds, socketSeconds] = [
-      await measureCpuPerRequest(eddy.processIds, { port: eddyPort, frame, requests, maxInFlight }),
-      await measureCpuPerRequest(socket.processIds, {
-        port: Number(socket.ready),
-        frame,
-        requests,
-        maxInFlight,
-      }),
-    ];
-    // The first round is a warm-up.
-    if (round === 0) continue;
-    costs.eddy.push(eddySeconds);
-    costs.socket.push(socketSeconds);
-  }
-  const [eddySeconds, socketSeconds] = [median(costs.eddy), median(costs.socket)];
+  const eddyPeer = { processIds: eddy.processIds, port: eddyPort };
+  const socketPeer = { processIds: socket.processIds, port: Number(socket.ready) };
+  const medianOf = await measureInTurns([eddyPeer, socketPeer], rounds, async ({ processIds, port }) => {
+    const before = preciseCpuSeconds(processIds);
+    await replay({ port, frame, requests, maxInFlight });
+    return { seconds: (preciseCpuSeconds(processIds) - before) / requests };
+  });
+  const [eddySeconds, socketSeconds] = [medianOf(eddyPeer, 'seconds'), medianOf(socketPeer, 'seconds')];
   printRow(
     label,
     microseconds(eddySeconds),
@@ -75,18 +68,4 @@ async function compare({ label, frame, responseBytes, requests }: (typeof cases)
   );
   await eddy.end();
   await socket.end();
-}
-
-/** Returns the CPU seconds per request. */
-async function measureCpuPerRequest(
-  processIds: readonly number[],
-  requests: Parameters<typeof replay>[0],
-): Promise<number> {
-  const before = cpuSeconds(processIds);
-  await replay(requests);
-  return (cpuSeconds(processIds) - before) / requests.requests;
-}
-
-function microseconds(seconds: number): string {
-  return `${(seconds * 1e6).toFixed(0)} µs`;
 }

@@ -7,11 +7,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { measureInTurns } from './measureInTurns.ts';
+import { options } from './options.ts';
 import { startEddy } from './processes.ts';
-import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
+import { milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const count = 100_000;
-const rounds = 5;
+const rounds = options.rounds ?? 5;
 const cli = `"${process.execPath}" "${join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs')}"`;
 
 if (spawnSync('kcat', ['-V']).status !== 0) {
@@ -20,14 +22,14 @@ if (spawnSync('kcat', ['-V']).status !== 0) {
   const folder = mkdtempSync(join(tmpdir(), 'eddy-bench-terminal-'));
   const cluster = await startEddy(['--memory-limit', '8192']);
   try {
-    measure(cluster.ready, join(folder, 'messages'));
+    await measure(cluster.ready, join(folder, 'messages'));
   } finally {
     await cluster.end();
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function measure(servers: string, file: string): void {
+async function measure(servers: string, file: string): Promise<void> {
   const lines = Array.from({ length: count }, (_, id) => {
     const value = JSON.stringify({
       id,
@@ -46,19 +48,22 @@ function measure(servers: string, file: string): void {
   const eddy = (command: string): string => `${cli} ${command} --bootstrap-servers ${servers}`;
   measureMs(eddy(`publish orders "${file}"`));
   printHeading(`${count.toLocaleString('en')} messages in the terminal`, 'Eddy', 'kcat', 'ratio');
-  compare('read as JSON', eddy('read orders --format json'), `kcat -b ${servers} -C -e -q -J -t orders`);
-  compare('publish', `${eddy('publish a')} < "${file}"`, `kcat -b ${servers} -P -t b -l "${file}"`);
-  compare(
+  await compare(
+    'read as JSON',
+    eddy('read orders --format json'),
+    `kcat -b ${servers} -C -e -q -J -t orders`,
+  );
+  await compare('publish', `${eddy('publish a')} < "${file}"`, `kcat -b ${servers} -P -t b -l "${file}"`);
+  await compare(
     'copy from topic to topic',
     `${eddy('read orders --format json')} | ${eddy('publish c')}`,
     `kcat -b ${servers} -C -e -q -K: -t orders | kcat -b ${servers} -P -K: -t d`,
   );
 }
 
-/** Alternates between the two commands, so that changes in machine load affect both. */
-function compare(label: string, eddy: string, kcat: string): void {
-  const times = Array.from({ length: rounds }, () => [measureMs(eddy), measureMs(kcat)] as const);
-  const [eddyMs, kcatMs] = [median(times.map(([time]) => time)), median(times.map(([, time]) => time))];
+async function compare(label: string, eddy: string, kcat: string): Promise<void> {
+  const medianOf = await measureInTurns([eddy, kcat], rounds, (command) => ({ timeMs: measureMs(command) }));
+  const [eddyMs, kcatMs] = [medianOf(eddy, 'timeMs'), medianOf(kcat, 'timeMs')];
   printRow(label, milliseconds(eddyMs), milliseconds(kcatMs), (eddyMs / kcatMs).toFixed(1));
 }
 

@@ -8,13 +8,14 @@ import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { RecordDecoder } from '../../src/client/formats/recordDecoder.ts';
 import { type TraceRequest, traceValue } from '../../src/client/trace/traceValue.ts';
 import type { RecordToSend } from '../../src/messages/message.ts';
+import { options } from './options.ts';
 import { startEddy } from './processes.ts';
 import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
 
 const topicCount = 20;
 const messagesPerTopic = 50_000;
 const messagesPerSend = 1_000;
-const rounds = 3;
+const rounds = options.rounds ?? 3;
 
 const traceIds = Array.from({ length: messagesPerTopic }, (_, id) =>
   createHash('md5').update(String(id)).digest('hex'),

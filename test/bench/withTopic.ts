@@ -1,0 +1,30 @@
+/** Gives each measurement a new topic, so that no cluster retains the messages of earlier rounds. */
+import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
+import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
+import { requestOnce } from './rawConnection.ts';
+
+/**
+ * Creates a topic with three partitions and a replica on every broker, and deletes it after `measure`.
+ * @param servers `host:port,…` of all brokers
+ */
+export async function withTopic<Result>(
+  servers: string,
+  measure: (topic: string) => Promise<Result>,
+): Promise<Result> {
+  const addresses = servers.split(',');
+  // kfake does not forward these requests to its controller, which is its last broker.
+  const address = addresses.at(-1) ?? '';
+  const name = `bench-${performance.now().toFixed(0)}`;
+  const topics = [{ name, numPartitions: 3, replicationFactor: addresses.length }];
+  const created = await requestOnce(address, createTopicsApi, 7, { topics });
+  assertSuccess(`CreateTopics on ${address}`, created?.topics[0]?.errorCode);
+  const result = await measure(name);
+  const deleted = await requestOnce(address, deleteTopicsApi, 5, { topicNames: [name], timeoutMs: 10_000 });
+  assertSuccess(`DeleteTopics on ${address}`, deleted?.responses[0]?.errorCode);
+  return result;
+}
+
+function assertSuccess(request: string, errorCode: number | undefined): void {
+  if (errorCode === undefined) throw new Error(`${request} received no response`);
+  if (errorCode !== 0) throw new Error(`${request} failed with error code ${errorCode}`);
+}
