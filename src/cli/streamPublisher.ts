@@ -71,10 +71,10 @@ export class StreamPublisher {
   async add(messages: readonly LineMessage[]): Promise<void> {
     if (messages.length === 0 || this.failure !== undefined) return;
     const { topic, keepsPartition } = this.#target;
-    for (const message of messages) {
-      const partition = keepsPartition ? message.partition : undefined;
-      this.#buffered.push({ ...message, topic, partition });
-      this.#bufferedBytes += messageOverheadBytes + (message.key?.length ?? 0) + (message.value?.length ?? 0);
+    for (const { line, partition: ownPartition, timestamp, key, value, headers } of messages) {
+      const partition = keepsPartition ? ownPartition : undefined;
+      this.#buffered.push({ line, topic, partition, timestamp, key, value, headers });
+      this.#bufferedBytes += messageOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0);
     }
     this.#sending ??= this.#send();
     while (this.#bufferedBytes > maxBufferedBytes && this.failure === undefined) await this.#inFlight;

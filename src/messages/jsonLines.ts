@@ -12,6 +12,7 @@ const chunkBytes = 16 * 1024;
 const maxEscapeBytes = 6;
 const maxCachedNames = 200;
 const backslash = 0x5c;
+const zeroDigit = 0x30;
 
 /**
  * The ways to write a byte in a JSON string:
@@ -49,9 +50,14 @@ export class JsonLinesWriter {
       return;
     }
     const { partition, offset, timestamp, key, value, headers } = record;
-    this.#writeAscii(
-      `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},"key":`,
-    );
+    this.#writeAscii('{"partition":');
+    this.#writeInteger(partition);
+    this.#writeAscii(',"offset":');
+    this.#writeInteger(offset);
+    this.#writeAscii(',"timestamp":');
+    if (timestamp < 0) this.#writeAscii('null');
+    else this.#writeInteger(timestamp);
+    this.#writeAscii(',"key":');
     this.#writeField(key);
     this.#writeAscii(',"value":');
     this.#writeField(value);
@@ -86,7 +92,9 @@ export class JsonLinesWriter {
   }
 
   #encodeName(name: string): Buffer {
-    const encoded = this.#names.get(name) ?? Buffer.from(toJsonString(name));
+    const cached = this.#names.get(name);
+    if (cached !== undefined) return cached;
+    const encoded = Buffer.from(toJsonString(name));
     if (this.#names.size >= maxCachedNames) this.#names.clear();
     this.#names.set(name, encoded);
     return encoded;
@@ -99,6 +107,25 @@ export class JsonLinesWriter {
     let length = this.#length;
     for (let index = 0; index < text.length; index++) out[length++] = text.charCodeAt(index);
     this.#length = length;
+  }
+
+  /** Writes the digits directly, because converting a large number to a string is slow. */
+  #writeInteger(value: number): void {
+    if (value < 0 || !Number.isSafeInteger(value)) {
+      this.#writeAscii(String(value));
+      return;
+    }
+    let digits = 1;
+    for (let limit = 10; limit <= value; limit *= 10) digits++;
+    this.#ensureCapacity(digits);
+    const out = this.#bytes;
+    const start = this.#length;
+    this.#length += digits;
+    for (let index = this.#length - 1, rest = value; index >= start; index--) {
+      const quotient = Math.floor(rest / 10);
+      out[index] = zeroDigit + (rest - quotient * 10);
+      rest = quotient;
+    }
   }
 
   #writeBytes(bytes: Uint8Array): void {

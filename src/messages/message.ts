@@ -14,7 +14,7 @@ export interface MessageToSend {
   readonly key?: Uint8Array | undefined;
   /** Null for a tombstone. */
   readonly value: Uint8Array | null;
-  readonly headers?: readonly RecordHeader[];
+  readonly headers?: readonly RecordHeader[] | undefined;
   /** Milliseconds since the epoch, or -1 for none. Defaults to the current time. */
   readonly timestamp?: number | undefined;
 }

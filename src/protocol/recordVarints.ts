@@ -78,11 +78,15 @@ export class VarintReader {
     return this.#buffer.subarray(this.#position - length, this.#position);
   }
 
-  /** Like `bytes`, but decodes UTF-8. */
-  text(length: number): string | null {
+  /**
+   * Like `bytes`, but decodes UTF-8. Returns `expected` without decoding if the bytes are that ASCII text.
+   */
+  text(length: number, expected = ''): string | null {
     if (length < 0) return null;
+    const start = this.#position;
     this.skip(length);
-    return this.#buffer.toString('utf8', this.#position - length, this.#position);
+    const isExpected = length === expected.length && hasAsciiAt(this.#buffer, start, expected);
+    return isExpected ? expected : this.#buffer.toString('utf8', start, this.#position);
   }
 
   skip(length: number): void {
@@ -121,11 +125,20 @@ export class VarintWriter {
     this.#position += value.length;
   }
 
-  /** Like `bytes`, but encodes a string as UTF-8. */
+  /** Like `bytes`, but encodes a header name as UTF-8. A loop copies a short ASCII name fastest. */
   text(value: string): void {
-    this.varint(Buffer.byteLength(value));
-    this.#position += this.buffer.write(value, this.#position);
+    const length = utf8Length(value);
+    this.varint(length);
+    if (length > value.length) this.#position += this.buffer.write(value, this.#position);
+    else for (let index = 0; index < length; index++) this.byte(value.charCodeAt(index));
   }
+}
+
+/** Like `Buffer.byteLength`, but avoids the native call for ASCII, which most header names are. */
+export function utf8Length(text: string): number {
+  for (let index = 0; index < text.length; index++)
+    if (text.charCodeAt(index) > 0x7f) return Buffer.byteLength(text);
+  return text.length;
 }
 
 /** Returns the encoded size of a varint in bytes. */
@@ -133,6 +146,14 @@ export function varintSize(value: number): number {
   let size = 1;
   for (let rest = zigzag(value); rest >= 128; rest = Math.floor(rest / 128)) size++;
   return size;
+}
+
+function hasAsciiAt(buffer: Buffer, start: number, text: string): boolean {
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code > 0x7f || code !== buffer[start + index]) return false;
+  }
+  return true;
 }
 
 function zigzag(value: number): number {

@@ -36,11 +36,11 @@ import {
   writeProducer,
   writeTimestamps,
 } from './recordBatch.ts';
-import { VarintReader, VarintWriter, varintSize } from './recordVarints.ts';
+import { utf8Length, VarintReader, VarintWriter, varintSize } from './recordVarints.ts';
 
-export interface RecordHeader {
+export interface RecordHeader<Bytes extends Uint8Array = Buffer> {
   readonly key: string;
-  readonly value: Buffer | null;
+  readonly value: Bytes | null;
 }
 
 /**
@@ -61,16 +61,16 @@ export interface DecodedRecord {
  * A record to write. `timestamp` is in milliseconds, or -1 for none. `offsetDelta` is needed only for the
  * gaps that compaction leaves.
  */
-export interface NewRecord {
-  readonly key: Buffer | null;
-  readonly value: Buffer | null;
-  readonly headers?: readonly RecordHeader[];
+export interface NewRecord<Bytes extends Uint8Array = Buffer> {
+  readonly key: Bytes | null;
+  readonly value: Bytes | null;
+  readonly headers?: readonly RecordHeader<Bytes>[] | undefined;
   readonly timestamp?: number;
   readonly offsetDelta?: number;
 }
 
 export interface NewBatch {
-  readonly records: readonly NewRecord[];
+  readonly records: readonly NewRecord<Uint8Array>[];
   readonly baseOffset?: number;
   readonly leaderEpoch?: number;
   readonly producerId?: number;
@@ -139,9 +139,12 @@ export function* decodeRecords(
   const baseOffset = readBaseOffset(batch, 0);
   const baseTimestamp = readBaseTimestamp(batch, 0);
   const appendTime = isLogAppendTime(batch, 0) ? readMaxTimestamp(batch, 0) : undefined;
+  let previousHeaders = noHeaders;
   for (let index = 0; index < count; index++) {
-    if (test === undefined || !skipIfRejected(reader, test))
-      yield decodeRecord(reader, baseOffset, baseTimestamp, appendTime);
+    if (test !== undefined && skipIfRejected(reader, test)) continue;
+    const record = decodeRecord(reader, baseOffset, baseTimestamp, appendTime, previousHeaders);
+    previousHeaders = record.headers;
+    yield record;
   }
   if (reader.remaining > 0) throw RecordError.invalid(`${reader.remaining} bytes follow the last record`);
 }
@@ -232,6 +235,7 @@ function decodeRecord(
   baseOffset: number,
   baseTimestamp: number,
   appendTime: number | undefined,
+  previousHeaders: readonly RecordHeader[],
 ): DecodedRecord {
   const length = reader.varint();
   if (length < 0) throw RecordError.invalid('Record has a negative length');
@@ -241,7 +245,7 @@ function decodeRecord(
   const offset = baseOffset + reader.varint();
   const key = reader.bytes(reader.varint());
   const value = reader.bytes(reader.varint());
-  const headers = decodeHeaders(reader);
+  const headers = decodeHeaders(reader, previousHeaders);
   if (reader.remaining > 0)
     throw RecordError.invalid(`Record at offset ${offset} is longer than its contents`);
   reader.widen(end);
@@ -256,22 +260,24 @@ function decodeRecord(
 }
 
 const noHeaders: readonly RecordHeader[] = [];
+const maxPreallocatedHeaders = 16;
 
-function decodeHeaders(reader: VarintReader): readonly RecordHeader[] {
+/** @param previous the headers of the previous record, whose names are usually the same */
+function decodeHeaders(reader: VarintReader, previous: readonly RecordHeader[]): readonly RecordHeader[] {
   const count = reader.varint();
   if (count === 0) return noHeaders;
   if (count < 0) throw RecordError.invalid(`Record declares ${count} headers`);
-  // The array is not preallocated, because the count is untrusted.
-  const headers: RecordHeader[] = [];
+  // An array that grows takes far more memory than a few headers need. The count is untrusted.
+  const headers: RecordHeader[] = new Array(Math.min(count, maxPreallocatedHeaders));
   for (let index = 0; index < count; index++) {
-    const key = reader.text(reader.varint());
+    const key = reader.text(reader.varint(), previous[index]?.key);
     if (key === null) throw RecordError.invalid('Record header has no key');
-    headers.push({ key, value: reader.bytes(reader.varint()) });
+    headers[index] = { key, value: reader.bytes(reader.varint()) };
   }
   return headers;
 }
 
-function encodeRecords(records: readonly NewRecord[], baseTimestamp: number): Buffer {
+function encodeRecords(records: readonly NewRecord<Uint8Array>[], baseTimestamp: number): Buffer {
   const sizes = records.map((record, index) => recordSize(record, index, baseTimestamp));
   const total = sizes.reduce((sum, size) => sum + varintSize(size) + size, 0);
   const writer = new VarintWriter(total);
@@ -291,13 +297,13 @@ function encodeRecords(records: readonly NewRecord[], baseTimestamp: number): Bu
   return writer.buffer;
 }
 
-function recordSize(record: NewRecord, index: number, baseTimestamp: number): number {
+function recordSize(record: NewRecord<Uint8Array>, index: number, baseTimestamp: number): number {
   let size = 1 + varintSize((record.timestamp ?? noTimestamp) - baseTimestamp);
   size +=
     varintSize(record.offsetDelta ?? index) + fieldSize(record.key?.length) + fieldSize(record.value?.length);
   size += varintSize(record.headers?.length ?? 0);
   for (const header of record.headers ?? noHeaders) {
-    size += fieldSize(Buffer.byteLength(header.key, 'utf8')) + fieldSize(header.value?.length);
+    size += fieldSize(utf8Length(header.key)) + fieldSize(header.value?.length);
   }
   return size;
 }

@@ -21,6 +21,7 @@ import {
   readRecordCount,
 } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
+import { utf8Length } from '../../protocol/recordVarints.ts';
 import type { ReadOptions } from '../clusterService.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
@@ -82,20 +83,9 @@ function toStoredRecord(
   transaction: Transaction | undefined,
 ): StoredRecord {
   let size = (key?.length ?? 0) + (value?.length ?? 0);
-  for (const header of headers) size += Buffer.byteLength(header.key) + (header.value?.length ?? 0);
-  return {
-    topic,
-    partition,
-    offset,
-    timestamp,
-    key,
-    value,
-    headers,
-    size,
-    storedSize,
-    batch,
-    ...(transaction === undefined ? {} : { transaction }),
-  };
+  for (const header of headers) size += utf8Length(header.key) + (header.value?.length ?? 0);
+  const record = { topic, partition, offset, timestamp, key, value, headers, size, storedSize, batch };
+  return transaction === undefined ? record : { ...record, transaction };
 }
 
 function toStoredBatch(batch: Buffer): StoredBatch {

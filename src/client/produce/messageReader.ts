@@ -14,10 +14,11 @@ import {
 } from '../../messages/fileLayout.ts';
 import { findJsonError, isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, readJsonLine } from '../../messages/jsonLine.ts';
+import { JsonLineScanner } from '../../messages/jsonLineScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { InputText, notTextError } from './inputText.ts';
-import { splitLines } from './lineBlocks.ts';
+import { findLines, splitLines } from './lineBlocks.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
 
 export interface LineMessage extends MessageToSend {
@@ -124,11 +125,17 @@ class MessageReader {
   }
 
   *#readMessageLines(block: Buffer): Generator<LineMessage> {
-    // Decoding the block in one call is twice as fast as decoding each line.
-    const lines = block.toString().split(/\r?\n/);
-    if (lines.at(-1) === '') lines.pop();
-    for (const json of lines) {
+    // Encoders need the JSON text of each message.
+    const scanner = this.#options.encoders.size === 0 ? new JsonLineScanner(block) : undefined;
+    for (const { start, end } of findLines(block)) {
       const line = this.#input.line++;
+      const scanned = scanner?.scan(start, end);
+      if (scanned !== undefined) {
+        this.#checkTimestamp(scanned, line);
+        yield withLine(scanned, line);
+        continue;
+      }
+      const json = block.toString('utf8', start, end);
       if (/\S/.test(json)) yield this.#toMessage({ line, json });
     }
   }
@@ -187,7 +194,6 @@ class MessageReader {
   }
 
   #toMessage({ line, json }: JsonItem): LineMessage {
-    const { encoders, l10n } = this.#options;
     const parsed = readJsonLine(json);
     if ('parseError' in parsed) {
       const { template, values } = parsed.parseError;
@@ -195,21 +201,28 @@ class MessageReader {
         ? new LineError(line, template, ...values)
         : new FileSyntaxError(line, template, ...values);
     }
-    const { timestamp = 0 } = parsed.message;
+    this.#checkTimestamp(parsed.message, line);
+    return withLine(encodeMessage(json, parsed.message, this.#options.encoders, line), line);
+  }
+
+  #checkTimestamp({ timestamp = 0 }: MessageToSend, line: number): void {
     // As seconds, this range is 2001 to 2286. As milliseconds, it ends in April 1970.
-    if (timestamp >= 1e9 && timestamp < 1e10 && !this.#warnings.has('seconds')) {
-      const text = l10n.t(
-        'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
-        timestamp,
-        line,
-      );
-      this.#warn('seconds', text);
-    }
-    return { line, ...encodeMessage(json, parsed.message, encoders, line) };
+    if (timestamp < 1e9 || timestamp >= 1e10 || this.#warnings.has('seconds')) return;
+    const text = this.#options.l10n.t(
+      'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
+      timestamp,
+      line,
+    );
+    this.#warn('seconds', text);
   }
 
   #warn(kind: 'json' | 'seconds', text: string): void {
     this.#warnings.add(kind);
     this.#options.onWarning(text);
   }
+}
+
+/** Copies the fields by name, which is several times faster than spreading them. */
+function withLine({ partition, timestamp, key, value, headers }: MessageToSend, line: number): LineMessage {
+  return { line, partition, timestamp, key, value, headers };
 }

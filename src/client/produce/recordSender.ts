@@ -291,15 +291,10 @@ export class RecordSender {
       const info = findPartitionInfo(cluster, topic, partition);
       const inSync = info?.isr.length ?? 0;
       const replicas = info?.replicas.length ?? 0;
-      for (const [batchIndex, index] of batch.indexes.entries()) {
-        sent[index] = {
-          topic,
-          partition,
-          offset: baseOffset < 0 ? -1 : baseOffset + batchIndex,
-          inSync,
-          replicas,
-        };
-      }
+      batch.indexes.forEach((index, batchIndex) => {
+        const offset = baseOffset < 0 ? -1 : baseOffset + batchIndex;
+        sent[index] = { topic, partition, offset, inSync, replicas };
+      });
     };
     const requests = byLeader.map(({ broker, items }) =>
       this.#request(broker, items, acks, acknowledge, fail).catch((reason: unknown) => {

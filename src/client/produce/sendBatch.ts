@@ -10,7 +10,7 @@ export interface PartitionBatch {
   readonly partition: number;
   /** The index of each record in the caller's list. */
   readonly indexes: number[];
-  readonly messages: NewRecord[];
+  readonly messages: NewRecord<Uint8Array>[];
 }
 
 /**
@@ -40,16 +40,6 @@ function sliceBatch(
   return { ...topicPartition, indexes: indexes.slice(from, to), messages: messages.slice(from, to) };
 }
 
-export function toNewRecord(record: RecordToSend): NewRecord {
-  return {
-    timestamp: Math.trunc(record.timestamp ?? Date.now()),
-    key: record.key ? asBuffer(record.key) : null,
-    value: record.value ? asBuffer(record.value) : null,
-    headers: (record.headers ?? []).map(({ key, value }) => ({ key, value: value && asBuffer(value) })),
-  };
-}
-
-function asBuffer(bytes: Uint8Array): Buffer {
-  if (Buffer.isBuffer(bytes)) return bytes;
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+export function toNewRecord({ timestamp, key, value, headers }: RecordToSend): NewRecord<Uint8Array> {
+  return { timestamp: Math.trunc(timestamp ?? Date.now()), key: key ?? null, value: value ?? null, headers };
 }

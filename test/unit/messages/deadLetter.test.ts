@@ -56,7 +56,7 @@ const connectHeaders: readonly (readonly [string, Value])[] = [
   ['__connect.errors.exception.stacktrace', null],
 ];
 
-const headerNames = ({ headers = [] }: { readonly headers?: readonly RecordHeader[] }) =>
+const headerNames = ({ headers = [] }: { readonly headers?: readonly RecordHeader[] | undefined }) =>
   headers.map(({ key }) => key);
 
 describe('dead letters', () => {

@@ -168,6 +168,14 @@ describe('records', () => {
     );
   });
 
+  it('decodes header names that equal or resemble those of the previous record', () => {
+    // The characters of "Ã©" have the same codes as the UTF-8 bytes of "é".
+    const names = ['ab', 'ab', 'ac', 'a', '', 'Ã©', 'é', 'é'];
+    const records = names.map((key) => ({ key: null, value: null, headers: [{ key, value: null }] }));
+    const decoded = Array.from(decodeRecords(encodeBatch({ records })), ({ headers }) => headers[0]?.key);
+    assert.deepEqual(decoded, names);
+  });
+
   it('decodes records lazily', () => {
     const batch = encodeBatch({ records: javaRecords });
     batch.fill(0xff, batch.length - 4);
