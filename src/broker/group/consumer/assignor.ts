@@ -24,11 +24,11 @@ export interface Subscriber {
 export type Assignor = (subscribers: readonly Subscriber[]) => ReadonlyMap<string, ReadonlySet<string>>;
 
 /** Groups the subscribers by topic. */
-export function subscribersByTopic(
-  subscribers: readonly Subscriber[],
-): ReadonlyMap<AssignableTopic, readonly Subscriber[]> {
+export function subscribersByTopic<Member extends Subscriber>(
+  subscribers: readonly Member[],
+): ReadonlyMap<AssignableTopic, readonly Member[]> {
   const topics = new Map<string, AssignableTopic>();
-  const byTopic = new Map<AssignableTopic, Subscriber[]>();
+  const byTopic = new Map<AssignableTopic, Member[]>();
   for (const subscriber of subscribers) {
     for (const subscribed of subscriber.topics) {
       const topic = topics.get(subscribed.id) ?? subscribed;

@@ -79,7 +79,7 @@ export function joinConsumerGroup(
     };
     const oldMember = getOrCreateConsumerMember(change, requester);
     const owned = toPartitionKeys(subscription.ownedPartitions, shard.topics);
-    const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
+    const member = updateConsumerMember(shard, change, oldMember, { metadata, owned });
     commitConsumerGroupChange(shard, change, (error) => {
       const code = toCoordinatorError(error);
       respond(code === errorCodes.NONE ? joinResponse(member, terms) : joinGroupError(code, memberId));

@@ -17,11 +17,23 @@ import { handleConsumerLeave } from './leave.ts';
 import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
 import { getOrCreateConsumerGroup, getOrCreateConsumerMember } from './membership.ts';
 import { groupByTopic, haveSameKeys, partitionSet } from './partitions.ts';
+import { resolvePatterns } from './patterns.ts';
 import { scheduleAllTimeouts, scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
 import { updateConsumerMember } from './updateMember.ts';
 
 export type ConsumerHeartbeatRequest = Decoded<typeof consumerGroupHeartbeatApi.request>;
 export type ConsumerHeartbeatResponse = Encodable<typeof consumerGroupHeartbeatApi.response>;
+
+/** The result of a heartbeat that joins or updates a member. */
+interface HeartbeatResult {
+  readonly oldMember: ConsumerMember;
+  readonly member: ConsumerMember;
+  /** True if the topics of a regular expression changed, so that the next heartbeat starts a rebalance. */
+  readonly hasNewMatches: boolean;
+}
+
+/** The heartbeat interval of a member that would otherwise wait a whole interval for the matching topics. */
+const followUpIntervalMs = 100;
 
 /** Returns an error response if the request is invalid regardless of the group's state. */
 export function validateConsumerHeartbeat(
@@ -71,13 +83,15 @@ function joinOrUpdate(
   const oldMember = getOrCreateConsumerMember(change, request);
   const metadata = mergeMetadata(oldMember, request, context);
   const owned = request.topicPartitions && partitionSet(request.topicPartitions);
-  const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
+  const member = updateConsumerMember(shard, change, oldMember, { metadata, owned });
+  const resolution = resolvePatterns(shard, change.group, context.permissions);
+  const hasNewMatches = resolution.group.epoch > change.group.epoch;
   const replacesClassicGroup = shard.groups.has(groupId);
   commitConsumerGroupChange(shard, change, (writeErrorCode) => {
     const code = toCoordinatorError(writeErrorCode);
     respond(
       code === errorCodes.NONE
-        ? buildResponse(shard, request, oldMember, member)
+        ? buildResponse(shard, request, { oldMember, member, hasNewMatches })
         : consumerHeartbeatError(code),
     );
   });
@@ -89,6 +103,10 @@ function joinOrUpdate(
   const hasRevocationChanged =
     member.state !== oldMember.state || member.pendingRevocation !== oldMember.pendingRevocation;
   if (hasRevocationChanged) updateRevocationTimeout(shard, groupId, member);
+  // The resolution is valid only on top of this heartbeat's change. If it is not written, the next heartbeat
+  // repeats it.
+  if (group === change.group && resolution.records.length > 0)
+    commitConsumerGroupChange(shard, resolution, () => {});
 }
 
 /** Returns the member's updated metadata. Fields that the heartbeat omits keep their values. */
@@ -118,20 +136,18 @@ function mergeMetadata(
 function buildResponse(
   shard: ShardState,
   request: ConsumerHeartbeatRequest,
-  oldMember: ConsumerMember,
-  { memberId, epoch, assigned }: ConsumerMember,
+  { oldMember, member: { memberId, epoch, assigned }, hasNewMatches }: HeartbeatResult,
 ): ConsumerHeartbeatResponse {
-  const includesAssignment =
-    request.memberEpoch === 0 || isFullRequest(request) || !haveSameKeys(oldMember.assigned, assigned);
+  const hasAssignmentChanged = !haveSameKeys(oldMember.assigned, assigned);
+  const includesAssignment = request.memberEpoch === 0 || isFullRequest(request) || hasAssignmentChanged;
+  const intervalMs = getNumericGroupConfig(shard.configs, request.groupId, 'consumer.heartbeat.interval.ms');
+  // A member acknowledges a changed assignment as soon as it has applied it, and must not be interrupted.
+  const needsFollowUp = hasNewMatches && !hasAssignmentChanged;
   return {
     errorCode: errorCodes.NONE,
     memberId,
     memberEpoch: epoch,
-    heartbeatIntervalMs: getNumericGroupConfig(
-      shard.configs,
-      request.groupId,
-      'consumer.heartbeat.interval.ms',
-    ),
+    heartbeatIntervalMs: needsFollowUp ? Math.min(intervalMs, followUpIntervalMs) : intervalMs,
     assignment: includesAssignment ? { topicPartitions: groupByTopic(assigned.keys()) } : null,
   };
 }

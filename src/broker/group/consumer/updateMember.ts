@@ -3,11 +3,11 @@
  * members of both the classic protocol and the consumer protocol.
  */
 import { assert } from '../../assert.ts';
-import type { RequestContext, ShardState } from '../shardState.ts';
+import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
 import { haveSameKeys } from './partitions.ts';
-import { checkPattern, refreshPatterns } from './patterns.ts';
+import { checkPattern, removeUnusedPatterns } from './patterns.ts';
 import { reconcileConsumerMember } from './reconcile.ts';
 import { isTargetAssignmentDue, targetMatchesTopics, updateTargetAssignment } from './targetAssignment.ts';
 
@@ -16,7 +16,6 @@ interface MemberUpdate {
   readonly metadata: ConsumerMemberMetadata;
   /** The partitions that the member owns, or null if the request omits them. */
   readonly owned: ReadonlySet<string> | null;
-  readonly context: RequestContext;
 }
 
 /**
@@ -31,7 +30,7 @@ export function updateConsumerMember(
   oldMember: ConsumerMember,
   update: MemberUpdate,
 ): ConsumerMember {
-  if (updateSubscription(shard, change, oldMember, update)) {
+  if (updateSubscription(shard, change, oldMember, update.metadata)) {
     change.write({ type: 'group', epoch: change.group.epoch + 1 });
   }
   if (isTargetAssignmentDue(shard, change.group)) updateTargetAssignment(shard, change);
@@ -54,7 +53,7 @@ function updateSubscription(
   shard: ShardState,
   change: ConsumerGroupChange,
   oldMember: ConsumerMember,
-  { metadata, context }: MemberUpdate,
+  metadata: ConsumerMemberMetadata,
 ): boolean {
   const { memberId } = oldMember;
   const oldTopics = change.group.subscribedTopics(oldMember);
@@ -64,13 +63,10 @@ function updateSubscription(
   if (isNew || JSON.stringify(metadata) !== JSON.stringify(oldMember.metadata)) {
     change.write({ type: 'member', memberId, metadata });
   }
-  const havePatternsChanged = refreshPatterns(shard, change, (topic) =>
-    context.permissions.allows('describe', 'topic', topic),
-  );
+  removeUnusedPatterns(change);
   const { group } = change;
   return (
     group.epoch === 0 ||
-    havePatternsChanged ||
     !haveSameKeys(oldTopics, group.subscribedTopics({ ...oldMember, metadata })) ||
     (group.epoch === group.targetEpoch && !targetMatchesTopics(group, shard.topics))
   );

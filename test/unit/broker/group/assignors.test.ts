@@ -72,6 +72,21 @@ describe('uniform', () => {
     assert.equal(stayed.length, 11 - (second.get('m3')?.size ?? 0));
   });
 
+  it('gives new members consecutive partitions', () => {
+    assert.deepEqual(formatAssignment(assignUniformly(subscribers('a', 'a'))), ['a01', 'a23']);
+    const assigned = reassign(assignUniformly, subscribers('ab'), ['ab', 'ab']);
+    assert.deepEqual(formatAssignment(assigned), ['a0123', 'b0123']);
+  });
+
+  it('takes the highest partitions from an owner, and leaves it the remainder', () => {
+    assert.deepEqual(formatAssignment(reassign(assignUniformly, subscribers('c'), ['c', 'c'])), [
+      'c01',
+      'c2',
+    ]);
+    const assigned = reassign(assignUniformly, subscribers('ac'), ['ac', 'a']);
+    assert.deepEqual(formatAssignment(assigned), ['a0 c012', 'a123']);
+  });
+
   it('balances members with different subscriptions', () => {
     const sizes = Array.from(assignUniformly(subscribers('a', 'ab', 'b')).values(), ({ size }) => size);
     assert.deepEqual(sizes.sort(), [2, 3, 3]);

@@ -159,10 +159,33 @@ describe('consumer group', () => {
   it('supports regular expression subscriptions', () => {
     const harness = new ShardHarness();
     const member = new TestConsumerMember(harness, 'a', null, { subscribedTopicRegex: 'ship.*' });
-    assert.deepEqual(member.owned, allPartitions('shipped'));
+    assert.deepEqual([member.epoch, member.owned], [1, []]);
+    const { groupState } = harness.shard.describeConsumerGroup(groupId, false);
+    assert.equal(groupState, 'Assigning', 'the group is not reported as ready in between');
+    member.heartbeat();
+    assert.deepEqual([member.epoch, member.owned], [2, allPartitions('shipped')]);
     const invalid = new TestConsumerMember(harness, 'b', null, { subscribedTopicRegex: '(ship' });
     assert.equal(invalid.error, 'INVALID_REGULAR_EXPRESSION');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).members.length, 1);
+  });
+
+  it('stays stable if a regular expression matches no topic', () => {
+    const harness = new ShardHarness();
+    const member = new TestConsumerMember(harness, 'a', null, { subscribedTopicRegex: 'missing.*' });
+    harness.advance(10_000);
+    settle(member);
+    const { groupState } = harness.shard.describeConsumerGroup(groupId, false);
+    assert.deepEqual([groupState, member.epoch, member.owned], ['Stable', 1, []]);
+  });
+
+  it('resolves a regular expression again if a failover lost the result', () => {
+    const harness = new ShardHarness({ manual: true });
+    const member = new TestConsumerMember(harness, 'a', null, { subscribedTopicRegex: 'ship.*' });
+    harness.commit(1);
+    member.harness = harness.restart();
+    assert.equal(member.harness.shard.describeConsumerGroup(groupId, false).groupEpoch, 1);
+    settle(member);
+    assert.deepEqual(member.owned, allPartitions('shipped'));
   });
 
   it('matches a regular expression only against authorized topics', () => {
@@ -177,6 +200,7 @@ describe('consumer group', () => {
       { subscribedTopicRegex: '.*' },
       permissions,
     );
+    member.heartbeat();
     assert.deepEqual(member.owned, allPartitions('shipped'));
   });
 
