@@ -98,7 +98,7 @@ const builds = {
   worker: {
     ...node,
     entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
-    plugins: [lazyBundles('schemas'), sharedLibraries(), lazyNodeModules()],
+    plugins: [lazyBundles('schemas'), lazyModules(), sharedLibraries()],
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
   javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
@@ -117,7 +117,7 @@ const builds = {
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
     // Include the encodings, so that the code cache covers them.
-    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyNodeModules(), asciiOutput()],
+    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(), asciiOutput()],
   },
   mcp: {
     ...node,
@@ -246,21 +246,21 @@ function withoutUnusedEncodings() {
 }
 
 /**
- * Loads Node's `crypto` and `tls` on the first use of an export. They take a tenth of the startup time, and
- * a cluster without security does not need them.
+ * Loads `crypto`, `tls` and `re2js` on the first use of an export. They take a fifth of the startup time, and
+ * most clusters never need them.
  */
-function lazyNodeModules() {
-  const namespace = 'lazy-node-module';
+function lazyModules() {
+  const namespace = 'lazy-module';
   return {
-    name: 'lazy-node-modules',
+    name: 'lazy-modules',
     setup(build) {
-      build.onResolve({ filter: /^node:(crypto|tls)$/, namespace: 'file' }, ({ kind, path }) =>
+      build.onResolve({ filter: /^(node:crypto|node:tls|re2js)$/, namespace: 'file' }, ({ kind, path }) =>
         kind === 'import-statement' ? { path, namespace } : undefined,
       );
       build.onLoad({ filter: /./, namespace }, async ({ path }) => {
-        const names = Object.keys((await import(path)).default);
+        const names = Object.keys(await import(path)).filter((name) => /^\w+$/.test(name));
         const getters = names.map((name) => `get ${name}() { return require('${path}').${name}; }`);
-        return { contents: `module.exports = { ${getters.join(', ')} };` };
+        return { contents: `module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
       });
     },
   };

@@ -1,6 +1,6 @@
 /** The entry point of the command line. It selects the command; each command has its own file. */
 import { errorMessage, UsageError } from '../base/errors.ts';
-import { helpText, suggestCommand } from './help.ts';
+import { hasHelpOption } from './helpOption.ts';
 import { exitOnBrokenPipe, getTerminal } from './output.ts';
 
 /** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
@@ -27,9 +27,8 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
 async function main(args: readonly string[]): Promise<void> {
   const [command, ...rest] = args;
   const isHelp = command === 'help';
-  // The arguments after `--` are not options of Eddy.
-  const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  if (isHelp || ownArgs.some((argument) => argument === '--help' || argument === '-h')) {
+  if (isHelp || hasHelpOption(args)) {
+    const { helpText } = await import('./help.ts');
     exitOnBrokenPipe();
     process.stdout.write(helpText(isHelp ? rest[0] : command));
     return;
@@ -42,7 +41,7 @@ async function main(args: readonly string[]): Promise<void> {
   if (command === undefined) throw new UsageError('missing command');
   const run = commands.get(command);
   if (run === undefined) {
-    const suggestion = suggestCommand(command);
+    const suggestion = (await import('./help.ts')).suggestCommand(command);
     throw new UsageError(`unknown command: ${command}${suggestion ? `. Did you mean "${suggestion}"?` : ''}`);
   }
   exitOnBrokenPipe();

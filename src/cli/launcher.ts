@@ -2,8 +2,10 @@
 /** The source of `dist/cli.cjs`. It runs the bundle of `cli.ts`, with one code cache entry per command. */
 import { join } from 'node:path';
 import { runWithCodeCache } from '../base/codeCache.ts';
+import { hasHelpOption } from './helpOption.ts';
 
-const [command = '', ...args] = process.argv.slice(2);
+const args = process.argv.slice(2);
+const [command = ''] = args;
 // A help text runs none of the command's code, so it must not create the command's entry.
-const isCommand = /^[a-z]+$/.test(command) && !args.includes('--help') && !args.includes('-h');
+const isCommand = /^[a-z]+$/.test(command) && !hasHelpOption(args);
 void runWithCodeCache(join(__dirname, 'cliMain.cjs'), isCommand ? command : 'help');
