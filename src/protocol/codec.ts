@@ -147,38 +147,45 @@ type Values = Record<string, unknown>;
 
 interface CompiledField {
   readonly name: string;
-  readonly field: AnyField;
-  readonly codec: Codec;
+  readonly tag: number | undefined;
+  /** Undefined if the version does not have the field. */
+  readonly codec: Codec | undefined;
+  readonly isIgnorable: boolean;
   readonly fallback: unknown;
+  isDefault(value: unknown): boolean;
 }
 
+type SupportedField = CompiledField & { readonly codec: Codec };
+
 function structCodec(fields: Fields, version: number, flexible: boolean): Codec {
-  const members: CompiledField[] = [];
-  const tagged: CompiledField[] = [];
-  const unsupported: [name: string, field: AnyField][] = [];
-  for (const [name, field] of Object.entries(fields)) {
+  const members = Object.entries(fields).map(([name, field]): CompiledField => {
     const { since = 0, until = version, tag, ignorable } = field.options;
-    if (version >= since && version <= until) {
-      const member = { name, field, codec: compile(field, version, flexible), fallback: defaultValue(field) };
-      (tag === undefined ? members : tagged).push(member);
-    } else if (!ignorable) {
-      unsupported.push([name, field]);
-    }
-  }
-  const tags = flexible ? tagSection(tagged) : undefined;
-  const defaults = defaultValues(fields);
+    return {
+      name,
+      tag,
+      codec: version >= since && version <= until ? compile(field, version, flexible) : undefined,
+      isIgnorable: ignorable === true,
+      fallback: defaultValue(field),
+      isDefault: compileIsDefault(field),
+    };
+  });
+  const unsupported = members.filter(({ codec, isIgnorable }) => codec === undefined && !isIgnorable);
+  const supported = members.filter((member): member is SupportedField => member.codec !== undefined);
+  const untagged = supported.filter(({ tag }) => tag === undefined);
+  const tags = flexible ? tagSection(supported.filter(({ tag }) => tag !== undefined)) : undefined;
   return {
     read(reader) {
-      const values: Values = { ...defaults };
-      for (const { name, codec } of members) values[name] = codec.read(reader);
+      const values: Values = {};
+      for (const { name, tag, codec, fallback } of members)
+        values[name] = codec === undefined || tag !== undefined ? fallback : codec.read(reader);
       tags?.read(reader, values);
       return values;
     },
     write(writer: Writer, values: Values) {
-      for (const [name, field] of unsupported) {
-        if (!isDefault(field, values[name])) throw new ProtocolError(`${name} is not in this version`);
+      for (const { name, isDefault } of unsupported) {
+        if (!isDefault(values[name])) throw new ProtocolError(`${name} is not in this version`);
       }
-      for (const { name, codec, fallback } of members) {
+      for (const { name, codec, fallback } of untagged) {
         const value = values[name];
         codec.write(writer, value === undefined ? fallback : value);
       }
@@ -191,8 +198,8 @@ function structCodec(fields: Fields, version: number, flexible: boolean): Codec 
  * Returns the codec for tagged fields (KIP-482). They are written in tag order, and only if they differ from
  * their defaults.
  */
-function tagSection(unsorted: readonly CompiledField[]) {
-  const getTag = (member: CompiledField): number => member.field.options.tag as number;
+function tagSection(unsorted: readonly SupportedField[]) {
+  const getTag = (member: SupportedField): number => member.tag as number;
   const members = unsorted.toSorted((a, b) => getTag(a) - getTag(b));
   const byTag = new Map(members.map((member) => [getTag(member), member]));
   return {
@@ -208,12 +215,12 @@ function tagSection(unsorted: readonly CompiledField[]) {
       }
     },
     write(writer: Writer, values: Values): void {
-      const nonDefaultFields = members.filter(({ name, field }) => !isDefault(field, values[name]));
+      const nonDefaultFields = members.filter(({ name, isDefault }) => !isDefault(values[name]));
       writer.unsignedVarint(nonDefaultFields.length);
       for (const member of nonDefaultFields) {
+        writer.unsignedVarint(getTag(member));
         const content = new Writer();
         member.codec.write(content, values[member.name]);
-        writer.unsignedVarint(getTag(member));
         writer.unsignedVarint(content.length);
         writer.append(content);
       }
@@ -248,18 +255,19 @@ function defaultValues(fields: Fields): Values {
   );
 }
 
-function isDefault(field: AnyField, value: unknown): boolean {
-  const { type, options, fields } = field;
-  if (value === undefined) return true;
-  if (value === null || options.default === null) return value === options.default;
-  switch (type) {
-    case 'struct':
-      return Object.entries(fields ?? {}).every(([name, inner]) => isDefault(inner, (value as Values)[name]));
-    case 'array':
-    case 'bytes':
-    case 'records':
-      return (value as { readonly length: number }).length === 0;
-    default:
-      return value === defaultValue(field);
-  }
+/** Returns a function that checks whether a value is absent or equal to the field's default. */
+function compileIsDefault(field: AnyField): (value: unknown) => boolean {
+  const { type, fields = {} } = field;
+  const fallback = defaultValue(field);
+  const members = Object.entries(type === 'struct' ? fields : {}).map(([name, inner]) => ({
+    name,
+    isDefault: compileIsDefault(inner),
+  }));
+  const hasLength = type === 'array' || type === 'bytes' || type === 'records';
+  return (value) => {
+    if (value === undefined || value === fallback) return true;
+    if (value === null || fallback === null) return false;
+    if (hasLength) return (value as { readonly length: number }).length === 0;
+    return type === 'struct' && members.every(({ name, isDefault }) => isDefault((value as Values)[name]));
+  };
 }
