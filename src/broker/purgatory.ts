@@ -102,7 +102,7 @@ export class Purgatory {
   touch(key: WatchKey): void {
     if (typeof key === 'string') for (const listener of this.#listeners.get(key) ?? []) listener.touched();
     if (this.#touchedKeys !== undefined) this.#touchedKeys.add(key);
-    else this.#retry([...(this.#watchers.get(key) ?? [])]);
+    else if (this.#watchers.has(key)) this.#retry([key]);
   }
 
   /**
@@ -122,10 +122,16 @@ export class Purgatory {
     } finally {
       this.#touchedKeys = undefined;
     }
-    this.#retry(new Set([...touchedKeys].flatMap((key) => [...(this.#watchers.get(key) ?? [])])));
+    if (touchedKeys.size > 0) this.#retry(touchedKeys);
   }
 
-  #retry(operations: Iterable<WatchedOperation>): void {
+  #retry(keys: Iterable<WatchKey>): void {
+    // A retry can add and remove watchers, so collect them first.
+    const operations = new Set<WatchedOperation>();
+    for (const key of keys) {
+      const watchers = this.#watchers.get(key);
+      if (watchers !== undefined) for (const watched of watchers) operations.add(watched);
+    }
     for (const watched of operations) {
       if (watched.isDone || watched.isTrying) continue;
       watched.isTrying = true;

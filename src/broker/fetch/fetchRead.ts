@@ -29,14 +29,18 @@ type PartitionResponse = TopicResponse['partitions'][number];
 /** The data that a fetch has read, by partition. */
 export interface FetchReadResult {
   readonly bytes: number;
-  readonly parts: readonly {
-    readonly fetched: FetchedPartition;
-    readonly response: PartitionResponse;
-    readonly bytes: number;
-  }[];
+  readonly parts: readonly PartitionRead[];
+}
+
+interface PartitionRead {
+  readonly fetched: FetchedPartition;
+  readonly response: PartitionResponse;
+  readonly bytes: number;
 }
 
 interface FetchReadOptions {
+  /** The request's limit, reduced to what the client's quota allows. */
+  readonly maxBytes: number;
   /** True if error responses should name the current leader, which only some clients support. */
   readonly includesLeaderHints: boolean;
   readonly permissions: ClientPermissions;
@@ -48,6 +52,7 @@ export class FetchRead {
   readonly #broker: Broker;
   readonly #request: FetchRequest;
   readonly #session: FetchSession;
+  readonly #maxBytes: number;
   readonly #includesLeaderHints: boolean;
   readonly #permissions: ClientPermissions;
   readonly #fault: Fault | undefined;
@@ -61,11 +66,12 @@ export class FetchRead {
     broker: Broker,
     request: FetchRequest,
     session: FetchSession,
-    { includesLeaderHints, permissions, fault }: FetchReadOptions,
+    { maxBytes, includesLeaderHints, permissions, fault }: FetchReadOptions,
   ) {
     this.#broker = broker;
     this.#request = request;
     this.#session = session;
+    this.#maxBytes = maxBytes;
     this.#includesLeaderHints = includesLeaderHints;
     this.#permissions = permissions;
     this.#fault = fault;
@@ -82,8 +88,8 @@ export class FetchRead {
 
   /** Returns true if the response is due: there are enough bytes, an error, or new offsets for a follower. */
   isSatisfied(): boolean {
-    const { maxWaitMs, minBytes } = this.#request;
-    if (maxWaitMs <= 0 || this.#session.isEmpty) return true;
+    const minBytes = Math.min(this.#request.minBytes, this.#maxBytes);
+    if (this.#request.maxWaitMs <= 0 || this.#session.isEmpty) return true;
     // Respond immediately to a follower's full fetch. The follower needs the session ID from the response
     // before it can add more partitions.
     if (this.#isFollower && this.#isFull && this.#session.id !== 0) return true;
@@ -114,17 +120,14 @@ export class FetchRead {
    * called.
    */
   readAll(): FetchReadResult {
-    let remainingBytes = Math.min(this.#request.maxBytes, this.#broker.configs.number('fetch.max.bytes'));
+    const maxBytes = Math.min(this.#maxBytes, this.#broker.configs.number('fetch.max.bytes'));
     let bytes = 0;
-    const parts = Array.from(
-      this.#isFull ? this.#session.partitions : this.#session.dirtyPartitions,
-      (fetched) => {
-        const read = this.#read(fetched, remainingBytes, bytes === 0);
-        remainingBytes -= read.bytes;
-        bytes += read.bytes;
-        return { fetched, ...read };
-      },
-    );
+    const parts: PartitionRead[] = [];
+    for (const fetched of this.#isFull ? this.#session.partitions : this.#session.dirtyPartitions) {
+      const read = this.#read(fetched, maxBytes - bytes, bytes === 0);
+      bytes += read.bytes;
+      parts.push(read);
+    }
     return { bytes, parts };
   }
 
@@ -184,37 +187,24 @@ export class FetchRead {
     return this.#request.isolationLevel === 1 ? partition.lastStableOffset : partition.highWatermark;
   }
 
-  #read(
-    fetched: FetchedPartition,
-    maxBytes: number,
-    minOneBatch: boolean,
-  ): { readonly response: PartitionResponse; readonly bytes: number } {
-    const { partition: partitionIndex, partitionMaxBytes } = fetched.request;
+  #read(fetched: FetchedPartition, maxBytes: number, minOneBatch: boolean): PartitionRead {
     const { partition, error } = this.#findPartition(fetched);
-    if (partition === undefined) return { response: this.#errorResponse(fetched, error), bytes: 0 };
+    if (partition === undefined) return { fetched, response: this.#errorResponse(fetched, error), bytes: 0 };
     const { log } = partition;
-    const positions = {
-      partitionIndex,
-      highWatermark: partition.highWatermark,
-      lastStableOffset: partition.lastStableOffset,
-      logStartOffset: log.logStartOffset,
-    };
     const divergingEpoch = findDivergingEpoch(partition, fetched.request);
-    if (divergingEpoch !== undefined) {
-      const errorCode = errorCodes.NONE;
-      return {
-        response: { ...positions, errorCode, divergingEpoch, abortedTransactions: null, records: noRecords },
-        bytes: 0,
-      };
-    }
+    if (divergingEpoch !== undefined)
+      return { fetched, response: { ...toResponse(partition), divergingEpoch }, bytes: 0 };
     const fetchOffset = this.#fetchOffset(partition, fetched.request);
     if (isOutOfRange(partition, fetchOffset)) {
-      const failed = this.#errorResponse(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
+      const errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
       // Followers get the leader's offsets with the error, so that they can reset their log. Consumers must
       // request the offsets with ListOffsets. In Kafka, followers must do that too.
-      return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
+      const response = this.#isFollower
+        ? { ...toResponse(partition), errorCode }
+        : this.#errorResponse(fetched, errorCode);
+      return { fetched, response, bytes: 0 };
     }
-    const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
+    const limit = Math.max(0, Math.min(maxBytes, fetched.request.partitionMaxBytes));
     const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), minOneBatch);
     const isSkipping = logRead.bytes === 0 && fetchOffset > fetched.request.fetchOffset;
     const read = isSkipping ? readEmptyBatchBefore(fetchOffset) : logRead;
@@ -222,10 +212,7 @@ export class FetchRead {
     const abortedTransactions = readsCommitted
       ? log.producers.abortedTransactions(fetchOffset, read.nextOffset)
       : null;
-    return {
-      response: { ...positions, errorCode: errorCodes.NONE, abortedTransactions, records: read.records },
-      bytes: read.bytes,
-    };
+    return { fetched, response: toResponse(partition, read.records, abortedTransactions), bytes: read.bytes };
   }
 
   #errorResponse({ topic: name, topicId, request }: FetchedPartition, errorCode: number): PartitionResponse {
@@ -243,6 +230,22 @@ export class FetchRead {
 }
 
 const noRecords: readonly Buffer[] = [];
+
+function toResponse(
+  { index, highWatermark, lastStableOffset, log }: Partition,
+  records = noRecords,
+  abortedTransactions: PartitionResponse['abortedTransactions'] = null,
+): PartitionResponse {
+  return {
+    partitionIndex: index,
+    errorCode: errorCodes.NONE,
+    highWatermark,
+    lastStableOffset,
+    logStartOffset: log.logStartOffset,
+    abortedTransactions,
+    records,
+  };
+}
 
 /**
  * Returns a batch without records, like the ones that compaction leaves. It moves a consumer to `offset`, so

@@ -111,31 +111,29 @@ function appendAll(
   const { acks } = request;
   const { apiVersion, clientId, fault } = context;
   const options = { acks, apiVersion, clientId, rejections, fault };
-  const statuses = request.topicData.map((topicData) => {
-    const topic = findTopic(broker, topicData.name, topicData.topicId);
-    return topicData.partitionData.map(({ index, records }) =>
-      append(broker, options, topic, topicData.topicId, index, records),
-    );
-  });
-  const allStatuses = statuses.flat();
+  const statuses: PartitionStatus[] = [];
+  const pendingKeys: string[] = [];
+  for (const { name, topicId, partitionData } of request.topicData) {
+    const topic = findTopic(broker, name, topicId);
+    for (const { index, records } of partitionData) {
+      const status = append(broker, options, topic, topicId, index, records);
+      statuses.push(status);
+      if (status.pending !== undefined) pendingKeys.push(status.pending.partition.key);
+    }
+  }
   const includeLeaderHints = context.apiVersion >= leaderHintVersion;
   const sendResponse = (): void => respond(buildResponse(broker, request, statuses, includeLeaderHints));
   if (acks === 0) {
     // With acks=0, there is no response in which to report an error. The broker closes the connection
     // instead, which makes the producer refresh its metadata.
-    if (allStatuses.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
+    if (statuses.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
     else respond(undefined);
-  } else if (acks === 1 || allStatuses.every(({ pending }) => pending === undefined)) {
+  } else if (pendingKeys.length === 0) {
     sendResponse();
   } else {
-    const keys = allStatuses.flatMap(({ pending }) => (pending === undefined ? [] : [pending.partition.key]));
     const deadline = broker.timers.now + request.timeoutMs;
-    const cancel = broker.purgatory.tryCompleteElseWatch(
-      delayedProduce(allStatuses, sendResponse),
-      keys,
-      deadline,
-    );
-    context.onClose(cancel);
+    const operation = delayedProduce(statuses, sendResponse);
+    context.onClose(broker.purgatory.tryCompleteElseWatch(operation, pendingKeys, deadline));
   }
 }
 
@@ -278,22 +276,23 @@ function failPartition(status: PartitionStatus, errorCode: number): void {
   status.response = { index, errorCode, baseOffset: -1 };
 }
 
+/** @param statuses in the order of the request's partitions */
 function buildResponse(
   broker: Broker,
   request: ProduceRequest,
-  statuses: readonly (readonly PartitionStatus[])[],
+  statuses: readonly PartitionStatus[],
   includeLeaderHints: boolean,
 ): Response {
-  const partitionResponses = statuses.map((topicStatuses) =>
-    topicStatuses.map((status) => (includeLeaderHints ? withLeaderHint(status) : status.response)),
-  );
-  const leaders = partitionResponses.flat().flatMap(({ currentLeader: leader }) => leader?.leaderId ?? []);
+  const results = statuses.map((status) => (includeLeaderHints ? withLeaderHint(status) : status.response));
+  const leaders: number[] = [];
+  for (const { currentLeader } of results)
+    if (currentLeader?.leaderId !== undefined) leaders.push(currentLeader.leaderId);
+  let end = 0;
   return {
-    responses: request.topicData.map(({ name, topicId }, topicIndex) => ({
-      name,
-      topicId,
-      partitionResponses: partitionResponses[topicIndex] ?? [],
-    })),
+    responses: request.topicData.map(({ name, topicId, partitionData }) => {
+      end += partitionData.length;
+      return { name, topicId, partitionResponses: results.slice(end - partitionData.length, end) };
+    }),
     nodeEndpoints: brokerEndpoints(broker.image, leaders),
   };
 }

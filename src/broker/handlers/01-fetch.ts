@@ -41,10 +41,8 @@ export const fetch = handler({
     }
     const { session } = openResult;
     const { epoch } = session;
-    const quotaMaxBytes = broker.quotaManager.maxBurstBytes(context);
-    const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
-    const limitedRequest = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
-    const read = new FetchRead(broker, limitedRequest, session, {
+    const read = new FetchRead(broker, request, session, {
+      maxBytes: Math.min(request.maxBytes, broker.quotaManager.maxBurstBytes(context)),
       includesLeaderHints: context.apiVersion >= leaderHintVersion,
       permissions: context.permissions,
       fault: context.fault,

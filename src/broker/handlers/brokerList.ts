@@ -17,7 +17,8 @@ export function activeBrokers(image: MetadataImage): ListedBroker[] {
 }
 
 /** Returns the endpoints for the leader hints of a response (KIP-951). Skips duplicate and unknown IDs. */
-export function brokerEndpoints(image: MetadataImage, ids: Iterable<number>): ListedBroker[] {
+export function brokerEndpoints(image: MetadataImage, ids: readonly number[]): ListedBroker[] {
+  if (ids.length === 0) return [];
   const brokers = [...new Set(ids)].map((id) => image.brokers.get(id));
   return brokers.filter((broker) => broker !== undefined).map(toListedBroker);
 }

@@ -42,6 +42,12 @@ interface FollowedPartition {
   lastListedFetchId: number;
 }
 
+interface TopicItems<Item> {
+  readonly topic: string;
+  readonly topicId: string;
+  readonly partitions: Item[];
+}
+
 /** The follower's state of its fetch session. */
 interface FetcherSession {
   /** 0 until the first response. */
@@ -162,13 +168,15 @@ export class ReplicaFetcher {
   #request(session: FetcherSession, fetchId: number, maxWaitMs: number): FetchRequest {
     const { configs, nodeId } = this.#host;
     const isFull = session.epoch === 0;
-    const requestedPartitions = [...(isFull ? this.#followed.values() : this.#changed)].filter(
-      (followed) => !this.#delayed.has(followed),
-    );
-    const forgotten = isFull ? [] : [...this.#forgotten.values()];
+    const requested: Partition[] = [];
+    for (const followed of isFull ? this.#followed.values() : this.#changed) {
+      if (this.#delayed.has(followed)) continue;
+      followed.lastListedFetchId = fetchId;
+      requested.push(followed.partition);
+    }
+    const forgotten = isFull || this.#forgotten.size === 0 ? [] : [...this.#forgotten.values()];
     this.#changed.clear();
     this.#forgotten.clear();
-    for (const followed of requestedPartitions) followed.lastListedFetchId = fetchId;
     const maxBytes = configs.number('replica.fetch.max.bytes');
     return {
       clusterId: this.#host.clusterId(),
@@ -180,18 +188,8 @@ export class ReplicaFetcher {
       isolationLevel: 0,
       sessionId: session.id,
       sessionEpoch: session.epoch,
-      topics: groupByTopic(requestedPartitions.map(({ partition }) => partition)).map(
-        ({ topicId, partitions }) => ({
-          topic: '',
-          topicId,
-          partitions: partitions.map((partition) => toPartitionRequest(partition, maxBytes)),
-        }),
-      ),
-      forgottenTopicsData: groupByTopic(forgotten).map(({ topicId, partitions }) => ({
-        topic: '',
-        topicId,
-        partitions: partitions.map(({ index }) => index),
-      })),
+      topics: groupByTopic(requested, (partition) => toPartitionRequest(partition, maxBytes)),
+      forgottenTopicsData: groupByTopic(forgotten, ({ index }) => index),
       rackId: '',
     };
   }
@@ -301,17 +299,21 @@ function toPartitionRequest(partition: Partition, partitionMaxBytes: number): Fe
   };
 }
 
-/** Groups the partitions by topic, as a request lists them. */
-function groupByTopic(
+/**
+ * Groups adjacent partitions of the same topic, as a request lists them. A topic can occur more than once,
+ * as in the requests of Kafka's followers.
+ */
+function groupByTopic<Item>(
   partitions: readonly Partition[],
-): readonly { readonly topicId: string; readonly partitions: readonly Partition[] }[] {
-  const topics = new Map<string, Partition[]>();
+  toItem: (partition: Partition) => Item,
+): readonly TopicItems<Item>[] {
+  const topics: TopicItems<Item>[] = [];
   for (const partition of partitions) {
-    const group = topics.get(partition.topic.id);
-    if (group === undefined) topics.set(partition.topic.id, [partition]);
-    else group.push(partition);
+    const last = topics.at(-1);
+    if (last?.topicId === partition.topic.id) last.partitions.push(toItem(partition));
+    else topics.push({ topic: '', topicId: partition.topic.id, partitions: [toItem(partition)] });
   }
-  return Array.from(topics, ([topicId, group]) => ({ topicId, partitions: group }));
+  return topics;
 }
 
 function toBuffers(records: Buffer | readonly Buffer[] | null): readonly Buffer[] {

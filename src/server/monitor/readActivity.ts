@@ -102,15 +102,12 @@ export function readResponse(
   });
   if (api === fetchApi) {
     const { responses } = response as Encodable<typeof fetchApi.response>;
-    const delivered = responses.flatMap(({ topic, topicId, partitions }) =>
-      partitions
-        .filter(({ records }) => (records?.length ?? 0) > 0)
-        .map(({ partitionIndex: partition, highWatermark: end }) => ({
-          topic: sink.getTopicName(topic, topicId),
-          partition,
-          end,
-        })),
-    );
+    const delivered: { topic: string; partition: number; end: number }[] = [];
+    for (const { topic, topicId, partitions } of responses) {
+      for (const { partitionIndex: partition, highWatermark: end, records } of partitions)
+        if ((records?.length ?? 0) > 0)
+          delivered.push({ topic: sink.getTopicName(topic, topicId), partition, end });
+    }
     sink.emit({ type: 'fetchCompleted', at: sink.now(), client, delivered });
   }
   if (api !== offsetFetchApi) return;
