@@ -2,6 +2,7 @@
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import type { RequestHeader } from '../protocol/frames.ts';
 import type { Api } from '../protocol/schema.ts';
+import { visitErrors } from '../protocol/visitErrors.ts';
 import type { Broker } from './broker.ts';
 import type { ClientConnection } from './clusterObserver.ts';
 
@@ -44,13 +45,10 @@ export function observeRequest(
   };
 }
 
-/** Returns the first error code at any level of a response. */
-function findFirstErrorCode(response: unknown): number {
-  if (typeof response !== 'object' || response === null || ArrayBuffer.isView(response))
-    return errorCodes.NONE;
-  for (const [name, value] of Object.entries(response)) {
-    const code = name === 'errorCode' && typeof value === 'number' ? value : findFirstErrorCode(value);
-    if (code !== errorCodes.NONE) return code;
-  }
-  return errorCodes.NONE;
+function findFirstErrorCode(response: object | null | undefined): number {
+  let first: number | undefined;
+  visitErrors(response ?? {}, (code) => {
+    first ??= code;
+  });
+  return first ?? errorCodes.NONE;
 }

@@ -5,6 +5,7 @@ import { UsageError } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { ClusterService } from '../client/clusterService.ts';
+import { describeGaps } from '../client/diagnosis/describeGaps.ts';
 import { FindingsReader, type FindingsReport } from '../client/diagnosis/findingsReader.ts';
 import { diagnose } from '../client/doctor.ts';
 import { formatFinding } from '../connection/formatFinding.ts';
@@ -39,7 +40,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     if (!(await checkConnection(service))) return 3;
     const reader = new FindingsReader(service, { disabledRules: () => file.disabledRules ?? [] });
     const report = await observe(reader, durationMs);
-    for (const note of describeGaps(report)) printError(note);
+    for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     const findings = report.findings.map(toExplainedFinding);
     if (isJson) await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
     else await writeStdout(`${findings.map(formatText).join('')}${formatSummary(report)}\n`);
@@ -83,17 +84,6 @@ async function observe(reader: FindingsReader, option: number | undefined): Prom
     report = await reader.read();
   }
   return report;
-}
-
-function describeGaps({ unavailableRules, omittedTopicCount, isPaused }: FindingsReport): readonly string[] {
-  return [
-    unavailableRules.length > 0 &&
-      `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
-    omittedTopicCount > 0 &&
-      `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
-    isPaused &&
-      'the diagnosis is paused, because a fault is active or a broker has just failed. Heal the cluster, and try again after 5 s',
-  ].filter((note) => note !== false);
 }
 
 function formatText({ severity, rule, message, fix }: ExplainedFinding): string {

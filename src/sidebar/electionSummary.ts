@@ -3,6 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionFailure, PartitionResults } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
+import { formatPartition } from '../diagnosis/clusterState.ts';
 import { commaList } from './labels.ts';
 
 /** The maximum number of partitions that are listed by name. Any others are only counted. */
@@ -49,8 +50,4 @@ function formatPartitions(partitions: readonly TopicPartition[], l10n: Formattin
   const names = commaList(partitions.slice(0, maxListedPartitions).map(formatPartition));
   const omittedCount = partitions.length - maxListedPartitions;
   return omittedCount > 0 ? l10n.t('{0} and {1} more', names, l10n.count(omittedCount)) : names;
-}
-
-function formatPartition({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
 }

@@ -1,4 +1,6 @@
 /** Checks whether a consumer group of any cluster has its partitions, and whether it has caught up. */
+import { checkAssignment } from '../../diagnosis/checkAssignment.ts';
+import { formatPartition } from '../../diagnosis/clusterState.ts';
 import type { GroupCondition } from '../../server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
@@ -25,14 +27,13 @@ function findObstacle(
   { isCaughtUp }: GroupCondition,
 ): string | undefined {
   if (state === 'Dead') return "It does not exist. Check the consumer's group ID and bootstrap servers.";
-  if (members.length === 0) return `Its state is ${state}, and it has no members. Start a consumer.`;
-  if (state !== 'Stable') return `Its state is ${state}. The rebalance has not finished.`;
   const assigned = partitions.filter(({ memberId }) => memberId !== undefined);
-  if (assigned.length === 0) return 'No partition is assigned. Check that the subscribed topics exist.';
+  const obstacle = checkAssignment(state, members.length, assigned.length > 0);
+  if (obstacle !== undefined) return obstacle;
   // An empty partition needs no committed offset.
   const behind = assigned.filter(({ lag, start, end }) => lag !== 0 && (end === undefined || start !== end));
   const [first] = behind;
   if (!isCaughtUp || first === undefined) return undefined;
-  const example = `${first.topic}-${first.partition} (lag ${first.lag ?? 'unknown'})`;
+  const example = `${formatPartition(first)} (lag ${first.lag ?? 'unknown'})`;
   return `It has not committed all messages. Partitions with lag: ${behind.length}, for example ${example}.`;
 }

@@ -1,6 +1,7 @@
 /** The `diagnose` tool: returns the findings of a cluster, with their locations in the code. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toExplainedFinding } from '../../diagnosis/explainedFinding.ts';
 import { locateFinding } from '../../project/locateFinding.ts';
@@ -42,20 +43,18 @@ export async function readFindings(
     const places = locations.map(({ reference }) => `${reference.path}:${reference.line + 1}`);
     findings.push({ ...explained, code: places, untrustedEvidence: evidence });
   }
-  return { findings, notes: [...describeGaps(report), ...(code?.problem ? [code.problem] : [])] };
+  return { findings, notes: [...listNotes(report), ...(code?.problem ? [code.problem] : [])] };
 }
 
-function describeGaps(report: FindingsReport): readonly string[] {
-  const { findings, isPaused, unavailableRules, omittedTopicCount } = report;
-  return [
-    isPaused &&
-      'The diagnosis is paused, because a fault is active or a broker has just failed. Call fault with "heal", and try again after 5 s.',
-    !isPaused &&
-      findings.length === 0 &&
+function listNotes(report: FindingsReport): readonly string[] {
+  const notes = describeGaps(report, 'Call fault with "heal"').map(
+    (gap) => `${gap.charAt(0).toUpperCase()}${gap.slice(1)}.`,
+  );
+  if (report.findings.length > 0)
+    notes.unshift('Other findings can follow until the application has been running for 30 s.');
+  else if (!report.isPaused)
+    notes.unshift(
       'No findings. This is conclusive if the application has been running with traffic for 30 s.',
-    findings.length > 0 && 'Other findings can follow until the application has been running for 30 s.',
-    unavailableRules.length > 0 &&
-      `These rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}.`,
-    omittedTopicCount > 0 && `The cluster is large. Topics not checked: ${omittedTopicCount}.`,
-  ].filter((note) => note !== false);
+    );
+  return notes;
 }

@@ -1,6 +1,7 @@
 /** Decides whether a consumer group receives new messages, and whether it has committed all of them. */
 import { type ClusterInspector, hasMessagesFrom } from '../../broker/clusterInspector.ts';
 import type { GroupSnapshot, NamedPartition } from '../../broker/group/groupSnapshot.ts';
+import { checkAssignment } from '../../diagnosis/checkAssignment.ts';
 import { formatPartition, isSamePartition } from '../../diagnosis/clusterState.ts';
 import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
@@ -23,19 +24,12 @@ export function findGroupObstacle(state: GroupSources, condition: GroupCondition
     return "It does not exist, or its coordinator is down. Check the consumer's group ID and bootstrap servers.";
   if (condition.isCaughtUp && group.kind === 'share')
     throw new RangeError(`"${group.groupId}" is a share group, which commits no offsets. Omit lag.`);
+  const hasPartitions = group.members.some(({ assignment }) => assignment.length > 0);
   return (
-    checkAssignment(group) ??
+    checkAssignment(group.state, group.members.length, hasPartitions) ??
     checkFetching(state, group, groups) ??
     (condition.isCaughtUp ? checkLag(state.inspector, group) : undefined)
   );
-}
-
-function checkAssignment({ state, members }: GroupSnapshot): string | undefined {
-  if (members.length === 0) return `Its state is ${state}, and it has no members. Start a consumer.`;
-  const summary = `Its state is ${state}. Members: ${members.length}.`;
-  if (state !== 'Stable') return `${summary} The rebalance has not finished.`;
-  if (members.some(({ assignment }) => assignment.length > 0)) return undefined;
-  return `${summary} No partition is assigned. Check that the subscribed topics exist.`;
 }
 
 function checkFetching(

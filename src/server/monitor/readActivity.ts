@@ -14,6 +14,7 @@ import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
 import { txnOffsetCommitApi } from '../../protocol/messages/txnOffsetCommit.ts';
 import { batchHeaderSize, readProducerId, readRecordCount } from '../../protocol/recordBatch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { visitErrors } from '../../protocol/visitErrors.ts';
 
 export interface ActivitySink {
   /** Returns the name of a topic that a message identifies by its name or by its ID. */
@@ -86,7 +87,7 @@ export function readResponse(
     readonly groupId?: string | null;
     readonly allowAutoTopicCreation?: boolean;
   };
-  visitErrors(response, {}, (code, { name, topic: fetchedName, topicId }) => {
+  visitErrors(response, (code, { name, topic: fetchedName, topicId }) => {
     const topic = sink.getTopicName(name ?? fetchedName, topicId) || undefined;
     const error = errorByCode(code).name;
     sink.emit({
@@ -121,32 +122,6 @@ export function readResponse(
         sink.emit({ type: 'offsetRead', at, client, groupId: group.groupId, topic, partition, offset });
       }
     }
-  }
-}
-
-/** The fields with which the parts of a response identify a topic. */
-interface TopicFields {
-  readonly name?: string | null;
-  readonly topic?: string;
-  readonly topicId?: string;
-}
-
-/** Calls `report` for each error code at any level, with the closest enclosing part that has a topic. */
-function visitErrors(
-  part: TopicFields & { readonly errorCode?: number; readonly partitionErrorCode?: number },
-  enclosing: TopicFields,
-  report: (code: number, topic: TopicFields) => void,
-): void {
-  const topic = (part.name ?? part.topic ?? part.topicId) === undefined ? enclosing : part;
-  // AddPartitionsToTxn has its own name for the field.
-  const code = part.errorCode ?? part.partitionErrorCode;
-  if (code) report(code, topic);
-  for (const field in part) {
-    const items: unknown = part[field as keyof typeof part];
-    if (!Array.isArray(items)) continue;
-    for (const item of items)
-      if (typeof item === 'object' && item !== null && !ArrayBuffer.isView(item))
-        visitErrors(item, topic, report);
   }
 }
 

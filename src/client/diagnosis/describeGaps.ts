@@ -1,0 +1,20 @@
+/** Describes the checks that a diagnosis omitted, for the `doctor` command and the MCP server. */
+import type { FindingsReport } from './findingsReader.ts';
+
+/**
+ * Returns notes in the style of the command line, without an initial capital or a final period.
+ * @param healAction the caller's instruction for clearing all faults
+ */
+export function describeGaps(
+  { unavailableRules, omittedTopicCount, isPaused }: FindingsReport,
+  healAction: string,
+): readonly string[] {
+  return [
+    unavailableRules.length > 0 &&
+      `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
+    omittedTopicCount > 0 &&
+      `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
+    isPaused &&
+      `the diagnosis is paused, because a fault is active or a broker has just failed. ${healAction}, and try again after 5 s`,
+  ].filter((note) => note !== false);
+}
