@@ -19,7 +19,7 @@ import { randomUuid } from './randomUuid.ts';
 import { RequestFaults } from './requestFaults.ts';
 import { Authenticator } from './sasl/authenticator.ts';
 import type { QuotaClient } from './security/quotas.ts';
-import { Timers } from './timers.ts';
+import { earlierOf, Timers } from './timers.ts';
 
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
 
@@ -333,10 +333,10 @@ export class Cluster {
    * nothing is scheduled.
    */
   nextDeadline(): number | undefined {
-    const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextDeliveryAt()];
-    for (const node of this.#nodes.values()) deadlines.push(node.broker?.timers.nextDeadline());
-    const scheduled = deadlines.filter((deadline) => deadline !== undefined);
-    return scheduled.length === 0 ? undefined : Math.min(...scheduled);
+    let deadline = earlierOf(this.#timers.nextDeadline(), this.#options.network.nextDeliveryAt());
+    for (const { broker } of this.#nodes.values())
+      deadline = earlierOf(deadline, broker?.timers.nextDeadline());
+    return deadline;
   }
 
   /** Delivers messages and runs timers until nothing more is due at the current time. */
@@ -349,7 +349,7 @@ export class Cluster {
       network.advanceTo(this.#now);
       this.#timers.advanceTo(this.#now);
       for (const node of this.#nodes.values()) node.broker?.timers.advanceTo(this.#now);
-      for (const run of this.#deferred.splice(0)) run();
+      if (this.#deferred.length > 0) for (const run of this.#deferred.splice(0)) run();
     } while (
       this.#deferred.length > 0 ||
       (network.nextDeliveryAt() ?? Number.POSITIVE_INFINITY) <= this.#now

@@ -7,9 +7,14 @@
  * - `leap` is a fast-forward. It postpones only the timeouts between nodes, so that client sessions,
  *   transactions and stored data expire sooner.
  */
-import { type Deadline, DeadlineHeap, type Timer } from './deadlineHeap.ts';
+import { DeadlineHeap, type Timer } from './deadlineHeap.ts';
 
 export type { Timer } from './deadlineHeap.ts';
+
+/** Returns the earlier of two deadlines. Undefined means that there is no deadline. */
+export function earlierOf(a: number | undefined, b: number | undefined): number | undefined {
+  return a === undefined || (b !== undefined && b < a) ? b : a;
+}
 
 export class Timers {
   #now: number;
@@ -54,7 +59,7 @@ export class Timers {
 
   /** Returns the earliest deadline, or undefined if nothing is scheduled. */
   nextDeadline(): number | undefined {
-    return this.#earliestHeap().nextDeadline();
+    return earlierOf(this.#timeouts.nextDeadline(), this.#expiries.nextDeadline());
   }
 
   nextExpiry(): number | undefined {
@@ -85,12 +90,8 @@ export class Timers {
    */
   advanceTo(now: number): void {
     this.setTime(now);
-    for (
-      let heap = this.#earliestHeap();
-      (heap.nextDeadline() ?? Infinity) <= this.#now;
-      heap = this.#earliestHeap()
-    ) {
-      const entry: Deadline | undefined = heap.pop();
+    while ((this.nextDeadline() ?? Infinity) <= this.#now) {
+      const entry = this.#earliestHeap().pop();
       const run = entry?.run;
       if (entry !== undefined) entry.run = undefined;
       run?.(this.#now);
@@ -99,10 +100,8 @@ export class Timers {
 
   /** Returns the heap that contains the earliest deadline. */
   #earliestHeap(): DeadlineHeap {
-    const [timeout, expiry] = [
-      this.#timeouts.nextDeadline() ?? Infinity,
-      this.#expiries.nextDeadline() ?? Infinity,
-    ];
+    const timeout = this.#timeouts.nextDeadline() ?? Infinity;
+    const expiry = this.#expiries.nextDeadline() ?? Infinity;
     if (timeout !== expiry) return timeout < expiry ? this.#timeouts : this.#expiries;
     const isExpiry =
       (this.#expiries.peek()?.sequence ?? Infinity) < (this.#timeouts.peek()?.sequence ?? Infinity);

@@ -3,7 +3,7 @@
  * `partitionChange.ts` for the election in a single partition.
  */
 import type { ControllerState } from './controller.ts';
-import { hasElrState, type TopicImage, topicResource } from './metadataImage.ts';
+import { hasElrState, type PartitionRegistration, type TopicImage, topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, type ElectionRules, noLeader } from './partitionChange.ts';
 
@@ -35,20 +35,20 @@ export function allowsUncleanElection({ image, configs }: ControllerState, topic
  * after `unclean.leader.election.enable` changes.
  */
 export function electUncleanLeaders(state: ControllerState): MetadataRecord[] {
-  return electWhere(state, (topic) => {
-    const rules = electionRules(state, topic);
-    return rules.election === 'unclean'
-      ? { rules, needsElection: ({ leader }) => leader === noLeader }
-      : undefined;
-  });
+  return electWhere(
+    state,
+    ({ leader }) => leader === noLeader,
+    (topic) => (allowsUncleanElection(state, topic) ? electionRules(state, topic) : undefined),
+  );
 }
 
 /** Moves each leadership back to the first assigned replica, if that replica is able to lead. */
 export function electPreferredLeaders(state: ControllerState): MetadataRecord[] {
-  return electWhere(state, (topic) => ({
-    rules: { ...electionRules(state, topic), election: 'preferred' },
-    needsElection: ({ leader, replicas }) => leader !== replicas[0],
-  }));
+  return electWhere(
+    state,
+    ({ leader, replicas }) => leader !== replicas[0],
+    (topic) => ({ ...electionRules(state, topic), election: 'preferred' }),
+  );
 }
 
 /**
@@ -71,23 +71,21 @@ export function clearElrRecords(
   });
 }
 
-interface ElectionPlan {
-  readonly rules: ElectionRules;
-  readonly needsElection: (partition: TopicImage['partitions'][number]) => boolean;
-}
-
+/** @param rulesFor returns undefined if the topic does not allow the election */
 function electWhere(
   state: ControllerState,
-  planFor: (topic: TopicImage) => ElectionPlan | undefined,
+  needsElection: (partition: PartitionRegistration) => boolean,
+  rulesFor: (topic: TopicImage) => ElectionRules | undefined,
 ): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const topic of state.image.topicsById.values()) {
-    const plan = planFor(topic);
-    if (plan === undefined) continue;
+    // This runs periodically for all topics, so resolve a topic's configs only if they are needed.
+    const rules = topic.partitions.some(needsElection) ? rulesFor(topic) : undefined;
+    if (rules === undefined) continue;
     for (const [partitionId, partition] of topic.partitions.entries()) {
       if (records.length >= maxElections) return records;
-      if (!plan.needsElection(partition)) continue;
-      const change = changePartition({ topicId: topic.id, partitionId }, partition, plan.rules);
+      if (!needsElection(partition)) continue;
+      const change = changePartition({ topicId: topic.id, partitionId }, partition, rules);
       if (change !== undefined) records.push({ type: 'PartitionChange', value: change });
     }
   }
