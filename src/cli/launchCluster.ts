@@ -79,7 +79,14 @@ export function launchCluster(plan: LaunchPlan, host: Host): Promise<LaunchedClu
 
 async function startAndPrepare({ file, options, schemas }: LaunchPlan, host: Host): Promise<LaunchedCluster> {
   const access = file === undefined ? { options, security: {} } : addInternalUser(options);
-  const server = await startCluster(access.options, host);
+  let isPrepared = false;
+  const server = await startCluster(access.options, {
+    ...host,
+    // A schema that is rejected during the preparation is reported together with its file.
+    logRegistryRejection: (message) => {
+      if (isPrepared) host.log(message);
+    },
+  });
   const { url: registryUrl, takenPort } = server.schemaRegistry ?? {};
   const bootstrapServers = server.listening.map(({ host: name, port }) => `${name}:${port}`);
   try {
@@ -96,6 +103,7 @@ async function startAndPrepare({ file, options, schemas }: LaunchPlan, host: Hos
     }
     if (registryUrl !== undefined && schemas.length > 0)
       await (await import('./initialSchemas.ts')).registerSchemas(registryUrl, schemas);
+    isPrepared = true;
     return { server, bootstrapServers, registryUrl, security: access.security };
   } catch (error) {
     await server.close();

@@ -24,6 +24,7 @@ export class RegistryServer {
   };
   readonly #hostNames: Set<string>;
   readonly #log: (message: string) => void;
+  readonly #logRejection: (message: string) => void;
   #onReady: ((storage: RegistryLog) => void) | undefined;
   /**
    * Resolves when the brokers are ready, and requests wait for it. The registry's port opens before the
@@ -35,9 +36,10 @@ export class RegistryServer {
   #registryLog: RegistryLog | undefined;
   #status: RegistryStatus | undefined;
 
-  constructor(advertisedHost: string | undefined, log: (message: string) => void) {
+  constructor(advertisedHost: string | undefined, log: (message: string) => void, logRejection = log) {
     this.#hostNames = new Set([loopbackHost, 'localhost', advertisedHost?.toLowerCase() ?? loopbackHost]);
     this.#log = log;
+    this.#logRejection = logRejection;
   }
 
   get status(): RegistryStatus | undefined {
@@ -110,7 +112,9 @@ export class RegistryServer {
         error instanceof RegistryApiError ? error : new RegistryApiError('internal', String(error));
       // A 404 is routine for clients, and a 503 is an injected fault, so they are not logged.
       if (registryError.status !== 404 && registryError.status !== 503)
-        this.#log(`the schema registry rejected ${message.method} ${message.url}: ${registryError.message}`);
+        this.#logRejection(
+          `the schema registry rejected ${message.method} ${message.url}: ${registryError.message}`,
+        );
       send(response, registryError.status, {
         error_code: registryError.code,
         message: registryError.message,

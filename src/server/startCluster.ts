@@ -32,7 +32,10 @@ export const developmentConfigs: Readonly<Record<string, string>> = {
 const mebibyte = 1024 * 1024;
 const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
-type StartClusterHost = Omit<ServerHost, 'configs' | 'memoryLimitBytes'>;
+interface StartClusterHost extends Omit<ServerHost, 'configs' | 'memoryLimitBytes'> {
+  /** Replaces `log` for the requests that the schema registry rejects. */
+  readonly logRegistryRejection?: (message: string) => void;
+}
 
 /**
  * Starts a cluster and creates its initial topics. A persistent cluster has written them to disk when this
@@ -69,7 +72,11 @@ async function openRegistry(
   if (options.schemaRegistryPort === undefined) return undefined;
   // Imported lazily, so that a cluster without a registry does not load Node's HTTP module.
   const { RegistryServer } = await import('./registryServer.ts');
-  const registry = new RegistryServer(options.advertisedHost, (message) => host.log(message));
+  const registry = new RegistryServer(
+    options.advertisedHost,
+    (message) => host.log(message),
+    host.logRegistryRejection,
+  );
   await registry.listen(options.schemaRegistryPort);
   return registry;
 }

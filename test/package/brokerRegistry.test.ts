@@ -35,7 +35,8 @@ describe('the schema registry of the broker command', () => {
     assertFails(
       '--schema-registry 0 --schema a=order.avsc --schema a=order.proto',
       1,
-      /a=order.proto: .*incompatible/,
+      // The reason appears only once.
+      /^(?!.*incompatible.*incompatible).*a=order.proto: .*incompatible/s,
     );
   });
 });
