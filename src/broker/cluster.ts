@@ -143,6 +143,12 @@ export class Cluster {
     );
   }
 
+  /** True if a client is waiting for a response. */
+  get hasPendingRequests(): boolean {
+    const connections = [...this.#nodes.values()].flatMap((node) => [...node.connections]);
+    return connections.some((connection) => connection.hasPendingRequests);
+  }
+
   /** Opens a client connection to a node, which must be running. */
   connect(nodeId: number, link: ClientLink, client: ConnectedClient = localClient): Connection {
     const node = this.#node(nodeId);

@@ -109,6 +109,11 @@ export class Connection {
     return this.#backlogBytes;
   }
 
+  /** True if a received request has no response yet. */
+  get hasPendingRequests(): boolean {
+    return this.#backlog.length > 0 || !this.#responses.isEmpty;
+  }
+
   /** The client ID of the last request, or an empty string if it had none. */
   get clientId(): string {
     return this.#clientId;

@@ -29,6 +29,10 @@ export class ResponseQueue {
     this.#write = write;
   }
 
+  get isEmpty(): boolean {
+    return this.#inFlight.length === 0;
+  }
+
   canStart(canPipeline: boolean): boolean {
     const last = this.#inFlight.at(-1);
     return last === undefined || (canPipeline && last.canPipeline && this.#inFlightBytes < maxPipelinedBytes);

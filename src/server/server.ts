@@ -73,7 +73,10 @@ export class KafkaServer {
     },
     strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };
-  readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
+  readonly #alarm = new Alarm(this.#clock, {
+    onDue: () => this.#run(() => {}),
+    hasPendingRequests: () => this.#cluster.hasPendingRequests,
+  });
   #onReady: (() => void) | undefined;
   #closed = false;
 
