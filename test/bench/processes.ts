@@ -18,7 +18,12 @@ export interface ServerProcess {
   readonly ready: string;
   /** All other lines of standard output. */
   readonly printed: readonly string[];
+  /** Kills the process. */
   end(): Promise<void>;
+  /**
+   * Closes standard input, and waits until the process exits. The program must stop at the end of its input.
+   */
+  closeInput(): Promise<void>;
 }
 
 // Runs the exit handlers, which kill the servers, when a measurement is interrupted.
@@ -30,8 +35,12 @@ export function startProcess(...args: readonly string[]): Promise<ServerProcess>
 }
 
 /** Starts a program, and waits until it prints `ready …`. */
-export async function startServer(program: string, args: readonly string[]): Promise<ServerProcess> {
-  const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'ignore'] });
+export async function startServer(
+  program: string,
+  args: readonly string[],
+  env = process.env,
+): Promise<ServerProcess> {
+  const child = spawn(program, args, { env, stdio: ['pipe', 'pipe', 'ignore'] });
   const kill = (): boolean => child.kill('SIGKILL');
   process.once('exit', kill);
   const printed: string[] = [];
@@ -44,18 +53,28 @@ export async function startServer(program: string, args: readonly string[]): Pro
       else printed.push(line);
     });
   });
-  const end = async (): Promise<void> => {
+  const stop = async (requestExit: () => unknown): Promise<void> => {
     const ended = once(child, 'exit');
-    child.kill('SIGKILL');
+    requestExit();
     await ended;
     process.off('exit', kill);
   };
-  return { processIds: child.pid === undefined ? [] : [child.pid], ready, printed, end };
+  return {
+    processIds: child.pid === undefined ? [] : [child.pid],
+    ready,
+    printed,
+    end: () => stop(kill),
+    closeInput: () => stop(() => child.stdin.end()),
+  };
 }
 
 /** Starts the built command line with three brokers on free ports. `ready` contains their addresses. */
-export function startEddy(options: readonly string[] = [], nodeFlags: readonly string[] = []) {
-  return startProcess(...nodeFlags, cli, 'broker', '--port', '0', ...options);
+export function startEddy(
+  options: readonly string[] = [],
+  nodeFlags: readonly string[] = [],
+  env = process.env,
+) {
+  return startServer(process.execPath, [...nodeFlags, cli, 'broker', '--port', '0', ...options], env);
 }
 
 /** Returns the total CPU time of the processes in seconds, in steps of 10 ms. Linux only. */

@@ -18,19 +18,24 @@ await measurePackage();
 async function measureProcesses(): Promise<void> {
   const kfake = await buildKfake();
   const node = () => startProcess('--eval', 'console.log("ready now"); process.stdin.resume()');
-  const oneBroker = () => startEddy(['--brokers', '1']);
-  const threeBrokers = () => startEddy(['--brokers', '3']);
+  const eddy =
+    (brokers: number, env = process.env) =>
+    () =>
+      startEddy(['--brokers', String(brokers), '--stop-with-stdin'], [], env);
+  const oneBroker = eddy(1);
   const rows = new Map<string, () => Promise<ServerProcess>>([
     ['bare Node.js', node],
     ...(kfake === undefined ? [] : [['kfake', () => startServer(kfake, [])] as const]),
     ['Eddy, 1 broker', oneBroker],
-    ['Eddy, 3 brokers', threeBrokers],
+    ['Eddy, 3 brokers', eddy(3)],
+    ['Eddy, 1 broker, without cached code', eddy(1, { ...process.env, NODE_DISABLE_COMPILE_CACHE: '1' })],
   ]);
   const medianOf = await measureInTurns([...rows.values()], rounds, async (start) => {
     const startMs = performance.now();
     const server = await start();
     const elapsedMs = performance.now() - startMs;
-    await server.end();
+    // Eddy caches its compiled code after it prints `ready`. Killing it would make every start a first start.
+    await server.closeInput();
     return { elapsedMs };
   });
   printHeading('Start of the process until it is ready', 'time', 'ratio to Node.js', 'ratio to 1 broker');
