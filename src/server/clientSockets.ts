@@ -55,7 +55,10 @@ export class ClientSockets {
     const { cluster, persistence, maxIdleMs, run, log } = this.#host;
     const { nodeId } = listener;
     const socket = readSocket(accepted, (chunk) => {
+      // The responses to the requests of one chunk need only one system call.
+      socket.cork();
       run(() => cluster.receive(connection, chunk));
+      socket.uncork();
       if (!this.#canRead(socket, connection)) socket.pause();
     });
     socket.setNoDelay(true);
