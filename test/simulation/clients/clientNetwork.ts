@@ -127,7 +127,7 @@ class Socket implements ClientSocket {
         if (!this.#open) return;
         const chunk = Buffer.from(piece);
         cluster.receive(this.#connection, chunk);
-        if (this.#connection.backlogBytes === 0) chunk.fill(poisonByte);
+        chunk.fill(poisonByte);
       });
     }
   }
