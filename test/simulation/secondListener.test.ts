@@ -48,7 +48,10 @@ describe('a second listener', () => {
     'FindCoordinator v6': (client) => findCoordinator(client, 6),
     DescribeCluster: (client) =>
       client.request(describeClusterApi, { includeClusterAuthorizedOperations: false }),
-    DescribeQuorum: (client) => client.request(describeQuorumApi, { topics: [] }),
+    DescribeQuorum: (client) =>
+      client.request(describeQuorumApi, {
+        topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }],
+      }),
     Produce: (client) => client.request(produceApi, produceBody('orders', createBatch(['a'], test.now)), 12),
     Fetch: (client) => client.request(fetchApi, fetchBody('orders', 0, topicId)),
     ShareFetch: shareFetch,

@@ -32,12 +32,9 @@ export function describeGroups(
   const authorizedOperations = includeAuthorizedOperations ? allGroupOperations : operationsOmitted;
   return groupIds.map((groupId) => {
     const group = shard.groups.get(groupId);
-    return {
-      ...(group === undefined
-        ? describeMissingGroup(shard, groupId, apiVersion)
-        : describeClassicGroup(group)),
-      authorizedOperations,
-    };
+    const described =
+      group === undefined ? describeMissingGroup(shard, groupId, apiVersion) : describeClassicGroup(group);
+    return described.errorCode === errorCodes.NONE ? { ...described, authorizedOperations } : described;
   });
 }
 

@@ -2,7 +2,7 @@
  * SaslAuthenticate: processes one SASL token. A failure is delayed to slow down password guessing, and then
  * closes the connection.
  */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/saslAuthenticate.ts';
 import { handler } from './handler.ts';
 
@@ -29,5 +29,9 @@ export const saslAuthenticate = handler({
       },
     );
   },
-  failed: (_request, errorCode) => ({ errorCode, errorMessage: null, authBytes: Buffer.alloc(0) }),
+  failed: (_request, errorCode) => ({
+    errorCode,
+    errorMessage: getErrorMessage(errorCode),
+    authBytes: Buffer.alloc(0),
+  }),
 });

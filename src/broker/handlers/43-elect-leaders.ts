@@ -1,5 +1,5 @@
 /** ElectLeaders: handled by the active controller. v1 adds unclean elections (KIP-460). */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import { electLeaders as decide, electionErrorResponse } from '../controller/electLeaders.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
@@ -11,7 +11,7 @@ export const electLeaders = controllerHandler({
   forClients: true,
   decide,
   failed(request, errorCode, version) {
-    const response = electionErrorResponse(request, errorCode);
+    const response = electionErrorResponse(request, errorCode, getErrorMessage(errorCode));
     // v0 has no top-level error code.
     return version === 0 ? { ...response, errorCode: errorCodes.NONE } : response;
   },

@@ -1,4 +1,5 @@
 /** AlterPartitionReassignments: handled by the active controller (KIP-455). */
+import { getErrorMessage } from '../../protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { alterReassignments } from '../controller/alterReassignments.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
@@ -9,5 +10,12 @@ export const alterPartitionReassignments = controllerHandler({
   acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide: alterReassignments,
-  failed: (_request, errorCode) => ({ errorCode, errorMessage: null, responses: [] }),
+  failed({ topics }, errorCode) {
+    const error = { errorCode, errorMessage: getErrorMessage(errorCode) };
+    const responses = topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...error })),
+    }));
+    return { ...error, responses };
+  },
 });

@@ -2,6 +2,7 @@
  * ListPartitionReassignments: handled by the active controller, so that a reassignment is listed as soon as
  * it starts (KIP-455).
  */
+import { getErrorMessage } from '../../protocol/errors.ts';
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import { listReassignments } from '../controller/alterReassignments.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
@@ -12,5 +13,5 @@ export const listPartitionReassignments = controllerHandler({
   acls: { request: () => [clusterAcl('describe')] },
   forClients: true,
   decide: listReassignments,
-  failed: (_request, errorCode) => ({ errorCode, errorMessage: null, topics: [] }),
+  failed: (_request, errorCode) => ({ errorCode, errorMessage: getErrorMessage(errorCode), topics: [] }),
 });

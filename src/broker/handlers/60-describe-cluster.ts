@@ -2,7 +2,7 @@
  * DescribeCluster: returns the cluster ID, the controller and the brokers (KIP-700). v2 can include fenced
  * brokers.
  */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { describeClusterApi } from '../../protocol/messages/describeCluster.ts';
 import { authorizedClusterOperations } from '../security/permissions.ts';
 import { handler } from './handler.ts';
@@ -37,5 +37,10 @@ export const describeCluster = handler({
           })),
     });
   },
-  failed: (_request, errorCode) => ({ errorCode, clusterId: '', brokers: [] }),
+  failed: (_request, errorCode) => ({
+    errorCode,
+    errorMessage: getErrorMessage(errorCode),
+    clusterId: '',
+    brokers: [],
+  }),
 });

@@ -1,9 +1,10 @@
 /** DescribeProducers: returns the producer state of a leader or follower replica (KIP-664). */
 import { zeroUuid } from '../../protocol/bytes.ts';
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
+import { validateTopicName } from '../controller/topicName.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 import { findTopic } from './leaderPartition.ts';
@@ -33,26 +34,38 @@ export const describeProducers = handler({
   failed: (request, errorCode) => ({
     topics: request.topics.map(({ name, partitionIndexes }) => ({
       name,
-      partitions: partitionIndexes.map((partitionIndex) => ({
-        partitionIndex,
-        errorCode,
-        activeProducers: [],
-      })),
+      partitions: partitionIndexes.map((index) =>
+        failedPartition(index, errorCode, getErrorMessage(errorCode)),
+      ),
     })),
   }),
 });
 
+function failedPartition(
+  partitionIndex: number,
+  errorCode: number,
+  errorMessage: string | null,
+): PartitionResponse {
+  return { partitionIndex, errorCode, errorMessage, activeProducers: [] };
+}
+
 function describe(broker: Broker, name: string, partitionIndex: number): PartitionResponse {
-  const fail = (errorCode: number): PartitionResponse => ({ partitionIndex, errorCode, activeProducers: [] });
+  const nameError = validateTopicName(name);
+  if (nameError !== undefined)
+    return failedPartition(partitionIndex, errorCodes.INVALID_TOPIC_EXCEPTION, nameError);
+  const fail = (errorCode: number): PartitionResponse =>
+    failedPartition(partitionIndex, errorCode, getErrorMessage(errorCode));
   const topic = findTopic(broker, name, zeroUuid);
   if (topic?.partitions[partitionIndex] === undefined) return fail(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
   const partition = broker.replicas.find(topic.id, partitionIndex);
   if (partition === undefined) return fail(errorCodes.NOT_LEADER_OR_FOLLOWER);
-  const activeProducers = partition.log.producers
-    .activeProducers()
-    .map(({ currentTransactionFirstOffset, ...producer }) => ({
-      ...producer,
-      currentTxnStartOffset: currentTransactionFirstOffset,
-    }));
+  const activeProducers = partition.log.producers.activeProducers().map((producer) => ({
+    producerId: producer.producerId,
+    producerEpoch: producer.producerEpoch,
+    lastSequence: producer.lastSequence,
+    lastTimestamp: producer.lastTimestamp,
+    coordinatorEpoch: producer.coordinatorEpoch,
+    currentTxnStartOffset: producer.currentTransactionFirstOffset,
+  }));
   return { partitionIndex, errorCode: errorCodes.NONE, activeProducers };
 }

@@ -1,4 +1,5 @@
 /** UnregisterBroker: the active controller removes the registration of a decommissioned broker (KIP-631). */
+import { getErrorMessage } from '../../protocol/errors.ts';
 import { unregisterBrokerApi } from '../../protocol/messages/unregisterBroker.ts';
 import { unregisterBroker as decide } from '../controller/brokerChanges.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
@@ -9,5 +10,5 @@ export const unregisterBroker = controllerHandler({
   acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
-  failed: (_request, errorCode) => ({ errorCode, errorMessage: null }),
+  failed: (_request, errorCode) => ({ errorCode, errorMessage: getErrorMessage(errorCode) }),
 });

@@ -5,6 +5,7 @@ import { describedModernGroupError } from '../group/errorResponses.ts';
 import type { DescribedConsumerGroup } from '../group/messageTypes.ts';
 import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
 import { aclOn } from '../security/requiredAcls.ts';
+import { findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const consumerGroupDescribe = handler({
@@ -20,7 +21,7 @@ export const consumerGroupDescribe = handler({
   },
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
-      const { shard, error } = broker.groups.find(groupId);
+      const { shard, error } = findGroupShard(broker, groupId);
       if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeConsumerGroup(groupId, includeAuthorizedOperations);
       return hasUnauthorizedTopics(group, permissions)

@@ -1,6 +1,6 @@
 /** ShareGroupHeartbeat: a member joins, stays in or leaves a share group (KIP-932). */
 import { shareGroupHeartbeatApi } from '../../protocol/messages/shareGroupHeartbeat.ts';
-import { shareHeartbeatError } from '../group/share/heartbeat.ts';
+import { shareHeartbeatError, validateShareHeartbeat } from '../group/share/heartbeat.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 import { handleMemberHeartbeat } from './memberHeartbeat.ts';
@@ -13,6 +13,7 @@ export const shareGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
+  validate: validateShareHeartbeat,
   handle: (shard, request, context, respond) =>
     handleMemberHeartbeat(shard.fastRejoin, request, context, respond, (done) =>
       shard.shareHeartbeat(request, context, done),

@@ -1,10 +1,11 @@
 /** ShareGroupDescribe: returns the state and members of share groups that this node coordinates (KIP-932). */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import { withAuthorizedOperations } from '../security/permissions.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { unauthorizedTopicsMessage } from './69-consumer-group-describe.ts';
+import { findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const shareGroupDescribe = handler({
@@ -20,8 +21,8 @@ export const shareGroupDescribe = handler({
   },
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
-      const { shard, error } = broker.groups.find(groupId);
-      if (shard === undefined) return describedModernGroupError(error, groupId);
+      const { shard, error } = findGroupShard(broker, groupId);
+      if (shard === undefined) return describedModernGroupError(error, groupId, getErrorMessage(error));
       const group = shard.describeShareGroup(groupId, includeAuthorizedOperations);
       const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
       return topics.every(({ topicName }) => permissions.allows('describe', 'topic', topicName))
@@ -35,6 +36,8 @@ export const shareGroupDescribe = handler({
     respond({ groups });
   },
   failed: (request, errorCode) => ({
-    groups: request.groupIds.map((groupId) => describedModernGroupError(errorCode, groupId)),
+    groups: request.groupIds.map((groupId) =>
+      describedModernGroupError(errorCode, groupId, getErrorMessage(errorCode)),
+    ),
   }),
 });

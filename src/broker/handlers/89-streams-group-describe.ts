@@ -7,6 +7,7 @@ import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/
 import { topologyTopicNames } from '../group/streams/topology.ts';
 import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
 import { aclOn } from '../security/requiredAcls.ts';
+import { findGroupShard } from './groupHandler.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupDescribe = handler({
@@ -22,7 +23,7 @@ export const streamsGroupDescribe = handler({
   },
   handle(broker, request, { permissions }, respond) {
     const groups = request.groupIds.map((groupId) => {
-      const { shard, error } = broker.groups.find(groupId);
+      const { shard, error } = findGroupShard(broker, groupId);
       if (shard === undefined) return streamsGroupError(error, groupId);
       const group = shard.describeStreamsGroup(groupId, request);
       return hasUnauthorizedTopics(group, permissions)

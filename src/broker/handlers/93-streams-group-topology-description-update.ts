@@ -3,7 +3,7 @@
  * (KIP-1331). Kafka stores it through a plugin. Eddy has no such plugin, so it never requests a topology and
  * rejects this request.
  */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
 import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
@@ -15,5 +15,5 @@ export const streamsGroupTopologyDescriptionUpdate = handler({
     const errorMessage = 'The broker has no streams group topology description plugin configured.';
     respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage });
   },
-  failed: (_request, errorCode) => ({ errorCode }),
+  failed: (_request, errorCode) => ({ errorCode, errorMessage: getErrorMessage(errorCode) }),
 });

@@ -3,7 +3,7 @@
  * is a quorum voter, the request succeeds but changes nothing. This matches Kafka, where a voter registers
  * again immediately.
  */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
@@ -23,5 +23,5 @@ export const unregisterController = handler({
       respond({ errorCode: errorCodes.CONTROLLER_ID_NOT_REGISTERED, errorMessage });
     }
   },
-  failed: (_request, errorCode) => ({ errorCode, errorMessage: null }),
+  failed: (_request, errorCode) => ({ errorCode, errorMessage: getErrorMessage(errorCode) }),
 });

@@ -2,7 +2,7 @@
  * The logic shared by AlterConfigs and IncrementalAlterConfigs. The receiving broker validates the resources
  * and forwards the valid ones to the controller. The response has one entry per resource, in request order.
  */
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Api, Encodable } from '../../protocol/schema.ts';
 import { type ResourceChange, validateConfigChanges } from '../config/alterConfigsChecks.ts';
@@ -81,7 +81,7 @@ export function alterConfigsErrorResponse(
   return {
     responses: resources.map(({ resourceType, resourceName }) => ({
       errorCode,
-      errorMessage: null,
+      errorMessage: getErrorMessage(errorCode),
       resourceType,
       resourceName,
     })),

@@ -3,13 +3,23 @@
  * handlers return the same errors as a Kafka broker on which `delegation.token.secret.key` is not set.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import type { Api } from '../../protocol/schema.ts';
+import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { type Handler, type HandlerDefinition, handler } from './handler.ts';
+
+interface DelegationTokenDefinition<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
+  /** Returns the response fields that depend on the client's user. */
+  principals?(
+    request: Decoded<A['request']>,
+    user: string,
+    version: number,
+  ): Partial<Encodable<A['response']>>;
+}
 
 export function delegationTokenHandler<A extends Api>({
   api,
   failed,
-}: Pick<HandlerDefinition<A>, 'api' | 'failed'>): Handler {
+  principals,
+}: DelegationTokenDefinition<A>): Handler {
   return handler<A>({
     api,
     acls: {},
@@ -18,7 +28,8 @@ export function delegationTokenHandler<A extends Api>({
       const errorCode = isAuthenticated
         ? errorCodes.DELEGATION_TOKEN_AUTH_DISABLED
         : errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-      respond(failed(request, errorCode, apiVersion));
+      const response = failed(request, errorCode, apiVersion);
+      respond(response && { ...response, ...principals?.(request, user, apiVersion) });
     },
     failed,
   });

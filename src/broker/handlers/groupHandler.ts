@@ -4,6 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
+import type { Broker } from '../broker.ts';
 import type { GroupCoordinatorShard } from '../group/shard.ts';
 import { type ApiAcls, aclOn } from '../security/requiredAcls.ts';
 import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
@@ -29,6 +30,15 @@ const defaultAcls: ApiAcls<Api> = {
   request: (request) => [aclOn('group', 'read', (request as { readonly groupId: string }).groupId)],
 };
 
+/**
+ * Returns the shard that owns the group, or an error if the ID is empty or this node is not the coordinator.
+ */
+export function findGroupShard(broker: Broker, groupId: string): ReturnType<Broker['groups']['find']> {
+  return groupId === ''
+    ? { shard: undefined, error: errorCodes.INVALID_GROUP_ID }
+    : broker.groups.find(groupId);
+}
+
 export function groupHandler<A extends Api>({
   api,
   acls = defaultAcls,
@@ -42,10 +52,7 @@ export function groupHandler<A extends Api>({
     handle(broker, request, context, respond) {
       const { groupId } = request as { readonly groupId: string };
       const errorResponse = validate?.(request, context);
-      const { shard, error } =
-        groupId === ''
-          ? { shard: undefined, error: errorCodes.INVALID_GROUP_ID }
-          : broker.groups.find(groupId);
+      const { shard, error } = findGroupShard(broker, groupId);
       if (errorResponse !== undefined) respond(errorResponse);
       else if (shard === undefined) respond(failed(request, error, context.apiVersion));
       else handle(shard, request, context, respond);

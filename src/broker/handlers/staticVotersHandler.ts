@@ -3,7 +3,7 @@
  * return the same errors as Kafka with `kraft.version` 0.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
-import { errorCodes } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import type { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
 import type { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
 import { clusterAcl } from '../security/requiredAcls.ts';
@@ -21,7 +21,8 @@ export function staticVotersHandler({ api, change, invalidVoterMessage }: VoterC
     acls: { request: () => [clusterAcl('alter')] },
     handle(broker, { clusterId, voterId, voterDirectoryId }, _context, respond) {
       if (clusterId !== null && clusterId !== broker.clusterId) {
-        respond({ errorCode: errorCodes.INCONSISTENT_CLUSTER_ID, errorMessage: null });
+        const errorMessage = `The request is for cluster "${clusterId}", but this is cluster "${broker.clusterId}".`;
+        respond({ errorCode: errorCodes.INCONSISTENT_CLUSTER_ID, errorMessage });
       } else if (voterId < 0 || voterDirectoryId === zeroUuid) {
         respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: invalidVoterMessage });
       } else {
@@ -29,6 +30,6 @@ export function staticVotersHandler({ api, change, invalidVoterMessage }: VoterC
         respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage });
       }
     },
-    failed: (_request, errorCode) => ({ errorCode, errorMessage: null }),
+    failed: (_request, errorCode) => ({ errorCode, errorMessage: getErrorMessage(errorCode) }),
   });
 }

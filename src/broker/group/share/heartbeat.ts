@@ -31,10 +31,15 @@ export function shareHeartbeat(
   respond: Respond<ShareHeartbeatResponse>,
 ): void {
   respondOnError(respond, () => {
-    checkHeartbeat(request);
     if (request.memberEpoch === leaveEpoch) leave(shard, request, respond);
     else joinOrUpdate(shard, request, context, respond);
   });
+}
+
+/** Returns an error response if the request is invalid for every group. */
+export function validateShareHeartbeat(request: ShareHeartbeatRequest): ShareHeartbeatResponse | undefined {
+  const error = catchApiError(() => checkHeartbeat(request));
+  return error && shareHeartbeatError(error.code, error.message);
 }
 
 export function shareHeartbeatError(

@@ -59,7 +59,7 @@ export function streamsHeartbeatError(
     memberEpoch: 0,
     heartbeatIntervalMs: 0,
     taskOffsetIntervalMs: 0,
-    status: null,
+    status: [],
     endpointInformationEpoch: 0,
   };
 }

@@ -4,6 +4,7 @@ import { allHandlers } from '../../../../src/broker/handlers/table.ts';
 import { Reader } from '../../../../src/protocol/bytes.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { decodeResponseHeader, encodeResponseFrame } from '../../../../src/protocol/frames.ts';
+import { decodeResponse, encodeResponse } from '../../../../src/protocol/schema.ts';
 import { request, requestFor } from './anyRequest.ts';
 
 const code = errorCodes.NOT_LEADER_OR_FOLLOWER;
@@ -11,6 +12,20 @@ const code = errorCodes.NOT_LEADER_OR_FOLLOWER;
  * Earlier versions have no error field. Kafka's clients treat a response without directories as a rejection.
  */
 const firstVersionWithError: Readonly<Record<string, number>> = { DescribeLogDirs: 3 };
+
+/** Kafka also sends no message with the errors of these APIs. Eddy's own API has no use for one. */
+const apisWithoutMessage = [
+  'ConsumerGroupDescribe',
+  'ConsumerGroupHeartbeat',
+  'CreatePartitions',
+  'DeleteGroups',
+  'DescribeGroups',
+  'EddyControl',
+  'Produce',
+  'ShareGroupHeartbeat',
+  'StreamsGroupDescribe',
+  'StreamsGroupHeartbeat',
+];
 
 describe('request-level error', () => {
   for (const { api, failed } of allHandlers.values()) {
@@ -33,6 +48,16 @@ describe('request-level error', () => {
       }
     });
   }
+
+  it('has a message wherever Kafka sends one', () => {
+    const withoutMessage = [...allHandlers.values()].filter(({ api, failed }) => {
+      const response = failed(requestFor(api.name) as never, code, api.maxVersion) ?? {};
+      const bytes = Buffer.concat(encodeResponse(api, api.maxVersion, response));
+      const decoded = JSON.stringify(decodeResponse(api, api.maxVersion, bytes));
+      return new RegExp(`"errorCode":${code},[^{}]*"errorMessage":(null|"")`).test(decoded);
+    });
+    assert.deepEqual(withoutMessage.map(({ api }) => api.name).sort(), apisWithoutMessage);
+  });
 
   it('has no response for Produce with acks=0', () => {
     assert.equal(allHandlers.get(0)?.failed({ ...request, acks: 0 } as never, code, 3), undefined);
