@@ -138,7 +138,7 @@ export class RecordSender {
   async #waitForTopics(topics: readonly string[], cancellation: SendCancellation): Promise<ClusterInfo> {
     const deadline = Date.now() + topicCreationTimeoutMs;
     let hasRetried = false;
-    for (;;) {
+    for (let attempt = 0; ; attempt++) {
       cancellation.throwIfCancelled();
       const described = await describeCluster(this.#pool, topics, true).catch((error: unknown) => {
         // If the broker has closed an idle connection, the next request on it fails. The request is therefore
@@ -156,7 +156,7 @@ export class RecordSender {
       if (!error.retriable || Date.now() > deadline) {
         throw topicError(error, name, 'Write');
       }
-      await cancellation.pause(100);
+      await cancellation.pause(Math.min(10 * 2 ** attempt, 100));
     }
   }
 
