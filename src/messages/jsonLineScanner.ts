@@ -10,7 +10,7 @@ const backslash = 0x5c;
 const zeroDigit = 0x30;
 /** Any number with this many digits is a safe integer. */
 const maxDigits = 15;
-/** The byte that each escape letter stands for, or 0. The escape `\u` is not supported. */
+/** The unescaped byte for each escape letter, or 0. The escape `\u` is not supported. */
 const escapedBytes = new Uint8Array(0x100);
 for (const letter of '"\\/bfnrt')
   escapedBytes[letter.charCodeAt(0)] = (JSON.parse(`"\\${letter}"`) as string).charCodeAt(0);

@@ -126,7 +126,7 @@ class MessageReader {
 
   *#readMessageLines(block: Buffer): Generator<LineMessage> {
     // Encoders need the JSON text of each message.
-    const scanner = this.#options.encoders.size === 0 ? new JsonLineScanner(block) : undefined;
+    let scanner = this.#options.encoders.size === 0 ? new JsonLineScanner(block) : undefined;
     for (const { start, end } of findLines(block)) {
       const line = this.#input.line++;
       const scanned = scanner?.scan(start, end);
@@ -135,6 +135,8 @@ class MessageReader {
         yield withLine(scanned, line);
         continue;
       }
+      // The following lines probably have the same form, and would be parsed twice.
+      scanner = undefined;
       const json = block.toString('utf8', start, end);
       if (/\S/.test(json)) yield this.#toMessage({ line, json });
     }
