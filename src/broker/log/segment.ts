@@ -56,6 +56,8 @@ export class Segment {
   readonly #index = new BatchIndex();
   #memory: LogMemory;
   #unindexedBytes = 0;
+  /** The last result of `find`. After an append, all followers and consumers look up the same offset. */
+  #lastFound: { readonly offset: number; readonly location: BatchLocation } | undefined;
 
   /** @param memory tracks the segment's buffers; call `release` when the segment is removed */
   constructor(baseOffset: number, now: number, memory: LogMemory, rollJitterMs = 0) {
@@ -107,8 +109,10 @@ export class Segment {
   /** Returns the location of the first batch that ends at or after `offset`. */
   find(offset: number): BatchLocation {
     if (offset >= this.nextOffset) return this.#endLocation();
+    if (this.#lastFound?.offset === offset) return this.#lastFound.location;
     let location = this.#entryLocation(this.#index.floorOffset(offset));
     while (!this.isEnd(location) && this.#lastOffset(location) < offset) location = this.next(location);
+    this.#lastFound = this.isEnd(location) ? undefined : { offset, location };
     return location;
   }
 
@@ -187,6 +191,7 @@ export class Segment {
   /** Removes the batch that contains `offset` and all later ones. Existing views stay valid. */
   truncateTo(offset: number): void {
     const location = this.find(offset);
+    this.#lastFound = undefined;
     const extent = this.#extents[location.extent];
     if (extent !== undefined) {
       const isEmpty = location.position === extent.start;
