@@ -26,6 +26,16 @@ function copyAll(from: Log, to: Log): void {
 }
 
 describe('LogMemory', () => {
+  it('replaces released memory with ordinary buffers, which trigger the garbage collection', () => {
+    const memory = new LogMemory();
+    const allocatesOrdinaryBuffer = (): boolean => memory.allocate(1_024).buffer instanceof ArrayBuffer;
+    const { buffer } = memory.allocate(2_048);
+    memory.retain(buffer);
+    assert.equal(allocatesOrdinaryBuffer(), false);
+    memory.release(buffer);
+    assert.deepEqual(Array.from({ length: 3 }, allocatesOrdinaryBuffer), [true, true, false]);
+  });
+
   it('counts a shared buffer once, until the last replica releases it', () => {
     const memory = new LogMemory();
     const host = new LogHost({ memory });
