@@ -49,6 +49,8 @@ interface FetchReadOptions {
 }
 
 export class FetchRead {
+  /** The time at which the fetch completes even if it is not satisfied. */
+  readonly deadline: number;
   readonly #broker: Broker;
   readonly #request: FetchRequest;
   readonly #session: FetchSession;
@@ -61,6 +63,8 @@ export class FetchRead {
    * partitions.
    */
   readonly #isFull: boolean;
+  /** True if a new high watermark does not complete this fetch. */
+  readonly #lingers: boolean;
 
   constructor(
     broker: Broker,
@@ -76,7 +80,11 @@ export class FetchRead {
     this.#permissions = permissions;
     this.#fault = fault;
     this.#isFull = request.sessionEpoch <= 0;
-    const updated = session.update(request, broker.timers.now);
+    const { now } = broker.timers;
+    const lingerDeadline = session.linger?.getDeadline(now);
+    this.#lingers = lingerDeadline !== undefined;
+    this.deadline = Math.min(now + request.maxWaitMs, lingerDeadline ?? Number.POSITIVE_INFINITY);
+    const updated = session.update(request, now);
     // An idle partition is not read, so it would not report the injected error.
     if (fault !== undefined) for (const fetched of session.partitions) session.markDirty(fetched);
     if (!this.#isFollower) return;
@@ -102,7 +110,7 @@ export class FetchRead {
       if (isOutOfRange(partition, fetchOffset)) return true;
       if (this.#isFollower && partition.awaitsFirstFetch(this.#session.replicaId)) this.#acknowledge(fetched);
       if (findDivergingEpoch(partition, request) !== undefined) return true;
-      if (this.#isFollower && hasFollowerUpdate(partition, fetched)) return true;
+      if (this.#isFollower && hasFollowerUpdate(partition, fetched, this.#lingers)) return true;
       const bound = this.#upperBound(partition);
       if (fetchOffset >= bound) {
         if (fetchOffset === request.fetchOffset && (this.#isFull || !hasUnsentOffsets(partition, fetched)))
@@ -131,7 +139,8 @@ export class FetchRead {
     return { bytes, parts };
   }
 
-  response({ parts }: FetchReadResult): FetchResponse {
+  response({ parts, bytes: totalBytes }: FetchReadResult): FetchResponse {
+    if (totalBytes > 0) this.#session.linger?.onRecordsSent(this.#broker.timers.now);
     const responses: (TopicResponse & { readonly partitions: PartitionResponse[] })[] = [];
     const leaders: number[] = [];
     for (const { fetched, response, bytes } of parts) {
@@ -277,8 +286,12 @@ function findDivergingEpoch(
  * sends a new log start offset only when the fetch times out. Eddy sends it immediately, so that
  * DeleteRecords is not delayed.
  */
-function hasFollowerUpdate({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
-  const hasAdvanced = fetched.followsHighWatermark && fetched.sentHighWatermark < highWatermark;
+function hasFollowerUpdate(
+  { highWatermark, log }: Partition,
+  fetched: FetchedPartition,
+  lingers: boolean,
+): boolean {
+  const hasAdvanced = !lingers && fetched.followsHighWatermark && fetched.sentHighWatermark < highWatermark;
   return hasAdvanced || fetched.sentLogStartOffset < log.logStartOffset;
 }
 

@@ -8,6 +8,7 @@ import type { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { partitionKey } from '../partitionKey.ts';
 import type { Purgatory, PurgatoryListener } from '../purgatory.ts';
+import { HighWatermarkLinger } from './highWatermarkLinger.ts';
 
 export type FetchRequest = Decoded<typeof fetchApi.request>;
 export type PartitionRequest = FetchRequest['topics'][number]['partitions'][number];
@@ -66,6 +67,8 @@ export class FetchSession {
   epoch = 0;
   lastUsedMs = 0;
   isClosed = false;
+  /** Undefined for consumers. */
+  readonly linger: HighWatermarkLinger | undefined;
   readonly #purgatory: Purgatory;
   readonly #partitions = new Map<string, FetchedPartition>();
   /**
@@ -79,6 +82,7 @@ export class FetchSession {
     this.id = id;
     this.replicaId = replicaId;
     this.replicaEpoch = replicaEpoch;
+    this.linger = replicaId >= 0 ? new HighWatermarkLinger() : undefined;
     this.#purgatory = purgatory;
   }
 

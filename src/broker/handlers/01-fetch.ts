@@ -1,7 +1,7 @@
 /**
  * Fetch: used by both consumers and followers. The request waits for `minBytes`. A follower's request also
- * completes when the high watermark advances. See `fetch/fetchRead.ts` for reading and
- * `fetch/fetchSession.ts` for incremental sessions.
+ * completes when the high watermark advances (`fetch/highWatermarkLinger.ts`). See `fetch/fetchRead.ts` for
+ * reading and `fetch/fetchSession.ts` for incremental sessions.
  *
  * v4 adds read_committed, v7 sessions (KIP-227), v9 leader epochs (KIP-320), v12 diverging epochs (KIP-595),
  * v13 topic IDs, v15 replica state, and v18 the follower's high watermark (KIP-1166).
@@ -65,8 +65,7 @@ export const fetch = handler({
       },
       expire: sendResponse,
     };
-    const deadline = broker.timers.now + request.maxWaitMs;
-    const cancel = broker.purgatory.tryCompleteElseWatch(operation, [session], deadline);
+    const cancel = broker.purgatory.tryCompleteElseWatch(operation, [session], read.deadline);
     context.onClose(() => {
       cancel();
       if (session.id === 0) session.close();
