@@ -15,7 +15,7 @@ import type { ReplicaManager } from './replica/replicaManager.ts';
 /** A node's disk, and its replicas if it is running. */
 export interface MemoryLimitNode {
   readonly disk: Disk;
-  readonly broker: { readonly replicas: ReplicaManager } | undefined;
+  readonly broker: { readonly nodeId: number; readonly replicas: ReplicaManager } | undefined;
 }
 
 export interface MemoryLimitOptions {
@@ -142,6 +142,10 @@ export class MemoryLimit {
     this.#droppedBytes += sizeBefore - log.sizeBytes;
     for (const { disk, broker } of this.#options.nodes()) {
       const replica = broker?.replicas.find(topic.id, index);
+      // An in-sync follower has the committed records, but may not have received the high watermark yet.
+      const isInSync =
+        replica?.leaderEpoch === leader.leaderEpoch && leader.isr.includes(broker?.nodeId ?? -1);
+      if (isInSync && replica.role === 'follower') replica.appendFetched([], endOffset, -1);
       if (replica !== undefined) replica.dropBefore(endOffset);
       else {
         const storedLog = disk.log(topic.id, index);

@@ -70,6 +70,16 @@ describe('memory limit', () => {
     assert.equal(fill(test, 'old', 1)?.baseOffset, 2);
   });
 
+  it('evicts no more than necessary while the high watermark of followers lags', () => {
+    const test = startCluster({ recent: {} });
+    test.createTopic('old', [[2, 1, 3]]);
+    for (let count = 0; count < 10; count++) test.produce(2, 'old', [largeValue]);
+    assert.equal(test.replica(1, 'old').highWatermark, 9);
+    fill(test, 'recent', 36, test.now + 1);
+    assert.deepEqual(logStartOffsets(test, 'old'), [10, 10, 10]);
+    assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
+  });
+
   it('never evicts compacted topics, and rejects producers if nothing can be evicted', () => {
     const test = startCluster({ table: { 'cleanup.policy': 'compact' }, orders: {} });
     const produceKeyed = (key: number) =>
