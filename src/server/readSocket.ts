@@ -25,9 +25,9 @@ export function readSocket(accepted: Socket, onChunk: (chunk: Buffer) => void): 
   // Only the constructor accepts `onread`, and a server does not pass that option to its sockets.
   internals._handle = null;
   accepted.destroy();
-  const onread = {
-    buffer: readBuffer,
-    callback: (length: number) => onChunk(readBuffer.subarray(0, length)),
+  const callback = (length: number): boolean => {
+    onChunk(readBuffer.subarray(0, length));
+    return true;
   };
-  return new Socket({ handle, onread } as SocketConstructorOpts);
+  return new Socket({ handle, onread: { buffer: readBuffer, callback } } as SocketConstructorOpts);
 }
