@@ -1,5 +1,5 @@
 /**
- * Reads JSON lines directly from their bytes, which is several times faster than `readJsonLine`. It accepts
+ * Reads JSON lines directly from their bytes, which is twice as fast as `readJsonLine`. It accepts
  * only the most common lines: those that `JsonLinesWriter` writes for text, with any members omitted except
  * `value`. All other lines, including invalid ones, are left to `readJsonLine`.
  */

@@ -224,7 +224,7 @@ class MessageReader {
   }
 }
 
-/** Copies the fields by name, which is several times faster than spreading them. */
+/** Copies the fields by name, because spreading them is slow. */
 function withLine({ partition, timestamp, key, value, headers }: MessageToSend, line: number): LineMessage {
   return { line, partition, timestamp, key, value, headers };
 }
