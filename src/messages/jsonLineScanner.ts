@@ -1,5 +1,5 @@
 /**
- * Reads JSON lines directly from their bytes, which is twice as fast as `readJsonLine`. It accepts
+ * Reads JSON lines directly from their bytes, in a third less time than `readJsonLine`. It accepts
  * only the most common lines: those that `JsonLinesWriter` writes for text, with any members omitted except
  * `value`. All other lines, including invalid ones, are left to `readJsonLine`.
  */
