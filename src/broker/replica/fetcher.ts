@@ -21,6 +21,8 @@ import type { Partition } from './partition.ts';
  */
 const fetchVersion = 18;
 const retryBackoffMs = 100;
+/** A follower can learn of an election just before the new leader, which then rejects its first fetch. */
+const firstBackoffMs = 5;
 
 type FetchRequest = Decoded<typeof fetchApi.request>;
 type FetchPartitionRequest = FetchRequest['topics'][number]['partitions'][number];
@@ -40,6 +42,8 @@ interface FollowedPartition {
   readonly partition: Partition;
   /** The ID of the latest fetch that listed this partition. Responses to earlier fetches are stale. */
   lastListedFetchId: number;
+  /** True if the leader has returned an error for the partition since it was added. */
+  hasFailed: boolean;
 }
 
 interface TopicItems<Item> {
@@ -94,7 +98,7 @@ export class ReplicaFetcher {
   /** Starts following a partition. Call `restart` once after adding all partitions. */
   add(partition: Partition): void {
     this.remove(partition);
-    const followed = { partition, lastListedFetchId: 0 };
+    const followed = { partition, lastListedFetchId: 0, hasFailed: false };
     this.#followed.set(partition.key, followed);
     this.#changed.add(followed);
     this.#forgotten.delete(partition.key);
@@ -215,7 +219,9 @@ export class ReplicaFetcher {
    */
   #delayPartition(followed: FollowedPartition): void {
     const { timers } = this.#host;
-    if (this.#delayed.size === 0) timers.schedule(timers.now + retryBackoffMs, () => this.#resumeDelayed());
+    const backoffMs = followed.hasFailed ? retryBackoffMs : firstBackoffMs;
+    followed.hasFailed = true;
+    if (this.#delayed.size === 0) timers.schedule(timers.now + backoffMs, () => this.#resumeDelayed());
     this.#changed.delete(followed);
     this.#delayed.add(followed);
     this.#forgotten.set(followed.partition.key, followed.partition);
