@@ -39,16 +39,11 @@ export async function* readLineBlocks(
 
 /** Yields the lines without their LF or CRLF endings. */
 export function* splitLines(block: Buffer): Generator<Buffer> {
-  for (const { start, end } of findLines(block)) yield block.subarray(start, end);
-}
-
-/** Yields the byte range of each line, without its LF or CRLF ending. */
-export function* findLines(block: Buffer): Generator<{ readonly start: number; readonly end: number }> {
   for (let start = 0; start < block.length; ) {
     const lineFeedIndex = block.indexOf(lineFeed, start);
     const end = lineFeedIndex < 0 ? block.length : lineFeedIndex;
     const isCrlf = end > start && block[end - 1] === 0x0d;
-    yield { start, end: isCrlf ? end - 1 : end };
+    yield block.subarray(start, isCrlf ? end - 1 : end);
     start = end + 1;
   }
 }

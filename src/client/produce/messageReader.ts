@@ -14,11 +14,10 @@ import {
 } from '../../messages/fileLayout.ts';
 import { findJsonError, isJson, type JsonItem, splitJsonDocument } from '../../messages/jsonDocument.ts';
 import { isMessageLine, readJsonLine } from '../../messages/jsonLine.ts';
-import { JsonLineScanner } from '../../messages/jsonLineScanner.ts';
 import { FileSyntaxError, LineError } from '../../messages/lineError.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { InputText, notTextError } from './inputText.ts';
-import { findLines, splitLines } from './lineBlocks.ts';
+import { splitLines } from './lineBlocks.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
 
 export interface LineMessage extends MessageToSend {
@@ -125,19 +124,11 @@ class MessageReader {
   }
 
   *#readMessageLines(block: Buffer): Generator<LineMessage> {
-    // Encoders need the JSON text of each message.
-    let scanner = this.#options.encoders.size === 0 ? new JsonLineScanner(block) : undefined;
-    for (const { start, end } of findLines(block)) {
+    // Decoding the block in one call is twice as fast as decoding each line.
+    const lines = block.toString().split(/\r?\n/);
+    if (lines.at(-1) === '') lines.pop();
+    for (const json of lines) {
       const line = this.#input.line++;
-      const scanned = scanner?.scan(start, end);
-      if (scanned !== undefined) {
-        this.#checkTimestamp(scanned, line);
-        yield withLine(scanned, line);
-        continue;
-      }
-      // The following lines probably have the same form, and would be parsed twice.
-      scanner = undefined;
-      const json = block.toString('utf8', start, end);
       if (/\S/.test(json)) yield this.#toMessage({ line, json });
     }
   }
@@ -196,6 +187,7 @@ class MessageReader {
   }
 
   #toMessage({ line, json }: JsonItem): LineMessage {
+    const { encoders, l10n } = this.#options;
     const parsed = readJsonLine(json);
     if ('parseError' in parsed) {
       const { template, values } = parsed.parseError;
@@ -203,19 +195,17 @@ class MessageReader {
         ? new LineError(line, template, ...values)
         : new FileSyntaxError(line, template, ...values);
     }
-    this.#checkTimestamp(parsed.message, line);
-    return withLine(encodeMessage(json, parsed.message, this.#options.encoders, line), line);
-  }
-
-  #checkTimestamp({ timestamp = 0 }: MessageToSend, line: number): void {
+    const { timestamp = 0 } = parsed.message;
     // As seconds, this range is 2001 to 2286. As milliseconds, it ends in April 1970.
-    if (timestamp < 1e9 || timestamp >= 1e10 || this.#warnings.has('seconds')) return;
-    const text = this.#options.l10n.t(
-      'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
-      timestamp,
-      line,
-    );
-    this.#warn('seconds', text);
+    if (timestamp >= 1e9 && timestamp < 1e10 && !this.#warnings.has('seconds')) {
+      const text = l10n.t(
+        'The timestamp {0} in line {1} seems to be in seconds. Kafka reads it as milliseconds, a date in 1970, so retention may delete the message soon. Multiply it by 1000.',
+        timestamp,
+        line,
+      );
+      this.#warn('seconds', text);
+    }
+    return withLine(encodeMessage(json, parsed.message, encoders, line), line);
   }
 
   #warn(kind: 'json' | 'seconds', text: string): void {
