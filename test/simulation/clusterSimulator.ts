@@ -264,10 +264,12 @@ class ClusterSimulator {
     this.#waitFor('every record is acknowledged', () => this.#workload.isDelivered);
     this.#waitFor('everything is consumed', () => this.#workload.isConsumed);
     this.#checkSurvivesOneCrash();
-    // A delayed request may have started another reassignment in the meantime.
-    this.#waitFor('all high watermarks reach the log end', () => this.#allInSync() && this.#allCommitted());
-    // The high watermarks may have advanced since the consumers caught up.
-    this.#waitFor('everything is consumed again', () => this.#workload.isConsumed);
+    // A delayed request can still start a reassignment, and a transaction can time out. The final checks
+    // compare whole logs, so all conditions must hold at the same time.
+    this.#waitFor(
+      'everything is replicated, committed and consumed',
+      () => this.#allInSync() && this.#allCommitted() && this.#workload.isConsumed,
+    );
     this.#records.checkFinalState();
     this.#offsets.checkFinalState();
     this.#compaction.checkFinalState();
