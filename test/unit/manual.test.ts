@@ -10,7 +10,8 @@ import { commandNames, helpText } from '../../src/cli/help.ts';
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const pages = new Map(globSync(['README.md', 'docs/*.md'], { cwd: root }).map((path) => [path, read(path)]));
-const manual = [...pages.values()].join('\n');
+const koreanReadme = 'docs/README.ko.md';
+const manual = [...pages].flatMap(([path, text]) => (path === koreanReadme ? [] : text)).join('\n');
 
 interface Manifest {
   readonly contributes: {
@@ -93,6 +94,20 @@ describe('the manual', () => {
     const bold = findAll(manual.replaceAll(/^- \*\*.*?\*\*/gm, ''), /\*\*([^*[]+)\*\*/g);
     assert.deepEqual(
       bold.filter((label) => !uiTexts.includes(label.replace('\n', ' ').replace(/^Eddy: /, ''))),
+      [],
+    );
+  });
+
+  it('uses bold in the Korean README only for labels that exist in the Korean UI', () => {
+    const texts = ['l10n/bundle.l10n.ko.json', 'package.nls.ko.json'].flatMap((path) =>
+      Object.values<string>(JSON.parse(read(path))),
+    );
+    const buttons = findAll(texts.join('\n'), /\[([^\]]+)\]\(command:/g);
+    const labels = new Set([...texts, ...buttons, 'Eddy', 'VSIX에서 설치…']);
+    const bold = findAll(read(koreanReadme), /\*\*([^*]+)\*\*/g);
+    assert.ok(bold.length > 10);
+    assert.deepEqual(
+      bold.filter((label) => !labels.has(label.replace(/^Eddy: /, ''))),
       [],
     );
   });
