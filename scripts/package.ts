@@ -3,13 +3,16 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFi
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { createVSIX } from '@vscode/vsce';
-import { buildExtensionPage } from './extensionPage.ts';
+import { buildShippedDocs } from './shippedDocs.ts';
 
 const root = join(import.meta.dirname, '..');
 
-const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+const maxVsixBytes = 6_000_000;
+
+const { name, version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   readonly name: string;
   readonly version: string;
+  readonly repository?: unknown;
 };
 
 /** The path of the VSIX that `npm run package` creates. */
@@ -30,22 +33,26 @@ export async function packageExtension(directory = dirname(packagedVsix)): Promi
 function stageFiles(): string {
   const staging = mkdtempSync(join(tmpdir(), 'eddy-package-'));
   const files = ['package.json', 'package.nls.json', 'package.nls.ko.json', 'l10n', '.vscodeignore'];
-  for (const name of [...files, 'LICENSE', 'CHANGELOG.md', 'docs/naming-rules.md', 'docs/diagnosis.md']) {
+  for (const name of [...files, 'media', 'LICENSE']) {
     cpSync(join(root, name), join(staging, name), { recursive: true });
   }
   cpSync(join(root, 'dist'), join(staging, 'dist'), {
     recursive: true,
     filter: (path) => path !== join(root, 'dist', 'vsix') && !path.endsWith('.map'),
   });
-  cpSync(join(root, 'media'), join(staging, 'media'), {
-    recursive: true,
-    filter: (path) => path !== join(root, 'media', 'readme'),
-  });
-  writeFileSync(join(staging, 'README.md'), buildExtensionPage(root));
+  for (const [path, content] of buildShippedDocs(root, repository !== undefined)) {
+    mkdirSync(dirname(join(staging, path)), { recursive: true });
+    writeFileSync(join(staging, path), content);
+  }
   return staging;
 }
 
 if (import.meta.main) {
   const vsix = await packageExtension();
-  process.stdout.write(`${vsix}: ${Math.ceil(statSync(vsix).size / 1024)} KB\n`);
+  const { size } = statSync(vsix);
+  process.stdout.write(`${vsix}: ${Math.ceil(size / 1024)} KB\n`);
+  if (size >= maxVsixBytes) {
+    process.stderr.write(`The VSIX must be below ${maxVsixBytes} bytes. Shrink its bundles or pictures.\n`);
+    process.exitCode = 1;
+  }
 }

@@ -28,6 +28,7 @@ import { remoteCommands } from './ui/clusters/remoteCommands.ts';
 import { startOnOpen } from './ui/clusters/startOnOpen.ts';
 import { registerTopicsInCode } from './ui/code/register.ts';
 import { registerCommands } from './ui/commands/register.ts';
+import { openManual } from './ui/common/manual.ts';
 import { registerDashboard } from './ui/dashboard/dashboardPanel.ts';
 import { exampleCommands } from './ui/dashboard/exampleCommands.ts';
 import { practiceCommands } from './ui/dashboard/practiceCommands.ts';
@@ -156,6 +157,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...registerFindings(context, services, sources),
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
+    'eddy.manual.open': (location: unknown) => openManual(context.extensionUri, location),
   };
 }
 

@@ -3,33 +3,17 @@
  * README.
  */
 import assert from 'node:assert/strict';
-import { existsSync, globSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { buildExtensionPage, headingAnchor } from '../../scripts/extensionPage.ts';
+import { globSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { buildShippedDocs } from '../../scripts/shippedDocs.ts';
+import { findBrokenLinks, findLinks } from './markdownLinks.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
-function findAnchors(text: string): readonly string[] {
-  return (text.replaceAll(/^```[\s\S]*?^```/gm, '').match(/^#+ .*$/gm) ?? []).map(headingAnchor);
-}
-
-function findLinks(text: string): readonly string[] {
-  return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
-    .map(([, target = '']) => target)
-    .filter((target) => !target.startsWith('https:'));
-}
-
 describe('docs', () => {
-  for (const path of globSync(['*.md', 'docs/**/*.md', 'src/**/*.md'], { cwd: root })) {
+  for (const path of globSync(['*.md', 'docs/**/*.md', 'media/*.md', 'src/**/*.md'], { cwd: root })) {
     it(`has no broken links in ${path}`, () => {
-      const text = readFileSync(join(root, path), 'utf8');
-      const brokenLinks = findLinks(text).filter((link) => {
-        const [file = '', anchor] = link.split('#');
-        const target = file === '' ? join(root, path) : join(root, dirname(path), file);
-        if (!existsSync(target)) return true;
-        return anchor !== undefined && !findAnchors(readFileSync(target, 'utf8')).includes(anchor);
-      });
-      assert.deepEqual(brokenLinks, []);
+      assert.deepEqual(findBrokenLinks(join(root, path)), []);
     });
   }
 
@@ -61,17 +45,26 @@ describe('docs', () => {
     );
   });
 
-  it("has no broken links or duplicate headings on the extension's page", () => {
-    const page = buildExtensionPage(root);
-    const anchors = findAnchors(page);
-    assert.deepEqual(
-      findLinks(page).filter((link) => !anchors.includes(link.replace('#', ''))),
-      [],
-    );
-    assert.deepEqual(
-      anchors.filter((anchor, index) => anchors.indexOf(anchor) !== index),
-      [],
-    );
-    assert.ok(anchors.includes('differences-from-apache-kafka'));
+  for (const path of ['package.nls.json', 'package.nls.ko.json']) {
+    it(`has the pages and headings that ${path} links to`, () => {
+      const links = readFileSync(join(root, path), 'utf8').matchAll(/command:eddy\.manual\.open\?([^)]+)/g);
+      const locations = [...links].flatMap(([, query = '']) => JSON.parse(decodeURIComponent(query)));
+      assert.ok(locations.length > 5);
+      assert.deepEqual(findBrokenLinks(join(root, 'docs/README.md'), locations), []);
+    });
+  }
+
+  it("leaves links and pictures out of the extension's page and the changelog without a repository", () => {
+    const files = buildShippedDocs(root, false);
+    const page = String(files.get('README.md'));
+    assert.deepEqual(findLinks(`${page}${files.get('CHANGELOG.md')}`), []);
+    assert.match(page, /^- Read messages: /m);
+    assert.ok(page.length < 6_000);
+  });
+
+  it("makes the links of the extension's page relative to the repository, as vsce expects", () => {
+    const links = findLinks(String(buildShippedDocs(root, true).get('README.md')));
+    assert.ok(links.some((link) => link.endsWith('.png')));
+    assert.deepEqual(findBrokenLinks(join(root, 'README.md'), links), []);
   });
 });

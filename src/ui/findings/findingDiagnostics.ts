@@ -4,6 +4,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { type ExplainedFinding, findingActionLabels } from '../../clusters/live/explainedFinding.ts';
 import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import type { CommandId } from '../../commands/table.ts';
+import { manualLink } from '../common/manual.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { createFindingLocator, type ServiceCodeLocation } from './findingLocations.ts';
 
@@ -91,10 +92,8 @@ function toMarkers(finding: ExplainedFinding, [first, ...others]: readonly Servi
     `${message}\n${fix}`,
     severity === 'error' ? error : warning,
   );
-  const path: CommandId = 'eddy.finding.openRule';
-  const target = vscode.Uri.from({ scheme: 'command', path, query: JSON.stringify([rule]) });
   diagnostic.source = 'Eddy';
-  diagnostic.code = { value: rule, target };
+  diagnostic.code = { value: rule, target: manualLink(`diagnosis.md#${rule}`) };
   diagnostic.relatedInformation = others.map(({ uri, range }) => ({
     location: new vscode.Location(uri, range),
     message: vscode.l10n.t('The cause may also be here.'),

@@ -9,7 +9,6 @@ import { findInCode, scanWorkspace, showLocations } from '../code/findInCode.ts'
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { Row } from '../commands/targets.ts';
-import { openRule } from '../naming/ruleLink.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 import { DisabledRules } from './disabledRules.ts';
 import { FindingDiagnostics } from './findingDiagnostics.ts';
@@ -64,7 +63,7 @@ export function registerFindings(
     },
     'eddy.finding.goToCode': (row) => goToCode(find(row).subject, sources),
     'eddy.finding.disableRule': (row) => disabledRules.add(find(row).rule),
-    'eddy.finding.openRule': (rule) => openRule(context.extensionUri, 'diagnosis.md', rule),
+    'eddy.finding.openRule': (row) => runCommand('eddy.manual.open', `diagnosis.md#${find(row).rule}`),
   } satisfies Handlers;
 }
 

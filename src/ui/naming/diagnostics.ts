@@ -5,7 +5,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
-import { ruleLink } from './ruleLink.ts';
+import { manualLink } from '../common/manual.ts';
 import { findingText } from './settings.ts';
 import {
   type NameSources,
@@ -70,7 +70,7 @@ function toDiagnostics(occurrence: TopicOccurrence): readonly vscode.Diagnostic[
       toDiagnosticSeverity(finding.severity),
     );
     diagnostic.source = diagnosticSource;
-    diagnostic.code = { value: finding.code, target: ruleLink(finding.code) };
+    diagnostic.code = { value: finding.code, target: manualLink(`naming-rules.md#${finding.code}`) };
     return diagnostic;
   });
 }

@@ -8,7 +8,6 @@ import { NamingDiagnostics } from './diagnostics.ts';
 import { IncompleteStatus } from './incompleteStatus.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
-import { openRule } from './ruleLink.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
@@ -32,7 +31,6 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
     'eddy.naming.renameEverywhere': (name, suggestion) => renameEverywhere(sources, name, suggestion),
     'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
-    'eddy.naming.openRule': (code) => openRule(context.extensionUri, 'naming-rules.md', code),
     'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
   } satisfies Handlers;
 }

@@ -205,7 +205,5 @@ describe('suggested names in a project', () => {
     const sections = [...page.matchAll(/^## (.*)$/gm)].map(([, code]) => code);
     assert.deepEqual(sections.toSorted(), rules.map(({ id }: { id: string }) => id).toSorted());
     for (const { id, help } of rules) assert.ok(help.text.includes(`docs/naming-rules.md#${id}`), id);
-    // The VSIX contains this page without the other pages.
-    assert.doesNotMatch(page, /\]\((?!#|https:)/);
   });
 });
