@@ -1,0 +1,40 @@
+/** Runs `startCluster` and the MCP server of the packed npm package with Node.js for Windows. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { cliPath, createFolder, runNode } from './windows.ts';
+
+const clusterProgram = `import { startCluster } from 'eddy-kafka';
+const cluster = await startCluster({ schemaRegistry: true, topics: { orders: { partitions: 1 } } });
+const subjects = cluster.schemaRegistryUrl + '/subjects';
+const headers = { 'content-type': 'application/json' };
+const body = JSON.stringify({ schema: '"string"' });
+await cluster.saveSnapshot('스냅샷 1.eddy');
+await fetch(subjects + '/orders-value/versions', { method: 'POST', headers, body });
+await cluster.kill(2);
+await cluster.start(2);
+console.log(await (await fetch(subjects)).text());
+await cluster.restoreSnapshot('스냅샷 1.eddy');
+console.log(await (await fetch(subjects)).text());
+await cluster.stop();
+`;
+
+describe('the npm package on Windows', () => {
+  it('starts a cluster with a schema registry, restarts a broker, and restores a snapshot', async () => {
+    const folder = createFolder({ 'program.mjs': clusterProgram });
+    assert.equal(await runNode(folder, ['program.mjs']), '["orders-value"]\n[]\n');
+  });
+
+  it('connects the MCP server to the cluster of an editor', async () => {
+    const folder = createFolder();
+    buildSync({
+      entryPoints: [join(import.meta.dirname, 'agent.ts')],
+      outfile: join(folder, 'agent.cjs'),
+      bundle: true,
+      platform: 'node',
+    });
+    const [cluster = '', , messages = ''] = (await runNode(folder, ['agent.cjs', cliPath])).split('\n');
+    assert.match(cluster, /"owner":"editor"/);
+    assert.match(messages, /"value":"서울"/);
+  });
+});
