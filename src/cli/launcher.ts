@@ -1,8 +1,15 @@
 #!/usr/bin/env node
 /** The source of `dist/cli.cjs`. It runs the bundle of `cli.ts`, with one code cache entry per command. */
 import { join } from 'node:path';
+import { checkNodeVersion } from '../base/checkNodeVersion.ts';
 import { runWithCodeCache } from '../base/codeCache.ts';
 import { hasHelpOption } from './helpOption.ts';
+
+const versionError = checkNodeVersion();
+if (versionError !== undefined) {
+  process.stderr.write(`eddy: ${versionError}\n`);
+  process.exit(1);
+}
 
 const args = process.argv.slice(2);
 const [command = ''] = args;

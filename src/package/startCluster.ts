@@ -2,6 +2,7 @@
  * The entry point of the npm package, which starts a Kafka cluster for tests. `index.d.cts` declares its API.
  */
 import { fileURLToPath } from 'node:url';
+import { checkNodeVersion } from '../base/checkNodeVersion.ts';
 import { createClusterWorker } from '../host/controlChannel.ts';
 import type { ServerOptions } from '../server/control.ts';
 import type { ClusterOptions, startCluster as StartCluster } from './index.d.cts';
@@ -11,6 +12,8 @@ import { parseClusterOptions } from './serverOptions.ts';
 const defaultStartTimeoutMs = 10_000;
 
 export const startCluster: typeof StartCluster = async (options = {}) => {
+  const versionError = checkNodeVersion();
+  if (versionError !== undefined) throw new Error(`Eddy cannot start. ${versionError}`);
   if (options.file === undefined) return await openCluster(parseClusterOptions(options), options);
   if (typeof options.file !== 'string')
     throw new RangeError('file must be a path, such as ".eddy/cluster.json".');
