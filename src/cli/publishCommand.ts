@@ -23,6 +23,7 @@ import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
+import { readTerminal } from './terminalInput.ts';
 
 interface PublishArguments extends PublishTarget {
   /** If undefined, standard input is read. */
@@ -115,11 +116,11 @@ async function publish(
     interrupt.abort();
     input.destroy();
   });
-  if (file === undefined && process.stdin.isTTY)
-    printError('enter one message per line; press Ctrl+D to finish');
+  const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
+  if (terminal !== undefined) printError(`enter one message per line; press ${terminal.endKeys} to finish`);
   let lineError: LineError | undefined;
   try {
-    for await (const batch of readMessageBatches(input, reading)) {
+    for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
       warnAboutShape(batch);
       await publisher.add(batch);
       if (publisher.failure !== undefined) break;
