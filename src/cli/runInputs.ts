@@ -1,9 +1,10 @@
 /**
  * Loads the files for `run` with their variables and schemas. All files are loaded before the first one runs.
  */
-import { readdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '../base/errors.ts';
+import { readFolder } from '../base/readFolder.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { environmentsPath } from '../run/environments.ts';
 import { type RunInput, readRunInput } from '../run/readRunInput.ts';
@@ -46,7 +47,7 @@ function hasName({ hasEnvironment, clusters }: RunInput, name: string): boolean 
 
 async function findKafkaFiles(folder: string): Promise<readonly string[]> {
   const paths: string[] = [];
-  for (const entry of await readdir(folder, { withFileTypes: true })) {
+  for (const entry of await readFolder(folder)) {
     const path = join(folder, entry.name);
     if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
     if (entry.isDirectory()) paths.push(...(await findKafkaFiles(path)));

@@ -3,6 +3,7 @@
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { decodeText } from '../base/decodeText.ts';
 import { errorMessage, UsageError } from '../base/errors.ts';
 import { signToken } from '../client/auth/signToken.ts';
 import { writeStdout } from './output.ts';
@@ -72,7 +73,7 @@ function loadSigningKey({
   if (secret !== undefined) return createSecretKey(Buffer.from(secret));
   if (key === undefined) return undefined;
   try {
-    return createPrivateKey(readFileSync(key));
+    return createPrivateKey(decodeText(readFileSync(key))?.text ?? '');
   } catch (error) {
     const reason = errorMessage(error);
     throw new UsageError(`--key ${key}: ${reason}. Use a private key as a PEM file without a passphrase.`);

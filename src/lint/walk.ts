@@ -3,9 +3,9 @@
  * such as `node_modules`.
  */
 
-import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
+import { type FolderEntry, readFolderSync } from '../base/readFolder.ts';
 import {
   addIgnoreFiles,
   type FolderIgnoreRules,
@@ -81,10 +81,9 @@ function readEntries(
   path: string,
   folder: string,
   onSkipped: (skipped: SkippedFile) => void,
-): readonly Dirent[] {
+): readonly FolderEntry[] {
   try {
-    const entries = readdirSync(path, { withFileTypes: true });
-    return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+    return readFolderSync(path).sort((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
     onSkipped({ path: folder, reason: 'unreadable', detail: describeError(error) });
     return [];

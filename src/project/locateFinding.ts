@@ -4,6 +4,7 @@
  */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeText } from '../base/decodeText.ts';
 import type { Subject } from '../diagnosis/rule.ts';
 import type { ServiceLocation } from '../naming/topicMap.ts';
 
@@ -78,7 +79,7 @@ export async function locateFinding<Reference extends CodeReference>(
 export async function readSmallFile(file: string): Promise<string> {
   try {
     const stats = await stat(file);
-    return stats.isFile() && stats.size <= maxFileBytes ? await readFile(file, 'utf8') : '';
+    return stats.isFile() && stats.size <= maxFileBytes ? (decodeText(await readFile(file))?.text ?? '') : '';
   } catch {
     return '';
   }

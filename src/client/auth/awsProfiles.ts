@@ -1,6 +1,7 @@
 /** Reads the AWS profiles in `~/.aws/config` and `~/.aws/credentials`. The files are never modified. */
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
+import { decodeText } from '../../base/decodeText.ts';
 import { localError } from '../errors.ts';
 
 /** The settings of a profile by name, such as `aws_access_key_id`. */
@@ -33,10 +34,11 @@ export async function readAwsProfiles(
 
 async function readOptionalFile(path: string): Promise<string> {
   const file = path.replace(/^~(?=[/\\])/, homedir());
-  return await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return '';
+  const bytes = await readFile(file).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return new Uint8Array();
     throw localError('AUTHENTICATION', `The file ${file} cannot be read: ${error.message}.`, error);
   });
+  return decodeText(bytes)?.text ?? '';
 }
 
 function parseIniSections(text: string): readonly (readonly [name: string, profile: AwsProfile])[] {

@@ -1,6 +1,6 @@
 /** Lists the schema files of a folder tree, with a limit on the number of folders. */
-import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { readFolder } from '../../base/readFolder.ts';
 
 /**
  * Returns the files closest to `top` first. Hidden folders, `node_modules` and unreadable folders are
@@ -15,7 +15,7 @@ export async function listSchemaFiles(
   const files: string[] = [];
   const folders = [top];
   for (const folder of folders) {
-    for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+    for (const entry of await readFolder(folder).catch(() => [])) {
       if (!entry.isDirectory()) {
         if (entry.name.endsWith(extension)) files.push(join(folder, entry.name));
       } else if (folders.length < maxFolders && !/^(\.|node_modules$)/.test(entry.name)) {

@@ -2,8 +2,10 @@
  * Finds out whether a workspace runs a service of its own on a port. It reads Spring's `application` files,
  * Compose files and `.env` files. The search is bounded, because it delays the start of the cluster.
  */
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { decodeText } from '../../base/decodeText.ts';
+import { readFolder } from '../../base/readFolder.ts';
 
 const maxFolderDepth = 6;
 const maxFolders = 1_000;
@@ -57,9 +59,7 @@ async function listCandidates(roots: readonly string[]) {
   for (let depth = 0, remaining = maxFolders; depth <= maxFolderDepth; depth++) {
     const level = folders.slice(0, remaining);
     remaining -= level.length;
-    const listings = await Promise.all(
-      level.map(({ path }) => readdir(path, { withFileTypes: true }).catch(() => [])),
-    );
+    const listings = await Promise.all(level.map(({ path }) => readFolder(path).catch(() => [])));
     folders = [];
     for (const [index, { root, path }] of level.entries()) {
       for (const entry of listings[index] ?? []) {
@@ -76,7 +76,7 @@ async function listCandidates(roots: readonly string[]) {
 /** Returns an empty text for a file that is too large or cannot be read. */
 async function readSmallFile(path: string): Promise<string> {
   try {
-    return (await stat(path)).size > maxFileBytes ? '' : await readFile(path, 'utf8');
+    return (await stat(path)).size > maxFileBytes ? '' : (decodeText(await readFile(path))?.text ?? '');
   } catch {
     return '';
   }

@@ -1,6 +1,7 @@
 /** Finds the Compose files of a project that have a Kafka broker, and the files that belong to each. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readFolderSync } from '../../base/readFolder.ts';
 import { loadServices, readDotEnv } from './loadServices.ts';
 import { ComposeError, type ImportNotes, ProjectFolder } from './projectFolder.ts';
 import { classifyServices } from './serviceRoles.ts';
@@ -57,7 +58,7 @@ function listCandidates(root: string): readonly string[] {
 /** A folder without read permission is skipped. */
 function listFolder(folder: string) {
   try {
-    return readdirSync(folder, { withFileTypes: true });
+    return readFolderSync(folder);
   } catch {
     return [];
   }

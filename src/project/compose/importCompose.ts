@@ -117,8 +117,16 @@ async function convertProject(
 }
 
 const removeControlCharacters = (text: string) => text.replace(/[\p{Cc}\uFFFD]/gu, '*');
-const quote = (path: string) =>
-  /^[\w./-]+$/.test(path) ? path : `'${removeControlCharacters(path).replaceAll("'", "'\\''")}'`;
+
+/**
+ * POSIX shells and PowerShell escape an apostrophe differently, so double quotes are used if they are safe.
+ */
+function quote(path: string): string {
+  if (/^[\w./-]+$/.test(path)) return path;
+  const text = removeControlCharacters(path);
+  if (text.includes("'") && !/["$`\\!“”„]/.test(text)) return `"${text}"`;
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}
 
 function findRegistry(
   services: readonly ClassifiedService[],

@@ -1,6 +1,7 @@
 /** Suggests the formats and headers of a topic from the Kafka client configuration in the workspace. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import { decodeText } from '../../base/decodeText.ts';
 import {
   chooseSerializers,
   type LocatedSerializer,
@@ -114,5 +115,5 @@ async function findUses(topic: string): Promise<readonly TopicUse[]> {
 /** Returns an empty text for a file that is too large to be hand-written. */
 async function readText(uri: vscode.Uri): Promise<string> {
   const { fs } = vscode.workspace;
-  return (await fs.stat(uri)).size > maxFileBytes ? '' : new TextDecoder().decode(await fs.readFile(uri));
+  return (await fs.stat(uri)).size > maxFileBytes ? '' : (decodeText(await fs.readFile(uri))?.text ?? '');
 }

@@ -47,6 +47,14 @@ describe('importCompose', () => {
     assert.equal(command, 'docker compose -f compose.yaml -f .eddy/compose.override.yaml up');
   });
 
+  it('quotes a path so that both POSIX shells and PowerShell accept the command', async () => {
+    for (const quoted of [`'my compose.yaml'`, `"team's compose.yaml"`]) {
+      const path = quoted.slice(1, -1);
+      const { command } = await importCompose(createProject({ [path]: oneBroker }), [path], configRules);
+      assert.equal(command, `docker compose -f ${quoted} -f .eddy/compose.override.yaml up`);
+    }
+  });
+
   it('imports several brokers and a registry, and lists the rest', async () => {
     const { content, notImported } = await importText(confluent);
     assert.deepEqual(content, {
