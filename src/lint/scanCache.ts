@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wri
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { threadId } from 'node:worker_threads';
+import { retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import { type FileRecord, hashContent } from './sourceFile.ts';
 
 export type FileRecords = ReadonlyMap<string, FileRecord>;
@@ -48,7 +49,7 @@ export class ScanCache {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       writeFileSync(temporaryFile, this.#createHeader(data), { mode: 0o600 });
       writeFileSync(temporaryFile, data, { flag: 'a' });
-      renameSync(temporaryFile, this.#file);
+      retryWhileBusySync(() => renameSync(temporaryFile, this.#file));
       this.#deleteOldFiles();
     } catch {
       // If the temporary file remains, a later save deletes it.

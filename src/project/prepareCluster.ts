@@ -5,6 +5,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
@@ -43,7 +44,7 @@ export async function prepareCluster(file: LoadedClusterFile, cluster: StartedCl
     const warning = options.containers && (await checkOverride(file));
     if (warning !== undefined) cluster.log(warning);
     // The marker is written last. The brokers have stored every message that they have acknowledged.
-    if (marker?.isSeeded === false) await writeFile(marker.path, marker.text);
+    if (marker?.isSeeded === false) await retryWhileBusy(() => writeFile(marker.path, marker.text));
   } finally {
     await service.close();
   }
@@ -67,7 +68,7 @@ async function readMarker(
 ): Promise<{ readonly path: string; readonly text: string; readonly isSeeded: boolean }> {
   const path = join(directory, markerName);
   const text = `${(await service.metadata()).clusterId}\n`;
-  const storedText = await readFile(path, 'utf8').catch((error: unknown) => {
+  const storedText = await retryWhileBusy(() => readFile(path, 'utf8')).catch((error: unknown) => {
     if (errorCode(error) !== 'ENOENT') throw error;
   });
   return { path, text, isSeeded: storedText === text };

@@ -4,11 +4,14 @@
  * buffer.
  */
 
-import { readdir, readFile, rm, stat } from 'node:fs/promises';
+import { readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
 import { addTo } from '../base/multimap.ts';
+import { type FolderEntry, readFolder } from '../base/readFolder.ts';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
+import { DirectoryAliases, removeAlias } from './directoryAliases.ts';
 import { temporarySuffix } from './fileStorage.ts';
 
 /** Returns the name of a broker's subdirectory. */
@@ -41,32 +44,46 @@ export async function readNodeFiles(
           ? file
           : { ...file, bytes: matchingCopy.bytes.subarray(0, file.bytes.length) };
       copies.push(deduplicatedFile);
-      nodes.get(nodeId)?.set(path, deduplicatedFile);
+      nodes.get(nodeId)?.set(removeAlias(path), deduplicatedFile);
     }
   }
   return nodes;
+}
+
+/** Returns the names in a broker's directory, including those of empty directories. */
+export async function readAliases(directory: string, nodeId: number): Promise<DirectoryAliases> {
+  const entries = await listEntries(join(directory, nodeDirectoryName(nodeId)));
+  const names = entries.map(({ name }) => name);
+  return new DirectoryAliases(directory, names);
+}
+
+async function listEntries(directory: string): Promise<readonly FolderEntry[]> {
+  try {
+    return await retryWhileBusy(() => readFolder(directory));
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return [];
+    throw error;
+  }
 }
 
 /**
  * Returns relative file paths with `/` as the separator. Deletes temporary files that a crash left behind.
  */
 async function listFiles(directory: string): Promise<readonly string[]> {
-  const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(
-    (error: unknown) => {
-      if (errorCode(error) === 'ENOENT') return [];
-      throw error;
-    },
-  );
-  const files = entries
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name));
-  const isComplete = (path: string): boolean => !path.endsWith(temporarySuffix);
-  for (const path of files) if (!isComplete(path)) await rm(path, { force: true });
-  return files.filter(isComplete).map((path) => path.slice(directory.length + 1).replaceAll('\\', '/'));
+  const listEntry = async (entry: FolderEntry): Promise<readonly string[]> => {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory()) return (await listFiles(path)).map((file) => `${entry.name}/${file}`);
+    if (!entry.isFile()) return [];
+    if (!entry.name.endsWith(temporarySuffix)) return [entry.name];
+    await retryWhileBusy(() => rm(path, { force: true }));
+    return [];
+  };
+  return (await Promise.all((await listEntries(directory)).map(listEntry))).flat();
 }
 
 async function readStoredFile(path: string): Promise<StoredFile> {
-  const [bytes, { mtimeMs }] = [await readFile(path), await stat(path)];
+  const bytes = await retryWhileBusy(() => readFile(path));
+  const { mtimeMs } = await retryWhileBusy(() => stat(path));
   return { bytes, modified: mtimeMs };
 }
 

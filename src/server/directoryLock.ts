@@ -3,18 +3,19 @@
  * identifies the holder.
  */
 
-import { writeFileSync } from 'node:fs';
-import { mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { mkdir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from '../base/errors.ts';
 import {
-  describeProcess,
   formatCurrentProcess,
-  isRunning,
-  type ProcessIdentity,
-  parseProcess,
-} from './processIdentity.ts';
+  isRunningLocally,
+  type LockHolder,
+  lockFileName,
+  readLockHolder,
+} from '../base/lockHolder.ts';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import { StorageError } from './storageError.ts';
 
 /**
@@ -26,9 +27,12 @@ const pollIntervalMs = 100;
 
 export class DirectoryLock {
   readonly #path: string;
+  /** The open lock file, which shows on Windows that the holder is running. Undefined after the release. */
+  #descriptor: number | undefined;
 
-  private constructor(path: string) {
+  private constructor(path: string, descriptor: number) {
     this.#path = path;
+    this.#descriptor = descriptor;
   }
 
   /**
@@ -37,14 +41,14 @@ export class DirectoryLock {
    */
   static async acquire(directory: string, timeoutMs = defaultTimeoutMs): Promise<DirectoryLock> {
     await makeDirectory(directory);
-    const path = join(directory, '.lock');
+    const path = join(directory, lockFileName);
     const deadline = Date.now() + timeoutMs;
     for (;;) {
-      const holder = await tryAcquire(path);
-      if (holder === undefined) return new DirectoryLock(path);
+      const result = await tryAcquire(path);
+      if (typeof result === 'number') return new DirectoryLock(path, result);
       if (Date.now() >= deadline) {
         const hint = `If that process is not a Kafka cluster, delete ${path}.`;
-        const holderName = describeProcess(holder);
+        const holderName = `process ${result.pid}${result.otherHost === undefined ? '' : ` on ${result.otherHost}`}`;
         throw new StorageError('EBUSY', `The data directory is in use by ${holderName}. ${hint}`);
       }
       await pause(pollIntervalMs);
@@ -52,7 +56,15 @@ export class DirectoryLock {
   }
 
   async release(): Promise<void> {
-    await rm(this.#path, { force: true });
+    const descriptor = this.#descriptor;
+    if (descriptor === undefined) return;
+    this.#descriptor = undefined;
+    try {
+      // Remove the file before closing it. Otherwise, this could remove the file of the next holder.
+      await retryWhileBusy(() => rm(this.#path, { force: true }));
+    } finally {
+      closeSync(descriptor);
+    }
   }
 }
 
@@ -78,19 +90,31 @@ async function exists(path: string): Promise<boolean> {
     .catch(() => false);
 }
 
-/** Returns undefined if the lock was acquired, or else the process that holds it. */
-async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
+/** Returns the descriptor of the new lock file, or else the process that holds the lock. */
+async function tryAcquire(path: string): Promise<number | LockHolder> {
+  const text = formatCurrentProcess();
   for (;;) {
     try {
-      // Write synchronously, to minimize the time in which the file is empty.
-      writeFileSync(path, formatCurrentProcess(), { flag: 'wx' });
-      return undefined;
+      return await retryWhileBusy(() => createLockFile(path, text));
     } catch (error) {
-      if (!hasErrorCode(error, 'EEXIST')) throw error;
+      if (errorCode(error) !== 'EEXIST') throw error;
     }
-    const holder = await readHolder(path);
-    if (holder !== undefined && isRunning(holder.process)) return holder.process;
+    const holder = await readLockHolder(path);
+    // A process on another host cannot be checked, so it is assumed to be running.
+    if (holder !== undefined && (holder.otherHost !== undefined || isRunningLocally(holder))) return holder;
     await removeStaleLock(path, holder?.text);
+  }
+}
+
+/** Writes synchronously, to minimize the time in which the file is empty. */
+function createLockFile(path: string, text: string): number {
+  const descriptor = openSync(path, 'wx');
+  try {
+    writeFileSync(descriptor, text);
+    return descriptor;
+  } catch (error) {
+    closeSync(descriptor);
+    throw error;
   }
 }
 
@@ -102,25 +126,13 @@ async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
 async function removeStaleLock(path: string, staleText: string | undefined): Promise<void> {
   const movedPath = `${path}.${process.pid}`;
   try {
-    await rename(path, movedPath);
+    await retryWhileBusy(() => rename(path, movedPath));
   } catch (error) {
     // The lock was already removed. Retrying would not fix any other error.
-    if (hasErrorCode(error, 'ENOENT')) return;
+    if (errorCode(error) === 'ENOENT') return;
     throw error;
   }
-  const moved = await readHolder(movedPath);
-  if (moved !== undefined && moved.text !== staleText) await rename(movedPath, path);
-  else await rm(movedPath, { force: true });
-}
-
-async function readHolder(
-  path: string,
-): Promise<{ readonly text: string; readonly process: ProcessIdentity } | undefined> {
-  const text = await readFile(path, 'utf8').catch(() => '');
-  const holder = parseProcess(text);
-  return holder && { text, process: holder };
-}
-
-function hasErrorCode(error: unknown, code: string): boolean {
-  return errorCode(error) === code;
+  const moved = await readLockHolder(movedPath);
+  if (moved !== undefined && moved.text !== staleText) await retryWhileBusy(() => rename(movedPath, path));
+  else await retryWhileBusy(() => rm(movedPath, { force: true }));
 }

@@ -6,6 +6,7 @@
 import { type FileHandle, mkdir, open, rename, rm, truncate } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from './control.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
@@ -93,7 +94,7 @@ export class FileStorage {
         await this.#append(path, operation.parts);
         break;
       case 'truncate':
-        await truncate(join(this.#root, path), operation.size);
+        await retryWhileBusy(() => truncate(join(this.#root, path), operation.size));
         this.#unsynced.fileChanged(path);
         break;
       case 'replace':
@@ -102,12 +103,12 @@ export class FileStorage {
       case 'remove':
         await this.#closeWithin(path);
         this.#unsynced.remove(path);
-        await rm(join(this.#root, path), { recursive: true, force: true });
+        await retryWhileBusy(() => rm(join(this.#root, path), { recursive: true, force: true }));
         this.#unsynced.directoryChanged(dirname(path));
         break;
       case 'rename':
         await this.#closeWithin(path);
-        await rename(join(this.#root, path), join(this.#root, operation.to));
+        await retryWhileBusy(() => rename(join(this.#root, path), join(this.#root, operation.to)));
         this.#unsynced.renamed(path, operation.to);
         break;
       case 'sync':
@@ -125,7 +126,8 @@ export class FileStorage {
       while (end < parts.length && (end === first || bytes < writeBatchBytes))
         bytes += parts[end++]?.length ?? 0;
       const singlePart = parts[first];
-      await handle.appendFile(
+      await writeFully(
+        handle,
         end === first + 1 && singlePart !== undefined ? singlePart : Buffer.concat(parts.slice(first, end)),
       );
       first = end;
@@ -138,12 +140,12 @@ export class FileStorage {
     const temporaryPath = `${path}${temporarySuffix}`;
     const handle = await this.#create(temporaryPath, 'w');
     try {
-      await handle.writeFile(bytes);
+      await writeFully(handle, bytes);
       if (this.#flush === 'always') await handle.sync();
     } finally {
       await handle.close();
     }
-    await rename(join(this.#root, temporaryPath), join(this.#root, path));
+    await retryWhileBusy(() => rename(join(this.#root, temporaryPath), join(this.#root, path)));
     if (this.#flush === 'always') this.#unsynced.remove(path);
     else this.#unsynced.fileChanged(path);
     this.#unsynced.directoryChanged(dirname(path));
@@ -161,12 +163,12 @@ export class FileStorage {
   async #create(path: string, flags: 'a' | 'w'): Promise<FileHandle> {
     const file = join(this.#root, path);
     try {
-      return await open(file, flags);
+      return await retryWhileBusy(() => open(file, flags));
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
-      await mkdir(dirname(file), { recursive: true });
+      await retryWhileBusy(() => mkdir(dirname(file), { recursive: true }));
       this.#unsynced.directoryChanged(dirname(dirname(path)));
-      return await open(file, flags);
+      return await retryWhileBusy(() => open(file, flags));
     }
   }
 
@@ -198,13 +200,19 @@ export class FileStorage {
       await openHandle.datasync();
       return;
     }
-    const handle = await open(join(this.#root, path), flags);
+    const handle = await retryWhileBusy(() => open(join(this.#root, path), flags));
     try {
       await handle.sync();
     } finally {
       await handle.close();
     }
   }
+}
+
+/** Retries single writes. Repeating `appendFile` would duplicate the bytes that it wrote before it failed. */
+async function writeFully(handle: FileHandle, bytes: Buffer): Promise<void> {
+  for (let offset = 0; offset < bytes.length; )
+    offset += (await retryWhileBusy(() => handle.write(bytes, offset))).bytesWritten;
 }
 
 /** Runs `action` for each item, with at most `concurrency` calls in progress. */

@@ -7,16 +7,8 @@
  * number.
  */
 import { createHash } from 'node:crypto';
-import {
-  closeSync,
-  fstatSync,
-  ftruncateSync,
-  openSync,
-  readSync,
-  renameSync,
-  rmSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, fstatSync, ftruncateSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
+import { retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import type { Segment } from '../broker/log/segment.ts';
 import {
   type ExportedDisk,
@@ -83,18 +75,17 @@ export function temporaryPath(path: string): string {
   return `${path}.tmp`;
 }
 
+/** Deletes the file if writing fails. The caller passes a temporary path, and renames the file afterwards. */
 export function writeMemoryFile(
   path: string,
   nodes: ReadonlyMap<number, ExportedDisk>,
   budget: WriteBudget,
 ): void {
-  const temporaryFilePath = temporaryPath(path);
-  const file = openSync(temporaryFilePath, 'w');
+  const file = retryWhileBusySync(() => openSync(path, 'w'));
   try {
     writeAll(file, nodes, budget);
-    renameSync(temporaryFilePath, path);
   } catch (error) {
-    rmSync(temporaryFilePath, { force: true });
+    rmSync(path, { force: true });
     throw error;
   } finally {
     closeSync(file);

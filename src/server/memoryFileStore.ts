@@ -1,11 +1,12 @@
 /**
  * Saves an in-memory cluster to a file when its window closes, and restores it at the next start. Errors are
- * logged and never prevent the cluster from starting.
+ * logged. They prevent the cluster from starting only if the saved file may become readable later.
  */
 
-import { existsSync, rmSync, statfsSync } from 'node:fs';
+import { existsSync, renameSync, rmSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
+import { isBusyError, retryWhileBusy, retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import type { Disk } from '../broker/disk.ts';
 import { LogMemory } from '../broker/log/logMemory.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
@@ -18,6 +19,7 @@ import { newClusterId } from './clusterId.ts';
 import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { type MemoryFileContents, readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
+import { StorageError } from './storageError.ts';
 
 /**
  * The time allowed for writing messages. VS Code gives extensions 5 seconds to deactivate, and the file's
@@ -54,18 +56,22 @@ export class MemoryFileStore {
   /**
    * Locks the directory and reads the file. The previous extension host may still be writing the file, so
    * this waits for its lock. Returns undefined if the directory cannot be used.
+   * @throws StorageError if the file is in use, because starting without it would delete it
    */
   static async open(
     file: string,
     nodeIds: readonly number[],
     log: LogFunction,
   ): Promise<MemoryFileStore | undefined> {
-    try {
-      const lock = await DirectoryLock.acquire(dirname(file));
-      return new MemoryFileStore(file, lock, readDisks(file, nodeIds, log), log);
-    } catch (error) {
+    const lock = await DirectoryLock.acquire(dirname(file)).catch((error: unknown) => {
       log(`the cluster data will be lost when this window closes: ${errorMessage(error)}`);
-      return undefined;
+    });
+    if (lock === undefined) return undefined;
+    try {
+      return new MemoryFileStore(file, lock, await readDisks(file, nodeIds, log), log);
+    } catch (error) {
+      await lock.release();
+      throw StorageError.from(dirname(file), error);
     }
   }
 
@@ -81,7 +87,13 @@ export class MemoryFileStore {
    * data.
    */
   deleteFile(): void {
-    for (const file of [this.#file, temporaryPath(this.#file)]) rmSync(file, { force: true });
+    for (const file of [this.#file, temporaryPath(this.#file)]) {
+      try {
+        retryWhileBusySync(() => rmSync(file, { force: true }));
+      } catch (error) {
+        this.#log(`the next start may restore outdated data: ${errorMessage(error)}`);
+      }
+    }
   }
 
   /**
@@ -101,10 +113,15 @@ export class MemoryFileStore {
 
   #save(cluster: ClosedCluster, deadline: number): void {
     const { bavail, bsize } = statfsSync(dirname(this.#file));
-    writeMemoryFile(this.#file, exportCluster(cluster), {
+    writeMemoryFile(temporaryPath(this.#file), exportCluster(cluster), {
       deadline,
       bytes: bavail * bsize - reservedDiskBytes,
     });
+    try {
+      retryWhileBusySync(() => renameSync(temporaryPath(this.#file), this.#file));
+    } catch {
+      // The file is complete, and the next start also finds it under its temporary name.
+    }
   }
 }
 
@@ -122,16 +139,24 @@ export function exportCluster(
 }
 
 /** Returns undefined if the file is missing or unusable. */
-function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): InitialDisks | undefined {
-  if (!existsSync(file)) return undefined;
+async function readDisks(
+  file: string,
+  nodeIds: readonly number[],
+  log: LogFunction,
+): Promise<InitialDisks | undefined> {
+  // If both files exist, the temporary one is newer.
+  const paths = [temporaryPath(file), file].filter((path) => existsSync(path));
+  if (paths.length === 0) return undefined;
   try {
-    const fileContents = readMemoryFile(file);
+    let fileContents: MemoryFileContents | undefined;
+    for (const path of paths) fileContents ??= await retryWhileBusy(() => readMemoryFile(path));
     if (fileContents === undefined) throw new RecoveryError('The saved file is incomplete.');
     const [savedBrokerCount, currentBrokerCount] = [fileContents.nodes.size, nodeIds.length];
     if (savedBrokerCount !== currentBrokerCount)
       throw new RecoveryError(`The broker count changed from ${savedBrokerCount} to ${currentBrokerCount}.`);
     return recoverMemoryFile(fileContents, nodeIds, log);
   } catch (error) {
+    if (isBusyError(error)) throw error;
     log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }

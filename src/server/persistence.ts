@@ -14,7 +14,7 @@ import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss, StorageOptions } from './control.ts';
-import { nodeDirectoryName, readNodeFiles } from './dataDirectory.ts';
+import { nodeDirectoryName, readAliases, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
@@ -73,19 +73,19 @@ export class Persistence {
       const clusterIds = new Set(storedIds.filter((id) => id !== undefined));
       if (clusterIds.size > 1) throw new RecoveryError('The stored brokers belong to different clusters.');
       const [clusterId = newClusterId(Math.random)] = clusterIds;
-      const recoveryOptions = Array.from(files, ([nodeId, storedFiles]) => ({
+      const recoveryOptions = Array.from(files, async ([nodeId, storedFiles]) => ({
         nodeId,
         clusterId,
         directoryId: randomUuid(Math.random),
         voters: nodeIds,
         path: resolve(directory, nodeDirectoryName(nodeId)),
         files: storedFiles,
-        storage: queue.forDirectory(nodeDirectoryName(nodeId)),
+        storage: (await readAliases(directory, nodeId)).wrap(queue.forDirectory(nodeDirectoryName(nodeId))),
         options: { compression: codecs, memory, random: Math.random },
         restoresStrays,
         report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
       }));
-      const disks = recoverDisks(recoveryOptions);
+      const disks = recoverDisks(await Promise.all(recoveryOptions));
       await requireDiskSpace(directory, queue.pendingBytes);
       return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
     } catch (error) {

@@ -2,13 +2,14 @@
  * Saves a running cluster to a snapshot, and checks a snapshot before it replaces the cluster's data. A
  * snapshot is a memory file with checksums that contains all messages.
  */
-import { mkdirSync, statSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../base/errors.ts';
+import { retryWhileBusySync } from '../base/retryWhileBusy.ts';
 import type { Cluster } from '../broker/cluster.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageLoss } from './control.ts';
-import { type MemoryFileContents, readMemoryFile, writeMemoryFile } from './memoryFile.ts';
+import { type MemoryFileContents, readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
 import { exportCluster, type InitialDisks, recoverMemoryFile } from './memoryFileStore.ts';
 
 /** The cluster that a snapshot must fit. */
@@ -44,9 +45,19 @@ export function writeSnapshot(path: string, cluster: Cluster): void {
   const unlimited = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeMemoryFile(path, nodes, { ...unlimited, hasChecksums: true });
+    writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
+    renameOrDelete(temporaryPath(path), path);
   } catch (error) {
     throw new RangeError(`The snapshot ${path} was not saved: ${errorMessage(error)}`);
+  }
+}
+
+/** The cluster is still running, so the file is not the only copy of its data. */
+function renameOrDelete(from: string, to: string): void {
+  try {
+    retryWhileBusySync(() => renameSync(from, to));
+  } finally {
+    rmSync(from, { force: true });
   }
 }
 
@@ -68,7 +79,7 @@ function readContents(path: string, { nodeIds, memoryLimitBytes }: SnapshotTarge
     throw new Error(
       `Its ${Math.ceil(stats.size / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
     );
-  const contents = readMemoryFile(path);
+  const contents = retryWhileBusySync(() => readMemoryFile(path));
   const paths = [...(contents?.nodes.values() ?? [])].flatMap((files) => [...files.keys()]);
   if (contents === undefined || !paths.every((name) => nodeFilePath.test(name)))
     throw new Error('The file is damaged or is not a snapshot. Use another snapshot.');

@@ -6,11 +6,13 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { metaPropertiesName, writeMetaProperties } from '../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageOptions } from './control.ts';
 import { nodeDirectoryName } from './dataDirectory.ts';
+import { DirectoryAliases } from './directoryAliases.ts';
 import { StorageError } from './storageError.ts';
 
 const incompleteName = '.eddy-restore.tmp';
@@ -30,31 +32,34 @@ export async function stageRestore(
   try {
     for (const [nodeId, files] of nodes) {
       const properties = writeMetaProperties({ clusterId, nodeId, directoryId: randomUuid(Math.random) });
+      const aliases = new DirectoryAliases(directory);
       for (const [name, { bytes, modified }] of files) {
-        const path = join(incomplete, nodeDirectoryName(nodeId), name);
-        await mkdir(dirname(path), { recursive: true });
-        await writeFile(path, name === metaPropertiesName ? properties : bytes, {
-          flush: flush === 'always',
-        });
+        const path = join(incomplete, nodeDirectoryName(nodeId), aliases.resolve(name));
+        await retryWhileBusy(() => mkdir(dirname(path), { recursive: true }));
+        await retryWhileBusy(() =>
+          writeFile(path, name === metaPropertiesName ? properties : bytes, {
+            flush: flush === 'always',
+          }),
+        );
         // Retention uses this time for segments without timestamps.
-        await utimes(path, new Date(modified), new Date(modified));
+        await retryWhileBusy(() => utimes(path, new Date(modified), new Date(modified)));
       }
     }
-    await rename(incomplete, join(directory, committedName));
+    await retryWhileBusy(() => rename(incomplete, join(directory, committedName)));
   } catch (error) {
-    await rm(incomplete, recursively);
+    await retryWhileBusy(() => rm(incomplete, recursively));
     throw StorageError.from(directory, error);
   }
 }
 
 /** Completes a committed restore and discards an incomplete one. It can be repeated after a crash. */
 export async function completeRestore(directory: string): Promise<void> {
-  await rm(join(directory, incompleteName), recursively);
+  await retryWhileBusy(() => rm(join(directory, incompleteName), recursively));
   const committed = join(directory, committedName);
   if (!existsSync(committed)) return;
-  for (const name of await readdir(committed)) {
-    await rm(join(directory, name), recursively);
-    await rename(join(committed, name), join(directory, name));
+  for (const name of await retryWhileBusy(() => readdir(committed))) {
+    await retryWhileBusy(() => rm(join(directory, name), recursively));
+    await retryWhileBusy(() => rename(join(committed, name), join(directory, name)));
   }
-  await rm(committed, recursively);
+  await retryWhileBusy(() => rm(committed, recursively));
 }

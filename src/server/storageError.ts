@@ -25,11 +25,13 @@ export class StorageError extends Error {
   }
 }
 
+const scannerHint = 'Start the cluster again, or exclude the directory from scanning.';
 const messagesByErrorCode: Readonly<Record<string, string>> = {
   ENOSPC: 'The disk is full.',
   EDQUOT: 'The disk quota is exceeded.',
   EACCES: 'Eddy has no permission to write to the data directory.',
-  EPERM: 'Eddy has no permission to write to the data directory.',
+  EPERM: `Eddy has no permission to write to the data directory, or a virus scanner is using a file in it. ${scannerHint}`,
+  EBUSY: `Another program, such as a virus scanner, is using a file in the data directory. ${scannerHint}`,
   ENOENT: 'The data directory or a file in it does not exist and cannot be created.',
   EEXIST: 'The path of the data directory is a file.',
   ENOTDIR: 'A parent of the data directory is a file, not a folder.',

@@ -31,7 +31,7 @@ export const deletedSuffix = '-delete';
 /** Kafka's reserved topic ID for the metadata log. */
 const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
 /** The limit of common file systems. */
-const maxFileNameLength = 255;
+export const maxFileNameLength = 255;
 
 /** Identifies the partition of a log. */
 export interface PartitionName {

@@ -1,5 +1,6 @@
 /** Derives names from a schema: its file name, its topic, and `.kafka` blocks that use it. */
 
+import { portableFileName } from '../../base/portableFileName.ts';
 import { writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaKind } from '../../schema/schema.ts';
 import type { RegisteredSchema, SubjectVersion } from './registryService.ts';
@@ -13,7 +14,7 @@ const extensions: Readonly<Record<SchemaKind, string>> = {
 /** The result never contains a path separator, whatever the subject is called. */
 export function schemaFileName({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
   const name = (subject ?? `schema-${id}`).replace(/\.(avsc|proto|(schema\.)?json)$/, '');
-  return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${extensions[kind]}`;
+  return portableFileName(`${name}${suffix}.${extensions[kind]}`);
 }
 
 /**

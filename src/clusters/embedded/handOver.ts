@@ -8,6 +8,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Disposable } from '../../base/disposable.ts';
+import { isRunningLocally, lockFileName, readLockHolder } from '../../base/lockHolder.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /**
@@ -89,17 +90,10 @@ export function serveClusterRequests(
   };
 }
 
-/**
- * Returns true if another running process has locked the directory. The `.lock` file starts with its PID (see
- * `directoryLock.ts`).
- */
+/** Returns true if another running process on this machine has locked the directory. */
 export async function isLockedByOtherProcess(directory: string): Promise<boolean> {
-  const lockOwnerPid = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
-  try {
-    return lockOwnerPid !== process.pid && process.kill(lockOwnerPid, 0);
-  } catch {
-    return false;
-  }
+  const holder = await readLockHolder(join(directory, lockFileName)).catch(() => undefined);
+  return holder !== undefined && isRunningLocally(holder);
 }
 
 async function respond(

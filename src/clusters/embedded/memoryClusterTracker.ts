@@ -7,7 +7,9 @@
  */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { lockFileName } from '../../base/lockHolder.ts';
 import type { ServerOptions } from '../../server/control.ts';
+import { listMemoryFiles } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
 /**
@@ -59,12 +61,13 @@ export class MemoryClusterTracker {
     const options = this.#workspaceState.get<ServerOptions>(storageKey);
     if (options === undefined) return { kind: 'none' };
     if (await isLockedByOtherProcess(dirname(this.#file))) return { kind: 'fresh', options };
-    const ageMs = await readAgeMs(this.#file);
+    const agesMs = await Promise.all(listMemoryFiles(this.#file).map(readAgeMs));
+    const ageMs = agesMs.find((age) => age !== undefined);
     if (ageMs !== undefined && ageMs < autoRestoreMs) return { kind: 'fresh', options };
     await this.markEnded();
     // When VS Code runs in a browser, the workspace state may not record that the user recently stopped the
     // cluster. A crash is therefore reported only if a lock file still exists.
-    const lockFile = join(dirname(this.#file), '.lock');
+    const lockFile = join(dirname(this.#file), lockFileName);
     return { kind: ageMs === undefined && (await readAgeMs(lockFile)) !== undefined ? 'lost' : 'none' };
   }
 }
@@ -81,8 +84,7 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
   await Promise.all(
     workspaceNames.map(async (workspace) => {
       const memoryFile = join(workspacesDirectory, workspace, basename(storage), name, basename(file));
-      // The `.tmp` file is left by an incomplete save.
-      for (const path of [memoryFile, `${memoryFile}.tmp`])
+      for (const path of listMemoryFiles(memoryFile))
         if (((await readAgeMs(path)) ?? 0) > maxFileAgeMs) await rm(path, { force: true });
     }),
   );

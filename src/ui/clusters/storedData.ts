@@ -2,10 +2,13 @@
  * The Delete Stored Data command. It permanently deletes the embedded cluster's data for this workspace while
  * the cluster is stopped.
  */
+import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
-import { listCandidateDirectories } from '../../clusters/embedded/dataPaths.ts';
+import { lockFileName } from '../../base/lockHolder.ts';
+import { retryWhileBusy } from '../../base/retryWhileBusy.ts';
+import { listCandidateDirectories, listMemoryFiles } from '../../clusters/embedded/dataPaths.ts';
 import type { Clusters } from './clusters.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {
@@ -15,14 +18,14 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
     void vscode.window.showWarningMessage(runningMessage);
     return;
   }
-  const dataUri = vscode.Uri.file(storagePaths.dataDirectory);
-  if (!(await exists(dataUri)) && !(await exists(vscode.Uri.file(storagePaths.memoryFile)))) {
+  const { dataDirectory, memoryFile } = storagePaths;
+  if (![dataDirectory, ...listMemoryFiles(memoryFile)].some((path) => existsSync(path))) {
     const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
     void vscode.window.showInformationMessage(noDataMessage);
     return;
   }
   // All windows without an open folder share one data directory.
-  if (await exists(vscode.Uri.joinPath(dataUri, '.lock'))) {
+  if (existsSync(join(dataDirectory, lockFileName))) {
     const lockedMessage = vscode.l10n.t('A cluster is using the stored data, possibly in another window.');
     const deleteAnywayLabel = vscode.l10n.t('Delete Anyway…');
     if ((await vscode.window.showWarningMessage(lockedMessage, deleteAnywayLabel)) !== deleteAnywayLabel)
@@ -34,16 +37,10 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   );
   const action = vscode.l10n.t('Delete');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  for (const directory of [storagePaths.dataDirectory, dirname(storagePaths.memoryFile)])
-    for (const path of listCandidateDirectories(directory)) await rm(path, { recursive: true, force: true });
+  for (const directory of [dataDirectory, dirname(memoryFile)])
+    for (const path of listCandidateDirectories(directory))
+      await retryWhileBusy(() => rm(path, { recursive: true, force: true }));
   // The stored data may have caused the last failure. `stop` resets the `failed` status and discards the
   // stored options of the last run.
   if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
-}
-
-async function exists(uri: vscode.Uri): Promise<boolean> {
-  return vscode.workspace.fs.stat(uri).then(
-    () => true,
-    () => false,
-  );
 }

@@ -2,6 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import * as vscode from 'vscode';
+import { portableFileName } from '../../base/portableFileName.ts';
 import { isTopicList } from '../../base/topicList.ts';
 import type { ExportFormat, ExportTarget } from '../../dashboard/messages/exportRecords.ts';
 import type { ExportChoices, ExportScope, OpenExport } from '../../dashboard/messages/runExport.ts';
@@ -22,7 +23,7 @@ export async function chooseExport(choices: ExportChoices): Promise<OpenExport |
   }
   const { scope, format } = choice;
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const file = `${isTopicList(choices.topic) ? 'messages' : choices.topic}.${format}`;
+  const file = portableFileName(`${isTopicList(choices.topic) ? 'messages' : choices.topic}.${format}`);
   const uri = await vscode.window.showSaveDialog({
     title: vscode.l10n.t('Export Messages from {0}', choices.topic),
     filters: { [formatNames[format]]: [format] },

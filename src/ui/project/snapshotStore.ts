@@ -4,6 +4,7 @@ import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import { retryWhileBusy } from '../../base/retryWhileBusy.ts';
 
 export interface StoredSnapshot {
   readonly name: string;
@@ -88,14 +89,16 @@ export class SnapshotStore {
             formatSize(maxTotalBytes),
           ),
         );
-      await rename(temporaryPath, replaced?.path ?? join(this.#directory, `snapshot-${normalize(name)}.bin`));
+      await retryWhileBusy(() =>
+        rename(temporaryPath, replaced?.path ?? join(this.#directory, `snapshot-${normalize(name)}.bin`)),
+      );
     } finally {
-      await rm(temporaryPath, { force: true });
+      await retryWhileBusy(() => rm(temporaryPath, { force: true }));
     }
   }
 
   async delete({ path }: StoredSnapshot): Promise<void> {
-    await rm(path, { force: true });
+    await retryWhileBusy(() => rm(path, { force: true }));
   }
 }
 

@@ -3,10 +3,13 @@
  * certificates in files that applications can read. All workspaces share them, and missing ones are
  * generated. This file imports only types from VS Code.
  */
-import { randomBytes, X509Certificate } from 'node:crypto';
+import { createHash, randomBytes, X509Certificate } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
+import { isReservedFileName } from '../../base/portableFileName.ts';
+import { retryWhileBusy } from '../../base/retryWhileBusy.ts';
 import {
   internalUser,
   requiresClientCertificates,
@@ -38,9 +41,19 @@ export class KeyStore {
     return join(this.#directory, 'ca.pem');
   }
 
-  /** Returns the path of the file with a client's certificate and private key. */
+  /**
+   * Returns the path of the file with a client's certificate and private key. The name gets a prefix if
+   * Windows reserves it, or if another user's name differs only in case. Many disks would return that user's
+   * file.
+   */
   clientFile(user: string): string {
-    return join(this.#directory, 'clients', `${encodeURIComponent(user).replaceAll('*', '%2A')}.pem`);
+    const directory = join(this.#directory, 'clients');
+    const name = `${encodeURIComponent(user).replaceAll('*', '%2A')}.pem`;
+    const alias = `${createHash('sha256').update(user).digest('hex').slice(0, 8)}+${name}`;
+    const files = existsSync(directory) ? readdirSync(directory) : [];
+    const isUsable =
+      !isReservedFileName(name) && !files.some((file) => file.toLowerCase() === name.toLowerCase());
+    return join(directory, [name, alias].find((file) => files.includes(file)) ?? (isUsable ? name : alias));
   }
 
   /** @throws {Error} If the certificates cannot be written. */
@@ -48,13 +61,10 @@ export class KeyStore {
     const users = [internalUser, ...settings.users];
     const cluster = usesTls(settings) ? await this.#clusterCertificate() : undefined;
     const certificateUsers = requiresClientCertificates(settings) ? users : [];
-    const certificates = new Map(
-      await Promise.all(
-        certificateUsers.map(
-          async (user) => [user, await loadOrCreateCertificate(this.clientFile(user), user, [])] as const,
-        ),
-      ),
-    );
+    const certificates = new Map<string, CertificatePair>();
+    // The name of each file depends on the files before it.
+    for (const user of certificateUsers)
+      certificates.set(user, await loadOrCreateCertificate(this.clientFile(user), user, []));
     const passwords = usesSasl(settings) ? await this.#loadPasswords(users) : new Map<string, string>();
     return { cluster, certificates, passwords };
   }
@@ -122,5 +132,5 @@ async function writePrivateFile(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
   const tempFile = `${file}.${process.pid}.tmp`;
   await writeFile(tempFile, text, { mode: 0o600 });
-  await rename(tempFile, file);
+  await retryWhileBusy(() => rename(tempFile, file));
 }

@@ -1,17 +1,19 @@
 /** Tests how the next process restores an in-memory cluster: completely, partially or not at all. */
 import assert from 'node:assert/strict';
-import { existsSync, statSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { RawClient } from '../../storedData/rawClient.ts';
+import { useFileSystemDoubles } from '../fileSystemDoubles.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const nodeIds = [1, 2, 3];
 
 describe('MemoryFileStore', () => {
+  const fileSystem = useFileSystemDoubles();
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'memory', 'saved');
   let lines: string[] = [];
@@ -86,6 +88,40 @@ describe('MemoryFileStore', () => {
     const after = await start();
     assert.match(lines.join(), /^the previous cluster cannot be restored: The saved file is incomplete/);
     assert.deepEqual(await after.topics(), []);
+    await stop();
+  });
+
+  it('restores a file that could not be renamed, instead of an older one', async () => {
+    const before = await start();
+    await before.createTopic('orders', {});
+    await before.produce('orders', ['a']);
+    writeFileSync(file(), 'an older file that could not be deleted');
+    fileSystem.fail('rename', /saved/, 'EPERM');
+    await stop();
+    const after = await start();
+    assert.deepEqual(lines, []);
+    assert.deepEqual(await after.read('orders'), ['0:a']);
+    assert.deepEqual(readdirSync(dirname(file())), ['.lock']);
+    await stop();
+  });
+
+  it('does not start while the file is in use, and restores it afterwards', async () => {
+    await (await start()).createTopic('orders', {});
+    await stop();
+    const endFailures = fileSystem.fail('open', /saved/, 'EBUSY');
+    await assert.rejects(start(), { name: 'StorageError', code: 'EBUSY' });
+    endFailures();
+    fileSystem.fail('open', /saved/, 'EBUSY', 2);
+    assert.deepEqual(await (await start()).topics(), ['orders']);
+    await stop();
+  });
+
+  it('runs the cluster even if the restored file cannot be deleted', async () => {
+    await (await start()).createTopic('orders', {});
+    await stop();
+    fileSystem.fail('rm', /saved$/, 'EPERM');
+    assert.deepEqual(await (await start()).topics(), ['orders']);
+    assert.match(lines.join(), /^the next start may restore outdated data/);
     await stop();
   });
 

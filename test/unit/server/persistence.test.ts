@@ -5,12 +5,14 @@ import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
 import { Persistence } from '../../../src/server/persistence.ts';
 import { StorageError } from '../../../src/server/storageError.ts';
 import { createBatch, noon } from '../broker/log/batches.ts';
+import { useFileSystemDoubles } from '../fileSystemDoubles.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
 const nodes = [1, 2, 3];
 
 describe('Persistence', () => {
+  const fileSystem = useFileSystemDoubles();
   const directory = temporaryDirectory();
   const open = (nodeIds = nodes, lines: string[] = []): Promise<Persistence> =>
     Persistence.open({ directory: directory(), flush: 'os' }, nodeIds, (line) => lines.push(line));
@@ -134,6 +136,34 @@ describe('Persistence', () => {
       assert.match(error.message, /belongs to broker 2/);
       return true;
     });
+  });
+
+  for (const name of ['mkdir', 'open', 'readdir', 'readFile', 'rename', 'rm', 'stat', 'truncate'])
+    it(`retries ${name} while a virus scanner holds a file`, async () => {
+      const failures: StorageError[] = [];
+      for (const code of ['EPERM', 'EBUSY', 'EACCES']) {
+        fileSystem.fail(name, /node-1/, code, 1);
+        const persistence = await open();
+        persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });
+        openLog(persistence).appendAsLeader(createBatch(code), 3, noon, 'client');
+        await persistence.close();
+        assert.deepEqual(failures, []);
+        const log = join(directory(), 'node-1/orders-0/00000000000000000000.log');
+        await writeFile(log, 'half a ba', { flag: 'a' });
+        await writeFile(`${log}.tmp`, '');
+      }
+      const after = await open();
+      assert.equal(openLog(after).logEndOffset, 3);
+      await after.close();
+    });
+
+  it('reports a file that remains in use', async () => {
+    const persistence = await open();
+    const failures: StorageError[] = [];
+    persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });
+    fileSystem.fail('rename', /node-1/, 'EBUSY');
+    await persistence.close();
+    assert.match(failures.join(), /^StorageError: Another program, such as a virus scanner, is using a file/);
   });
 
   it('reports a write failure', async () => {

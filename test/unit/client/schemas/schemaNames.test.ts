@@ -19,6 +19,13 @@ describe('schemaFileName and createKafkaBlocks', () => {
     );
   });
 
+  it('avoids the file names that Windows reserves', () => {
+    assert.deepEqual(
+      ['con', 'AUX.log-value', 'lpt1.', 'console'].map((subject) => schemaFileName({ ...schema, subject })),
+      ['_con.proto', '_AUX.log-value.proto', '_lpt1..proto', 'console.proto'],
+    );
+  });
+
   it('names the subject only if the version is pinned or the topic does not imply the subject', () => {
     assert.match(createKafkaBlocks(schema, false, 'orders', '{}'), /value-format: protobuf\n\{\}/);
     assert.match(createKafkaBlocks(schema, true, 'orders', '{}'), /value-schema: orders-value 3\n/);

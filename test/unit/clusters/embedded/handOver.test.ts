@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir, rm, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
   type ClusterOwner,
@@ -113,6 +114,12 @@ describe('cluster handover', () => {
   describe('when the owning process has died', () => {
     // The clock never advances, so a request that waited would not end.
     useFakeClock();
+
+    it('does not wait for a program that has reused its PID', async function () {
+      if (process.platform !== 'linux') this.skip();
+      await writeFile(join(directory(), '.lock'), `${host.pid} ${hostname()} another-boot/1`);
+      assert.deepEqual(await requestHandOver(directory()), []);
+    });
 
     it('returns no addresses without waiting', async () => {
       host.kill();

@@ -2,7 +2,7 @@
  * Tests restoring an in-memory cluster after its window closed. A snapshot's age comes from its file time.
  */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
   MemoryClusterTracker,
@@ -48,6 +48,13 @@ describe('MemoryClusterTracker', () => {
   it('resumes the cluster if the window reopens soon', async () => {
     await createTracker().markRunning(options);
     save('a', 5);
+    assert.deepEqual(await createTracker().findPrevious(), { kind: 'fresh', options });
+  });
+
+  it('resumes the cluster from a file that could not be renamed', async () => {
+    await createTracker().markRunning(options);
+    save('a', 5);
+    renameSync(snapshotPath('a'), `${snapshotPath('a')}.tmp`);
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'fresh', options });
   });
 
