@@ -95,10 +95,12 @@ function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicSha
     string?,
   ];
   const values = [String(shape.sampleSize), formatName];
+  // Valid JSON that was encoded with a schema must not be reported as a syntax error.
+  const isBinaryAmongJson = kind === 'json' && !isReadableText(message[side] ?? new Uint8Array());
   return [
     {
       field: side,
-      template: encodingTemplates[side][kind],
+      template: encodingTemplates[side][isBinaryAmongJson ? 'text' : kind],
       values,
       fix: createFormatFix(message, side, shape),
     },

@@ -157,6 +157,12 @@ describe('the shape warnings', () => {
     assert.deepEqual(fieldsOf({ tombstone: true, headers: [] }), []);
   });
 
+  it('report an encoded value among JSON values as binary, not as invalid JSON', async () => {
+    const message = { key: long(13), value: bytes(`00 00000001 ${avroOrder}`) };
+    const [warning] = compareShape(message, await load(orders));
+    assert.equal(warning && localize(warning), 'The value is binary, but the last 4 values are text.');
+  });
+
   it('report a missing schema ID', async () => {
     const shape = await load(
       [0, 1].map((offset) => record(offset, { key: null, value: bytes(`00 00000001 ${avroOrder}`) })),
