@@ -3,11 +3,12 @@
  * folder outside the checkout, because it takes 600 MB and is not shipped with Eddy. It is installed on first
  * use and whenever the pinned version changes.
  */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, type ExecFileSyncOptions, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { shellCommand } from './shellCommand.ts';
 
 const version = '4.139.1';
 const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'eddy-workbench');
@@ -50,7 +51,12 @@ export function installCodeServer(log: (line: string) => void = () => {}): strin
   // here.
   const install = (cwd: string, ...extraArgs: string[]): void => {
     const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
-    execFileSync('npm', args, { cwd, stdio: ['ignore', 'ignore', 'inherit'], env: npmEnvironment() });
+    const options: ExecFileSyncOptions = {
+      cwd,
+      stdio: ['ignore', 'ignore', 'inherit'],
+      env: npmEnvironment(),
+    };
+    execFileSync(...shellCommand('npm', args, options));
   };
   install(partial, '--save-exact', `code-server@${version}`);
   const code = join(partial, 'node_modules', 'code-server', 'lib', 'vscode');
@@ -199,7 +205,10 @@ async function stop(child: ChildProcess): Promise<void> {
 function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined) return;
   try {
-    process.kill(-child.pid, signal);
+    // Windows has no process groups, but can end a process with its descendants.
+    if (process.platform !== 'win32') process.kill(-child.pid, signal);
+    else if (child.exitCode === null)
+      execFileSync('taskkill', ['/pid', `${child.pid}`, '/t', '/f'], { stdio: 'ignore' });
   } catch {
     // All processes in the group have already exited.
   }

@@ -6,8 +6,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { type CodeServer, installCodeServer, installExtension, startCodeServer } from './codeServer.ts';
 import { packageExtension } from './package.ts';
+import { shellCommand } from './shellCommand.ts';
 
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -21,9 +23,7 @@ if (hasDesktopCode() && !process.argv.includes('--browser')) openDesktop();
 else await openInBrowser();
 
 function hasDesktopCode(): boolean {
-  return (
-    spawnSync('code', ['--version'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0
-  );
+  return spawnSync(...shellCommand('code', ['--version'], { stdio: 'ignore' })).status === 0;
 }
 
 /** Uses a separate profile and extensions folder, so that the user's own VS Code is not affected. */
@@ -35,10 +35,7 @@ function openDesktop(): void {
     join(root, 'extensions'),
   ];
   const code = (...args: string[]): void => {
-    execFileSync('code', [...profileArgs, ...args], {
-      stdio: 'inherit',
-      shell: process.platform === 'win32',
-    });
+    execFileSync(...shellCommand('code', [...profileArgs, ...args], { stdio: 'inherit' }));
   };
   code('--install-extension', vsix, '--force');
   code('--disable-workspace-trust', '--new-window', workspace, join(workspace, 'checkout.kafka'));
@@ -52,9 +49,11 @@ async function openInBrowser(): Promise<void> {
   installExtension(root, vsix);
   const settings = { 'eddy.cluster.startOnOpen': true };
   const host = await startCodeServer({ root, settings, trustWorkspace: true, port: requestedPort() });
-  const file = `vscode-remote://${new URL(host.url).host}${join(workspace, 'checkout.kafka')}`;
+  // The path of a file URL is encoded, and has forward slashes on Windows too.
+  const folder = pathToFileURL(workspace).pathname;
+  const file = `vscode-remote://${new URL(host.url).host}${folder}/checkout.kafka`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
-  const page = `${host.url}/?folder=${workspace}&payload=${payload}`;
+  const page = `${host.url}/?folder=${folder}&payload=${payload}`;
   log(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);
   log('The cluster starts with it, listens on 127.0.0.1:9092, 9093 and 9094, and stops when you close it.');
   log('Press Ctrl+C to stop.');

@@ -1,6 +1,6 @@
 /**
- * `npm test`: builds, checks, and runs every test except interop and soak. `node test/run.ts SUITE…` runs
- * only the named suites, with the same settings. Ends with "N passed, N failed", and with exit code 1 if
+ * `npm test`: builds, checks, and runs every test except interop, soak and wine. `node test/run.ts SUITE…`
+ * runs only the named suites, with the same settings. Ends with "N passed, N failed", and with exit code 1 if
  * anything failed or a suite could not run.
  */
 import { spawn } from 'node:child_process';
@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installCodeServer } from '../scripts/codeServer.ts';
 import { packagedVsix } from '../scripts/package.ts';
+import { shellCommand } from '../scripts/shellCommand.ts';
 import { findBrowser } from './e2e/browser.ts';
 import { prepareExtensions } from './e2e/extensions.ts';
 
@@ -198,11 +199,8 @@ async function runProcess(
   env: NodeJS.ProcessEnv,
 ): Promise<boolean> {
   const startMs = performance.now();
-  const child = spawn(command, args, {
-    cwd: root,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...env },
-  });
+  const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe'];
+  const child = spawn(...shellCommand(command, args, { cwd: root, stdio, env: { ...process.env, ...env } }));
   const output: string[] = [];
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => output.push(text));

@@ -193,7 +193,7 @@ describe('eddy mcp', () => {
       );
   });
 
-  for (const ending of ['the end of its input', 'SIGTERM'])
+  for (const ending of ['the end of its input', ...(process.platform === 'win32' ? [] : ['SIGTERM'])])
     it(`writes only protocol messages, and stops its cluster after ${ending}`, async () => {
       const cwd = await createWorkspace({ '.eddy/cluster.json': { brokers: 1, topics } });
       const env = { EDDY_STATE_DIR: cwd };

@@ -8,6 +8,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { shellCommand } from '../../scripts/shellCommand.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const maxPackageBytes = 5 * 1024 * 1024;
@@ -47,13 +48,15 @@ describe('the npm package', function () {
   this.timeout(600_000);
   let folder = '';
   const run = (command: string, args: readonly string[], path = process.env.PATH): string =>
-    execFileSync(command, args, { cwd: folder, encoding: 'utf8', env: { ...process.env, PATH: path } });
+    execFileSync(
+      ...shellCommand(command, args, { cwd: folder, encoding: 'utf8', env: { ...process.env, PATH: path } }),
+    );
 
   before(() => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-npm-'));
     // The bundles are already built. `prepare` would rebuild them while other tests use them.
     const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
-    const file = execFileSync('npm', pack, { cwd: root, encoding: 'utf8' }).trim();
+    const file = execFileSync(...shellCommand('npm', pack, { cwd: root, encoding: 'utf8' })).trim();
     assert.ok(statSync(join(folder, file)).size < maxPackageBytes);
     run('npm', [
       'install',
@@ -102,7 +105,7 @@ describe('the npm package', function () {
       'orders:1',
       '--stop-with-stdin',
     ];
-    const broker = spawn('npx', args, { cwd: folder, stdio: ['pipe', 'pipe', 'ignore'] });
+    const broker = spawn(...shellCommand('npx', args, { cwd: folder }));
     const [ready] = await once(broker.stdout.setEncoding('utf8'), 'data');
     const server = ['--bootstrap-servers', /^ready (\S+)\n$/.exec(ready)?.[1] ?? ''];
     writeFileSync(join(folder, 'messages.txt'), 'first\nsecond\n');

@@ -4,18 +4,24 @@ import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { cliPath, createFolder, runNode } from './windows.ts';
 
-const clusterProgram = `import { startCluster } from 'eddy-kafka';
+/** It does not use `fetch`, whose socket options make `connect` fail under Wine 8. */
+const clusterProgram = `import { once } from 'node:events';
+import { request } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { startCluster } from 'eddy-kafka';
 const cluster = await startCluster({ schemaRegistry: true, topics: { orders: { partitions: 1 } } });
-const subjects = cluster.schemaRegistryUrl + '/subjects';
-const headers = { 'content-type': 'application/json' };
-const body = JSON.stringify({ schema: '"string"' });
+async function send(method, path, body) {
+  const options = { method, agent: false, headers: { 'content-type': 'application/json' } };
+  const [response] = await once(request(cluster.schemaRegistryUrl + path, options).end(body), 'response');
+  return await text(response);
+}
 await cluster.saveSnapshot('스냅샷 1.eddy');
-await fetch(subjects + '/orders-value/versions', { method: 'POST', headers, body });
+await send('POST', '/subjects/orders-value/versions', JSON.stringify({ schema: '"string"' }));
 await cluster.kill(2);
 await cluster.start(2);
-console.log(await (await fetch(subjects)).text());
+console.log(await send('GET', '/subjects'));
 await cluster.restoreSnapshot('스냅샷 1.eddy');
-console.log(await (await fetch(subjects)).text());
+console.log(await send('GET', '/subjects'));
 await cluster.stop();
 `;
 

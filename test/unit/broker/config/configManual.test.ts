@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { ConfigDefinition } from '../../../../src/broker/config/configDefinition.ts';
 import { brokerConfigs } from '../../../../src/broker/config/configDefinitions.ts';
 import { clientMetricsConfigs, groupConfigs } from '../../../../src/broker/config/groupConfigDefinitions.ts';
@@ -74,7 +75,7 @@ async function renderIgnoredConfigs(): Promise<string> {
   const subjects = new Map<string, Iterable<ConfigDefinition>>();
   for (const file of readdirSync(join(definitions, 'brokerConfigs')).sort()) {
     const subject = basename(file, '.ts');
-    const module = await import(join(definitions, 'brokerConfigs', file));
+    const module = await import(pathToFileURL(join(definitions, 'brokerConfigs', file)).href);
     subjects.set(
       subject.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
       module[subject],
