@@ -14,6 +14,7 @@ export interface KafkaErrorFields {
 export type LocalErrorName =
   | 'NETWORK'
   | 'AUTHENTICATION'
+  | 'TOO_MANY_CONNECTS'
   | 'UNSUPPORTED'
   | 'READ_ONLY'
   | 'CLOSED'
@@ -36,7 +37,7 @@ export class KafkaError extends Error implements KafkaErrorFields {
 
 /** Creates a client-side error, which has no Kafka error code. */
 export function localError(name: LocalErrorName, message: string, cause?: unknown): KafkaError {
-  const retriable = name === 'NETWORK' || name === 'NO_MAJORITY';
+  const retriable = name === 'NETWORK' || name === 'NO_MAJORITY' || name === 'TOO_MANY_CONNECTS';
   return new KafkaError({ code: -1, name, retriable, message }, cause);
 }
 

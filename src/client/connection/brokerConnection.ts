@@ -13,7 +13,7 @@ import { saslAuthenticateApi } from '../../protocol/messages/saslAuthenticate.ts
 import { saslHandshakeApi } from '../../protocol/messages/saslHandshake.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { logIn } from '../auth/login.ts';
-import { brokerError, localError, toKafkaError } from '../errors.ts';
+import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
 import { toNodeTlsOptions } from './tlsOptions.ts';
 
@@ -43,6 +43,16 @@ const handshakeTimeoutMs = 10_000;
 const maxResponseBytes = 1024 ** 3;
 /** The client logs in again after this fraction of the session lifetime. */
 const sessionRenewalFraction = 0.8;
+/**
+ * Azure's load balancers and many NAT gateways drop a connection that is idle for 240 seconds, without
+ * notifying either side. By default, the operating system sends its first keep-alive only after two hours.
+ */
+const keepAliveDelayMs = 60_000;
+/**
+ * A connection is not reused after this time without a request. Keep-alives are not enough, because a proxy
+ * does not forward them and a suspended computer sends none.
+ */
+const maxIdleMs = 180_000;
 
 /**
  * Empty values for the client software fields of ApiVersions. These fields exist only since v3, and this
@@ -62,7 +72,7 @@ interface PendingRequest {
 export class BrokerConnection {
   /**
    * Resolves when the connection is ready for requests.
-   * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` if the login is rejected
+   * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` or `TOO_MANY_CONNECTS` if the login is rejected
    */
   readonly opened: Promise<void>;
   readonly #socket: Socket;
@@ -81,6 +91,8 @@ export class BrokerConnection {
   #throttledUntilMs = 0;
   /** The time at which a new login is due (KIP-368). */
   #sessionExpiresAtMs = Number.POSITIVE_INFINITY;
+  /** From the system clock, because the monotonic clock can stop while the computer is suspended. */
+  #lastRequestAtMs = Date.now();
 
   /**
    * Starts connecting immediately.
@@ -90,7 +102,7 @@ export class BrokerConnection {
     this.#options = options;
     this.#responseTimeoutMs = Math.min(handshakeTimeoutMs, options.requestTimeoutMs);
     this.#socket = openSocket(address, options.security, () => {
-      this.#socket.setNoDelay(true).setKeepAlive(true);
+      this.#socket.setNoDelay(true).setKeepAlive(true, keepAliveDelayMs);
       this.#settle(connectCorrelationId, emptyBuffer);
     });
     this.#socket.on('data', (chunk: Buffer) => this.#receive(chunk));
@@ -101,9 +113,10 @@ export class BrokerConnection {
     this.opened.catch(() => undefined);
   }
 
-  /** True if the connection is open or opening, and no new login is due. */
+  /** True if the connection is open or opening, has not been idle too long, and no new login is due. */
   get isUsable(): boolean {
-    return this.#closeReason === undefined && Date.now() < this.#sessionExpiresAtMs;
+    const usableUntilMs = Math.min(this.#sessionExpiresAtMs, this.#lastRequestAtMs + maxIdleMs);
+    return this.#closeReason === undefined && Date.now() < usableUntilMs;
   }
 
   /**
@@ -127,6 +140,7 @@ export class BrokerConnection {
     body: Encodable<A['request']>,
     expectsResponse = true,
   ): Promise<Decoded<A['response']>> {
+    this.#lastRequestAtMs = Date.now();
     const throttleDelayMs = this.#throttledUntilMs - performance.now();
     if (throttleDelayMs > 0) await sleep(throttleDelayMs);
     if (this.#closeReason !== undefined) throw toKafkaError(this.#closeReason);
@@ -251,13 +265,22 @@ export class BrokerConnection {
     await logIn(sasl, host, async (authBytes) => {
       const response = await this.request(saslAuthenticateApi, version, { authBytes });
       if (response.errorCode !== errorCodes.NONE)
-        throw brokerError(response.errorCode, response.errorMessage);
+        throw toLoginError(response.errorCode, response.errorMessage);
       if (response.sessionLifetimeMs > 0) {
         this.#sessionExpiresAtMs = Date.now() + response.sessionLifetimeMs * sessionRenewalFraction;
       }
       return response.authBytes;
     });
   }
+}
+
+/** Amazon MSK reports its connection rate limit with the error code for wrong credentials. */
+function toLoginError(code: number, detail: string | null): KafkaError {
+  if (!detail?.includes('Too many connects')) return brokerError(code, detail);
+  return localError(
+    'TOO_MANY_CONNECTS',
+    `The broker limits new connections per second, and rejected this one: ${detail}. Try again later, or reduce how often other clients connect.`,
+  );
 }
 
 /** @param onOpen called after the TCP and TLS handshakes */

@@ -3,6 +3,7 @@
  * support. A response with error codes is returned for the caller to check. Requests are not retried.
  */
 import { setMaxListeners } from 'node:events';
+import { retry } from '../../base/retry.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
@@ -32,14 +33,24 @@ const maxVersions: Readonly<Record<string, number>> = {
  */
 const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 
+/** Limits the attempts to connect to a broker that is above its connection rate limit. */
+const maxConnectAttempts = 5;
+
 export class ConnectionPool {
   readonly #profile: ClusterProfile;
   readonly #options: ConnectionPoolOptions;
   readonly #connections = new Map<string, BrokerConnection>();
   readonly #unreachable = new Set<string>();
-  readonly #closing = new AbortController();
+  readonly #closing = createSharedController();
   /** Aborted with the error `CLOSED` when the pool is closed. It cancels retries. */
   readonly signal = this.#closing.signal;
+  /** Cancels the requests that wait for another attempt to connect. */
+  #connectRetries = createSharedController();
+  /**
+   * Amazon recommends at least one second. The random part separates the attempts of different pools. It is
+   * constant within a pool, so that its waiting requests share the next connection.
+   */
+  readonly #connectBackoffMs = 1_000 + Math.round(Math.random() * 500);
   /** The broker to try first for requests to `'any'`. */
   preferred: BrokerAddress | undefined;
   #lastReached: BrokerAddress | undefined;
@@ -47,8 +58,6 @@ export class ConnectionPool {
   constructor(profile: ClusterProfile, options: ConnectionPoolOptions) {
     this.#profile = profile;
     this.#options = options;
-    // Removes the listener limit, because every request that waits for a retry listens to this signal.
-    setMaxListeners(0, this.signal);
   }
 
   /**
@@ -132,12 +141,15 @@ export class ConnectionPool {
   /** Pending requests fail with `CLOSED`. */
   async close(): Promise<void> {
     this.#closing.abort(localError('CLOSED', 'The connection to the cluster was closed.'));
+    this.#connectRetries.abort(this.signal.reason);
     for (const connection of this.#connections.values()) connection.close();
     this.#connections.clear();
   }
 
   /** Fails pending requests with `reason`. Later requests reconnect. */
   disconnect(reason: KafkaError): void {
+    this.#connectRetries.abort(reason);
+    this.#connectRetries = createSharedController();
     for (const connection of this.#connections.values()) connection.close(reason);
     this.#connections.clear();
   }
@@ -147,7 +159,12 @@ export class ConnectionPool {
     let failure: unknown = localError('NETWORK', 'The cluster has no address.');
     for (const address of addresses) {
       try {
-        const connection = await this.#connectTo(address);
+        const connection = await retry(() => this.#connectTo(address), {
+          maxAttempts: maxConnectAttempts,
+          delayMs: this.#connectBackoffMs,
+          signal: this.#connectRetries.signal,
+          isRetriable: (error) => toKafkaError(error).name === 'TOO_MANY_CONNECTS',
+        });
         if (destination === 'any') this.#lastReached = address;
         return connection;
       } catch (error) {
@@ -193,6 +210,13 @@ export class ConnectionPool {
 export function parseBrokerAddress(server: string): BrokerAddress {
   const colon = server.lastIndexOf(':');
   return { host: server.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(server.slice(colon + 1)) };
+}
+
+/** Removes the listener limit, because every request that waits for a retry listens to the signal. */
+function createSharedController(): AbortController {
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal);
+  return controller;
 }
 
 function addressKey({ host, port }: BrokerAddress): string {

@@ -74,6 +74,11 @@ export class FakeBroker {
     for (const socket of this.#sockets) socket.destroy();
   }
 
+  /** Discards all further bytes of the open connections without closing them, as a NAT gateway does. */
+  silenceConnections(): void {
+    for (const socket of this.#sockets) socket.removeAllListeners('data');
+  }
+
   #handleRequest(frame: Buffer): readonly Buffer[] {
     const reader = new Reader(frame);
     const find = (key: number) => this.#apis.find(({ api }) => api.key === key);
