@@ -12,7 +12,7 @@ import {
 import { type ExplicitOptions, mergeServerOptions } from '../project/mergeServerOptions.ts';
 import { withStartupMarker } from '../project/startupMarker.ts';
 import type { ServerOptions } from '../server/control.ts';
-import { PortInUseError } from '../server/portInUse.ts';
+import { PortUnavailableError } from '../server/portUnavailableError.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { startCluster } from '../server/startCluster.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../server/validateConfigs.ts';
@@ -87,10 +87,10 @@ async function startAndPrepare({ file, options, schemas }: LaunchPlan, host: Hos
       if (isPrepared) host.log(message);
     },
   });
-  const { url: registryUrl, takenPort } = server.schemaRegistry ?? {};
+  const { url: registryUrl, takenPort, denial } = server.schemaRegistry ?? {};
   const bootstrapServers = server.listening.map(({ host: name, port }) => `${name}:${port}`);
   try {
-    if (takenPort !== undefined) throw new PortInUseError(takenPort);
+    if (takenPort !== undefined) throw new PortUnavailableError(takenPort, denial);
     // The client is loaded only if it is needed, to keep the startup fast.
     if (file !== undefined) {
       const { prepareCluster } = await import('../project/prepareCluster.ts');

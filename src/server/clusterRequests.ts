@@ -6,7 +6,7 @@ import type { KafkaServer } from './server.ts';
 
 type Timeline = Pick<EventBatcher, 'addEvent' | 'removeEvent'>;
 
-/** @throws RangeError if the request is invalid, or PortInUseError if a node cannot start */
+/** @throws RangeError if the request is invalid, or PortUnavailableError if a node cannot start */
 export async function handleClusterRequest(
   server: KafkaServer,
   request: ClusterRequest,

@@ -15,7 +15,7 @@ import type { Server } from 'node:net';
 import { errorMessage } from '../base/errors.ts';
 import type { ContainerPort } from './control.ts';
 import { type ListenContext, listenOnLoopback } from './loopback.ts';
-import { PortInUseError } from './portInUse.ts';
+import { PortUnavailableError } from './portUnavailableError.ts';
 
 const ownerOnly = 0o700;
 
@@ -23,7 +23,7 @@ const ownerOnly = 0o700;
  * Opens the port, and then the socket. The port acts as a lock, so a second cluster of the same project fails
  * before it replaces the socket. A socket that cannot be opened is only logged, because some file systems do
  * not support sockets and Docker Desktop does not need one.
- * @throws PortInUseError if the port is in use
+ * @throws PortUnavailableError if the port is in use or denied
  */
 export async function listenForContainers<S extends Server>(
   { loopbackPort, socketName }: ContainerPort,
@@ -31,10 +31,12 @@ export async function listenForContainers<S extends Server>(
   context: ListenContext<S>,
 ): Promise<{ readonly port: number; readonly servers: readonly S[] }> {
   const loopback = await listenOnLoopback(loopbackPort, context).catch((error: unknown) => {
-    if (!(error instanceof PortInUseError)) throw error;
-    throw new PortInUseError(
+    if (!(error instanceof PortUnavailableError)) throw error;
+    const action = error.denial === undefined ? 'Stop the process that uses it, or change' : 'Change';
+    throw new PortUnavailableError(
       loopbackPort,
-      'Eddy needs it for containers. Stop the process that uses it, or change "port" in the cluster file and generate the Compose override again.',
+      error.denial,
+      `Eddy needs it for containers. ${action} "port" in the cluster file and generate the Compose override again.`,
     );
   });
   if (socketDirectory === undefined) return loopback;

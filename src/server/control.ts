@@ -151,10 +151,26 @@ export interface BrokerAddress {
   readonly port: number;
 }
 
-/** The URL of the schema registry, or its port if that was in use. `isUnavailable` is an injected fault. */
+/** The reason why the operating system denies access to a port (`EACCES`). */
+export type PortDenial = 'reserved' | 'privileged';
+
+/**
+ * The URL of the schema registry, or its port if that was in use or denied. `isUnavailable` is an injected
+ * fault.
+ */
 export type RegistryStatus =
-  | { readonly url: string; readonly takenPort?: undefined; readonly isUnavailable?: true }
-  | { readonly takenPort: number; readonly url?: undefined; readonly isUnavailable?: undefined };
+  | {
+      readonly url: string;
+      readonly takenPort?: undefined;
+      readonly denial?: undefined;
+      readonly isUnavailable?: true;
+    }
+  | {
+      readonly takenPort: number;
+      readonly denial?: PortDenial;
+      readonly url?: undefined;
+      readonly isUnavailable?: undefined;
+    };
 
 /** `killed` is a crash, `stopped` a controlled shutdown. */
 export type NodeState = 'running' | 'stopped' | 'killed';
@@ -351,9 +367,11 @@ export type ControlEvent =
   | {
       readonly type: 'failed';
       readonly id?: number;
-      /** `EADDRINUSE` comes with `port`. `STORAGE` is a file error, and `INTERNAL` is a broken invariant. */
-      readonly code: 'EADDRINUSE' | 'BAD_REQUEST' | 'STORAGE' | 'INTERNAL';
+      /** `STORAGE` is a file error, and `INTERNAL` is a broken invariant. */
+      readonly code: 'EADDRINUSE' | 'EACCES' | 'BAD_REQUEST' | 'STORAGE' | 'INTERNAL';
+      /** Set for `EADDRINUSE` and `EACCES`. */
       readonly port?: number;
+      readonly denial?: PortDenial | undefined;
       readonly reason: string;
     };
 

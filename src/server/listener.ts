@@ -5,7 +5,7 @@ import type { AdvertisedEndpoints } from '../broker/advertisedEndpoints.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import { listenForContainers } from './containerPort.ts';
 import type { ContainerPort, ListenerSecurity } from './control.ts';
-import { ipv6LoopbackHost, listenOnLoopback, loopbackHost } from './loopback.ts';
+import { ipv6LoopbackHost, listenOnLoopback, loopbackHost, probePort } from './loopback.ts';
 import type { ServerHost } from './serverHost.ts';
 
 /**
@@ -24,11 +24,13 @@ export interface NodeListener {
   readonly servers: Map<Server, AdvertisedEndpoints | undefined>;
   readonly sockets: Map<Socket, Connection>;
   readonly tls: ListenerSecurity['tls'];
+  /** Set while the ports of a restarting node are being opened. */
+  reopening?: Promise<void> | undefined;
 }
 
 /**
  * Opens the ports of all nodes. On failure, none stays open.
- * @throws PortInUseError if a port is in use
+ * @throws PortUnavailableError if a port is in use or denied
  */
 export async function openListeners(ports: readonly number[], host: ServerHost): Promise<NodeListener[]> {
   const listeners = ports.map(
@@ -41,8 +43,10 @@ export async function openListeners(ports: readonly number[], host: ServerHost):
       tls: host.security?.tls,
     }),
   );
+  // The ports are probed in parallel but bound in order, so that one of two competing clusters gets them all.
+  const probes = ports.map(probePort);
   try {
-    for (const listener of listeners) await listen(listener, host);
+    for (const [index, listener] of listeners.entries()) await listen(listener, host, probes[index]);
     if (host.containers !== undefined) await host.registry?.listenForContainers(host.containers);
   } catch (error) {
     for (const listener of listeners) closeListener(listener);
@@ -52,15 +56,39 @@ export async function openListeners(ports: readonly number[], host: ServerHost):
 }
 
 /**
- * Opens the ports of one node. On failure, none stays open.
- * @throws PortInUseError if a port is in use
+ * Opens the ports of a node again if they are closed, and then calls `onOpen`. Overlapping calls share one
+ * attempt.
+ * @throws PortUnavailableError if a port is in use or denied
  */
-export async function listen(listener: NodeListener, host: ServerHost): Promise<void> {
+export async function reopenListener(
+  listener: NodeListener,
+  host: ServerHost,
+  onOpen: () => void,
+): Promise<void> {
+  if (listener.servers.size === 0) {
+    listener.reopening ??= listen(listener, host)
+      .then(onOpen)
+      .finally(() => {
+        listener.reopening = undefined;
+      });
+  }
+  await listener.reopening;
+}
+
+/**
+ * Opens the ports of one node. On failure, none stays open.
+ * @throws PortUnavailableError if a port is in use or denied
+ */
+async function listen(
+  listener: NodeListener,
+  host: ServerHost,
+  probe?: Promise<readonly string[]>,
+): Promise<void> {
   const context = {
     createServer: () => createListenerServer(listener.tls),
     log: (message: string) => host.log(message),
   };
-  const first = await listenOnLoopback(listener.port, context);
+  const first = await listenOnLoopback(listener.port, context, probe);
   listener.port = first.port;
   for (const server of first.servers) listener.servers.set(server, undefined);
   const { containers } = host;

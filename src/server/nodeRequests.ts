@@ -16,7 +16,7 @@ export type NodeControls = Pick<
   | 'healAll'
 >;
 
-/** @throws RangeError if the node does not exist, or PortInUseError if its port is now in use */
+/** @throws RangeError if the node does not exist, or PortUnavailableError if its port is in use or denied */
 export async function applyNodeRequest(server: NodeControls, request: NodeRequest): Promise<void> {
   switch (request.type) {
     case 'stopNode':

@@ -12,6 +12,7 @@ import type { SchemaTools } from '../registry/schemaInspector.ts';
 import { listenForContainers } from './containerPort.ts';
 import type { ContainerListenerOptions, RegistryStatus } from './control.ts';
 import { ipv6LoopbackHost, type ListenContext, listenOnLoopback, loopbackHost } from './loopback.ts';
+import { PortUnavailableError } from './portUnavailableError.ts';
 import { RegistryLog, type RegistryLogHost } from './registryLog.ts';
 
 const maxBodyBytes = 4 * 1024 * 1024;
@@ -63,13 +64,14 @@ export class RegistryServer {
       this.#status = { url: `http://${loopbackHost}:${loopback.port}` };
     } catch (error) {
       this.#log(`the schema registry did not start: ${errorMessage(error)}`);
-      this.#status = { takenPort: port };
+      const denial = error instanceof PortUnavailableError ? error.denial : undefined;
+      this.#status = { takenPort: port, ...(denial && { denial }) };
     }
   }
 
   /**
    * Opens the port and the socket for containers, and accepts the host name that they use.
-   * @throws PortInUseError if the port is in use
+   * @throws PortUnavailableError if the port is in use or denied
    */
   async listenForContainers({ schemaRegistry, socketDirectory }: ContainerListenerOptions): Promise<void> {
     if (schemaRegistry === undefined) return;

@@ -8,7 +8,7 @@ import { isControlQuery } from '../protocol/messages/eddyControl.ts';
 import { handleClusterRequest } from './clusterRequests.ts';
 import type { ClusterRequest } from './control.ts';
 import { parseClusterRequest } from './parseClusterRequest.ts';
-import { PortInUseError } from './portInUse.ts';
+import { PortUnavailableError } from './portUnavailableError.ts';
 import type { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
 
@@ -31,7 +31,7 @@ export async function serveControlRequest(
     const response = await (change ?? handleClusterRequest(server, request));
     return { errorCode: errorCodes.NONE, errorMessage: null, result: Buffer.from(JSON.stringify(response)) };
   } catch (error) {
-    if (error instanceof RangeError || error instanceof PortInUseError)
+    if (error instanceof RangeError || error instanceof PortUnavailableError)
       return toErrorResponse(errorCodes.INVALID_REQUEST, error.message);
     host.log(`a control request failed: ${errorStack(error)}`);
     return toErrorResponse(errorCodes.UNKNOWN_SERVER_ERROR, errorMessage(error));

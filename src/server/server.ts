@@ -26,7 +26,13 @@ import type {
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 import { parseClockAdvance } from './duration.ts';
-import { closeListener, listClientIds, listen, type NodeListener, openListeners } from './listener.ts';
+import {
+  closeListener,
+  listClientIds,
+  type NodeListener,
+  openListeners,
+  reopenListener,
+} from './listener.ts';
 import { loopbackHost } from './loopback.ts';
 import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
@@ -141,7 +147,8 @@ export class KafkaServer {
    * Opens one port per node and starts the nodes. Resolves when every broker is ready. On failure, nothing
    * stays open.
    * @param ports 0 selects a free port
-   * @throws PortInUseError, StorageError if the directory is unusable, or RangeError if a topic is rejected
+   * @throws PortUnavailableError, StorageError if the directory is unusable, or RangeError if a topic is
+   * rejected
    */
   static async start(
     ports: readonly number[],
@@ -239,16 +246,13 @@ export class KafkaServer {
 
   /**
    * Restarts a node on its previous port. If the node is still stopping, waits for that first.
-   * @throws PortInUseError if the port is now in use
+   * @throws PortUnavailableError if the port is in use or denied
    */
   async startNode(nodeId: number): Promise<void> {
     const listener = this.#getListener(nodeId);
     if (this.#stopCallbacks.has(nodeId)) await this.stopNode(nodeId);
     if (getNodeState(this.#cluster, nodeId) === 'running') return;
-    if (listener.servers.size === 0) {
-      await listen(listener, this.#host);
-      this.#sockets.serve(listener);
-    }
+    await reopenListener(listener, this.#host, () => this.#sockets.serve(listener));
     this.#run(() => this.#cluster.startNode(nodeId));
   }
 

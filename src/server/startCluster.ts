@@ -40,7 +40,7 @@ interface StartClusterHost extends Omit<ServerHost, 'configs' | 'memoryLimitByte
 /**
  * Starts a cluster and creates its initial topics. A persistent cluster has written them to disk when this
  * resolves.
- * @throws PortInUseError, StorageError, or RangeError if a config or topic is rejected; nothing is left
+ * @throws PortUnavailableError, StorageError, or RangeError if a config or topic is rejected; nothing is left
  * running
  */
 export async function startCluster(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {

@@ -10,7 +10,7 @@ import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from '.
 import { EventBatcher } from './eventBatcher.ts';
 import { type InitialDisks, MemoryFileStore } from './memoryFileStore.ts';
 import { NamingGuard } from './namingGuard.ts';
-import { PortInUseError } from './portInUse.ts';
+import { PortUnavailableError } from './portUnavailableError.ts';
 import { prepareRestore } from './prepareRestore.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
@@ -156,8 +156,9 @@ function postEvent(event: ControlEvent): void {
 
 function toFailedEvent(id: number | undefined, error: unknown): ControlEvent {
   const idField = id === undefined ? {} : { id };
-  if (error instanceof PortInUseError) {
-    return { type: 'failed', ...idField, code: 'EADDRINUSE', port: error.port, reason: error.message };
+  if (error instanceof PortUnavailableError) {
+    const { port, denial, message: reason } = error;
+    return { type: 'failed', ...idField, code: denial ? 'EACCES' : 'EADDRINUSE', port, denial, reason };
   }
   if (error instanceof StorageError) {
     return { type: 'failed', ...idField, code: 'STORAGE', reason: error.message };

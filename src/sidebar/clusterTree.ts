@@ -32,7 +32,7 @@ import { asOfText, joinLabels, noMajorityText } from './labels.ts';
 import { nextStepNodes } from './nextSteps.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import { topicPublisherNodes } from './publisherItems.ts';
-import { portInUseNode, schemasNode, topicSubjectNodes } from './schemaItems.ts';
+import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
 import type { StreamsTopics } from './streamsTopics.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
@@ -264,7 +264,8 @@ function registryNodes(
   if (registry !== undefined) return [schemasNode(registry, viewOptions, l10n)];
   const embeddedRegistry =
     remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
-  return embeddedRegistry?.takenPort !== undefined ? [portInUseNode(embeddedRegistry.takenPort, l10n)] : [];
+  const { takenPort, denial } = embeddedRegistry ?? {};
+  return takenPort === undefined ? [] : [unavailablePortNode(takenPort, denial, l10n)];
 }
 
 function clusterNode(

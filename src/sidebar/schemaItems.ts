@@ -4,8 +4,10 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicForSubject } from '../client/schemas/schemaNames.ts';
+import { describePortDenial } from '../clusters/embedded/describePortDenial.ts';
 import type { RegistrySnapshot, VersionSnapshot } from '../clusters/live/registryWatcher.ts';
 import { schemaKindNames } from '../schema/schema.ts';
+import type { PortDenial } from '../server/control.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
@@ -64,14 +66,22 @@ export function schemasNode(
   ]);
 }
 
-export function portInUseNode(port: number, l10n: FormattingLocalizer): TreeNode {
+export function unavailablePortNode(
+  port: number,
+  denial: PortDenial | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
   return noticeNode('registry port', {
     label: l10n.t('Schemas'),
-    description: l10n.t('port {0} is in use', port),
-    tooltip: l10n.t(
-      'The schema registry did not start because another program uses port {0}. Select to change the port.',
-      port,
-    ),
+    description:
+      denial === undefined ? l10n.t('port {0} is in use', port) : l10n.t('port {0} is not available', port),
+    tooltip:
+      denial !== undefined
+        ? `${describePortDenial(port, denial, l10n)} ${l10n.t('Select to change the port.')}`
+        : l10n.t(
+            'The schema registry did not start because another program uses port {0}. Select to change the port.',
+            port,
+          ),
     ...warningIcon,
     command: 'workbench.action.openSettings',
     argument: 'eddy.cluster.schemaRegistry.port',

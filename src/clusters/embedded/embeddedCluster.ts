@@ -18,6 +18,7 @@ import type {
   MessagePosition,
   NodeRequest,
   NodeStatus,
+  PortDenial,
   RegistryStatus,
   ServerOptions,
 } from '../../server/control.ts';
@@ -41,7 +42,7 @@ type EmbeddedState =
 type StartResult =
   /** `isRestored` is true if a saved in-memory cluster was restored. */
   | { readonly kind: 'running'; readonly isRestored?: boolean }
-  | { readonly kind: 'portInUse'; readonly port: number }
+  | { readonly kind: 'portUnavailable'; readonly port: number; readonly denial: PortDenial | undefined }
   | { readonly kind: 'failed'; readonly reason: string };
 
 type DataRequest = Extract<ControlRequest, { readonly type: 'reset' | 'saveSnapshot' | 'restoreSnapshot' }>;
@@ -96,7 +97,7 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Starts the cluster, unless it is already starting or running. If a port is in use, the cluster stays
+   * Starts the cluster, unless it is already starting or running. If a port is unavailable, the cluster stays
    * stopped.
    */
   async start(options: ServerOptions): Promise<StartResult> {
@@ -208,9 +209,9 @@ export class EmbeddedCluster {
 
   #handleStartError(error: unknown): StartResult {
     const failure = error instanceof ControlError ? error.failure : undefined;
-    if (failure?.code === 'EADDRINUSE' && failure.port !== undefined) {
+    if (failure?.port !== undefined) {
       this.#setState({ kind: 'stopped' });
-      return { kind: 'portInUse', port: failure.port };
+      return { kind: 'portUnavailable', port: failure.port, denial: failure.denial };
     }
     const reason = errorMessage(error);
     this.#setState({ kind: 'failed', reason });

@@ -58,6 +58,18 @@ export function withFallbackPorts(options: ServerOptions): readonly ServerOption
   return [...portLists, options.ports.map(() => 0)].map((ports) => ({ ...options, ports }));
 }
 
+/** Moves the registry to a fallback port if its port is denied. The last fallback is any free port. */
+export function avoidDeniedRegistryPort(
+  options: ServerOptions,
+  deniedPorts: ReadonlySet<number>,
+): ServerOptions {
+  let port = options.schemaRegistryPort;
+  if (port === undefined || !deniedPorts.has(port)) return options;
+  while (deniedPorts.has(port) || options.ports.includes(port) || isContainerPort(options, port))
+    port += fallbackPortDistance;
+  return { ...options, schemaRegistryPort: port > maxPort ? 0 : port };
+}
+
 /** Returns true if the Compose override forwards to this port. No other port can replace it. */
 export function isContainerPort({ containers }: ServerOptions, port: number): boolean {
   return [containers?.schemaRegistry, ...(containers?.brokers ?? [])].some(
@@ -65,7 +77,9 @@ export function isContainerPort({ containers }: ServerOptions, port: number): bo
   );
 }
 
-const fallbackFirstPorts = [19_092, 29_092, 39_092];
+/** Fallback ports are far apart, because Hyper-V reserves adjacent ranges of 100 ports. */
+const fallbackPortDistance = 10_000;
+const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);
 
 function clamp(value: number, min: number, max: number): number {
   const integer = Number.isFinite(value) ? Math.trunc(value) : min;

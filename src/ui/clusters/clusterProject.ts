@@ -2,12 +2,15 @@
  * The configuration of the local cluster: reads the settings and the cluster file for each start, and gives
  * the started cluster the file's content.
  */
+
 import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
+import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { EmbeddedSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
 import { findServiceOnPort } from '../../clusters/embedded/findServiceOnPort.ts';
+import { avoidDeniedRegistryPort } from '../../clusters/embedded/serverOptions.ts';
 import {
   findRestartReason,
   planStart,
@@ -20,6 +23,7 @@ import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
 import type { ServerOptions } from '../../server/control.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { notifyRegistryMoved, notifyStartFailed } from './clusterNotifications.ts';
+import { resolveDeniedRegistryPort } from './portConflict.ts';
 import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError } from './projectFile.ts';
 import { listExplicitSettings, readClusterSettings } from './settings.ts';
 
@@ -41,6 +45,8 @@ export class ClusterProject {
   readonly #dependencies: ClusterProjectDependencies;
   readonly #dataDirectory: string;
   readonly #onDidChangeFile: () => void;
+  /** The ports that the system has denied and the user has chosen to replace, until the window closes. */
+  readonly #deniedRegistryPorts = new Set<number>();
   #file: LoadedClusterFile | undefined;
   /** The sources of the last start. */
   #sources: StartSources | undefined;
@@ -85,13 +91,22 @@ export class ClusterProject {
       if (path !== undefined) log.info(`using ${path}`);
       this.#sources = sources;
       this.file = sources.file;
-      return usesDefaultRegistryPort(sources) ? await this.#avoidServicePort(plan) : plan;
+      const { options } = usesDefaultRegistryPort(sources) ? await this.#avoidServicePort(plan) : plan;
+      return { ...plan, options: avoidDeniedRegistryPort(options, this.#deniedRegistryPorts) };
     } catch (error) {
       const describe = (reason: string) => vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
       if (path === undefined) void notifyStartFailed(errorMessage(error), log);
       else void notifyFileError(error, path, log, describe);
       return undefined;
     }
+  }
+
+  /** Prompts if the system has denied the registry's port. Returns true if later starts use another one. */
+  async replaceDeniedRegistryPort(status: ClusterStatus): Promise<boolean> {
+    const port =
+      status.kind === 'running' ? await resolveDeniedRegistryPort(status.schemaRegistry) : undefined;
+    if (port !== undefined) this.#deniedRegistryPorts.add(port);
+    return port !== undefined;
   }
 
   /**
@@ -114,7 +129,7 @@ export class ClusterProject {
       content.schemas !== undefined
     ) {
       const message = vscode.l10n.t(
-        'The schemas of the cluster file were not registered, because port {0} is in use. Set another port for the schema registry.',
+        'The schemas of the cluster file were not registered, because port {0} is not available. Set another port for the schema registry.',
         String(options.schemaRegistryPort),
       );
       void vscode.window.showWarningMessage(message);

@@ -33,7 +33,7 @@ import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRestored, notifyStartFailed, offerRestart } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, localProfile } from './createConnection.ts';
-import { resolvePortConflict } from './portConflict.ts';
+import { type PortConflictResolution, resolvePortConflict } from './portConflict.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
@@ -266,7 +266,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#attach({ bootstrapServers, owner, schemaRegistry });
   }
 
-  /** @param fallbacks Options to try in order if a port is in use, before the user is prompted. */
+  /** @param fallbacks Options to try in order if a port is unavailable, before the user is prompted. */
   async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
     const log = (message: string): void => this.#log.warn(message);
     const result = await withStartupMarker({ file: this.project.file, options, log }, () =>
@@ -274,16 +274,19 @@ export class LocalCluster implements vscode.Disposable {
     );
     switch (result.kind) {
       case 'running':
-        return;
+        return void this.#offerOtherRegistryPort(options);
       case 'failed':
         this.#log.error(`cluster did not start: ${result.reason}`);
         if (this.#embedded.state.kind === 'failed') void notifyStartFailed(result.reason, this.#log);
         return;
-      case 'portInUse': {
-        this.#log.warn(`port ${result.port} is in use`);
+      case 'portUnavailable': {
+        this.#log.warn(`port ${result.port} is ${result.denial ?? 'in use'}`);
         const [next, ...rest] = fallbacks;
         return next === undefined
-          ? await this.#resolvePortConflict(result.port, options)
+          ? await this.#applyResolution(
+              await resolvePortConflict(result, options, this.#attachClient),
+              options,
+            )
           : await this.#startWith(next, rest);
       }
     }
@@ -325,8 +328,12 @@ export class LocalCluster implements vscode.Disposable {
     await this.#startWith({ ...options, storage: { ...options.storage, restoresStrays: true } });
   }
 
-  async #resolvePortConflict(port: number, options: ServerOptions): Promise<void> {
-    const resolution = await resolvePortConflict(port, options, this.#attachClient);
+  async #offerOtherRegistryPort(options: ServerOptions): Promise<void> {
+    const isReplaced = await this.project.replaceDeniedRegistryPort(this.status);
+    if (isReplaced && this.#options === options) await this.restartWithData();
+  }
+
+  async #applyResolution(resolution: PortConflictResolution, options: ServerOptions): Promise<void> {
     switch (resolution.kind) {
       case 'attach':
         this.#attachClient = resolution.security;

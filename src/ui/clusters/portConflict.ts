@@ -1,16 +1,17 @@
 /**
- * Handles a cluster port that is in use. If the port belongs to an Eddy cluster on this machine, typically in
- * another window, this window attaches without a prompt. Otherwise the user is prompted, and the prompt names
- * the process if it can be identified.
+ * Handles a cluster port that is in use or denied. If the port belongs to an Eddy cluster on this machine,
+ * typically in another window, this window attaches without a prompt. Otherwise the user is prompted, and the
+ * prompt names the process if it can be identified.
  */
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 import type { AttachedCluster } from '../../clusters/embedded/attachedClusterMonitor.ts';
+import { describePortDenial } from '../../clusters/embedded/describePortDenial.ts';
 import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
 import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
 import { isContainerPort } from '../../clusters/embedded/serverOptions.ts';
-import type { ServerOptions } from '../../server/control.ts';
+import type { PortDenial, RegistryStatus, ServerOptions } from '../../server/control.ts';
 import { clusterSection } from './settings.ts';
 
 export type PortConflictResolution =
@@ -20,10 +21,11 @@ export type PortConflictResolution =
 
 /** @param eddySecurity The credentials that this window uses to connect to an Eddy cluster. */
 export async function resolvePortConflict(
-  takenPort: number,
+  { port: takenPort, denial }: { readonly port: number; readonly denial: PortDenial | undefined },
   options: ServerOptions,
   eddySecurity: ClusterSecurity,
 ): Promise<PortConflictResolution> {
+  if (denial !== undefined) return await resolveDeniedPort(takenPort, denial, options);
   // If `eddy broker` runs the same project, it holds the first broker's port too.
   const isForContainers = isContainerPort(options, takenPort);
   const port = (isForContainers && options.ports[0]) || takenPort;
@@ -53,24 +55,63 @@ export async function resolvePortConflict(
   if (attachResolution !== undefined && isThisMachine(cluster?.machine))
     return { ...attachResolution, schemaRegistry: cluster?.schemaRegistry };
   const attachLabel = vscode.l10n.t('Attach to Cluster');
-  const otherPortsLabel = vscode.l10n.t('Use Other Ports');
-  const settingsLabel = vscode.l10n.t('Open Settings');
   const inUseMessage = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
   const kafkaNote =
     attachResolution === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
   const choices = [
     ...(attachResolution === undefined ? [] : [attachLabel]),
-    ...(isForContainers ? [] : [otherPortsLabel]),
-    settingsLabel,
+    ...(isForContainers ? [] : [otherPortsLabel()]),
   ];
-  const choice = await vscode.window.showWarningMessage(inUseMessage + kafkaNote, ...choices);
-  if (choice === settingsLabel) {
-    await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`);
-  }
+  const choice = await prompt(inUseMessage + kafkaNote, choices, 'port');
   if (choice === attachLabel && attachResolution !== undefined) {
     return attachResolution;
   }
-  return { kind: choice === otherPortsLabel ? 'otherPorts' : 'nothing' };
+  return { kind: choice === otherPortsLabel() ? 'otherPorts' : 'nothing' };
+}
+
+/**
+ * Prompts if the system has denied the registry's port. Returns that port if the user selects another one.
+ */
+export async function resolveDeniedRegistryPort(
+  status: RegistryStatus | undefined,
+): Promise<number | undefined> {
+  if (status?.denial === undefined) return undefined;
+  const reason = describePortDenial(status.takenPort, status.denial, vscode.l10n);
+  const message = vscode.l10n.t('The schema registry did not start. {0}', reason);
+  const choice = await prompt(message, [otherPortsLabel()], 'schemaRegistry.port');
+  return choice === otherPortsLabel() ? status.takenPort : undefined;
+}
+
+async function resolveDeniedPort(
+  port: number,
+  denial: PortDenial,
+  options: ServerOptions,
+): Promise<PortConflictResolution> {
+  const reason = describePortDenial(port, denial, vscode.l10n);
+  if (isContainerPort(options, port)) {
+    const advice = vscode.l10n.t(
+      'Eddy needs it for containers. Change "port" in the cluster file and generate the Compose override again.',
+    );
+    void vscode.window.showErrorMessage(`${reason} ${advice}`);
+    return { kind: 'nothing' };
+  }
+  const choice = await prompt(reason, [otherPortsLabel()], 'port');
+  return { kind: choice === otherPortsLabel() ? 'otherPorts' : 'nothing' };
+}
+
+const otherPortsLabel = (): string => vscode.l10n.t('Use Other Ports');
+
+/** Shows a warning with the choices, and with a button that opens the port's setting. */
+async function prompt(
+  message: string,
+  choices: readonly string[],
+  setting: string,
+): Promise<string | undefined> {
+  const settingsLabel = vscode.l10n.t('Open Settings');
+  const choice = await vscode.window.showWarningMessage(message, ...choices, settingsLabel);
+  if (choice === settingsLabel)
+    await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.${setting}`);
+  return choice;
 }
 
 /** Another Kafka does not know Eddy's users, but a development broker usually requires no login. */

@@ -161,9 +161,20 @@ describe('EmbeddedCluster', () => {
       port: 9093,
       reason: 'in use',
     }));
-    assert.deepEqual(await cluster.start(options), { kind: 'portInUse', port: 9093 });
+    assert.deepEqual(await cluster.start(options), {
+      kind: 'portUnavailable',
+      port: 9093,
+      denial: undefined,
+    });
     assert.equal(cluster.state.kind, 'stopped');
     assert.equal(workers[0]?.terminated, true);
+  });
+
+  it('reports a port that the system denies, so that other ports can be tried', async () => {
+    const denied = { port: 9092, denial: 'reserved' } as const;
+    const { cluster } = setup(({ id }) => ({ type: 'failed', id, code: 'EACCES', ...denied, reason: '' }));
+    assert.deepEqual(await cluster.start(options), { kind: 'portUnavailable', ...denied });
+    assert.equal(cluster.state.kind, 'stopped');
   });
 
   it('fails with the reason when the worker cannot start', async () => {

@@ -1,7 +1,11 @@
 /** Tests converting settings, which may be invalid, to server options. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { toServerOptions, withFallbackPorts } from '../../../../src/clusters/embedded/serverOptions.ts';
+import {
+  avoidDeniedRegistryPort,
+  toServerOptions,
+  withFallbackPorts,
+} from '../../../../src/clusters/embedded/serverOptions.ts';
 
 const defaults = {
   brokers: 3,
@@ -79,5 +83,24 @@ describe('server options', () => {
     const attempts = withFallbackPorts(toServerOptions(defaults, directory)).map(({ ports }) => ports);
     assert.deepEqual(attempts[0], [19092, 19093, 19094]);
     assert.deepEqual(attempts.at(-1), [0, 0, 0]);
+  });
+});
+
+describe('avoidDeniedRegistryPort', () => {
+  it('leaves the reserved range, skips ports that are denied or needed, and ends with any free port', () => {
+    const select = (schemaRegistryPort: number, ...denied: number[]) => {
+      const options = toServerOptions({ ...defaults, port: 19_092, schemaRegistryPort }, directory);
+      return avoidDeniedRegistryPort(options, new Set(denied)).schemaRegistryPort;
+    };
+    assert.deepEqual(
+      [
+        select(8_081, 8_082),
+        select(8_081, 8_081),
+        select(8_081, 8_081, 18_081),
+        select(9_092, 9_092),
+        select(60_000, 60_000),
+      ],
+      [8_081, 18_081, 28_081, 29_092, 0],
+    );
   });
 });
