@@ -205,7 +205,8 @@ export class Connection {
     const handler = this.#host.handlers.get(header.apiKey) as Handler;
     const { api } = handler;
     if (authenticator !== undefined && !authenticator.allows(api.key, broker.timers.now)) {
-      throw new ProtocolError(`${api.name} is not allowed before authentication`);
+      const reason = authenticator.rejectionReason ?? `${api.name} is not allowed before authentication`;
+      throw new ProtocolError(reason);
     }
     if (header.apiVersion < api.minVersion || header.apiVersion > api.maxVersion) {
       this.#rejectVersion(header, slot);

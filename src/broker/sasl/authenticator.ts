@@ -44,6 +44,7 @@ export class Authenticator {
     | { readonly mechanism: string; readonly saslExchange: SaslExchange; readonly usesRawTokens: boolean }
     | undefined;
   #session: SaslSession | undefined;
+  #rejectionReason: string | undefined;
 
   constructor(options: AuthenticatorOptions) {
     this.#options = options;
@@ -52,6 +53,14 @@ export class Authenticator {
   /** The authenticated user. */
   get principal(): string | undefined {
     return this.#session?.principal;
+  }
+
+  /**
+   * The reason for an error challenge that the client has not acknowledged. KafkaJS treats such a challenge
+   * as success, and sends its next request.
+   */
+  get rejectionReason(): string | undefined {
+    return this.#rejectionReason;
   }
 
   /** True if the next frame is a raw token instead of a request, which is the case after SaslHandshake v0. */
@@ -94,7 +103,8 @@ export class Authenticator {
       return errorResult(errorCodes.ILLEGAL_SASL_STATE, message);
     }
     try {
-      const { challenge, principal, expiresAt } = exchange.saslExchange.evaluate(token, now);
+      const { challenge, principal, expiresAt, rejectionReason } = exchange.saslExchange.evaluate(token, now);
+      this.#rejectionReason = rejectionReason;
       if (principal === undefined) return successResult(challenge, 0);
       return successResult(challenge, this.#startSession(exchange.mechanism, principal, now, expiresAt));
     } catch (error) {

@@ -30,6 +30,8 @@ export interface SaslStep {
   readonly principal?: string;
   /** When the credential expires, in milliseconds since the epoch. Omitted if it does not expire. */
   readonly expiresAt?: number;
+  /** Set if the challenge reports an error. For the cluster's log. */
+  readonly rejectionReason?: string;
 }
 
 /**

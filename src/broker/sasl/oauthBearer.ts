@@ -46,7 +46,7 @@ function createExchange(check: CheckToken): SaslExchange {
       if ('status' in result) {
         const errorJson = formatErrorJson(result.status, result.scope);
         failure = new SaslFailure(errorJson, result.reason);
-        return { challenge: Buffer.from(errorJson) };
+        return { challenge: Buffer.from(errorJson), rejectionReason: result.reason };
       }
       if (authorizationId !== undefined && authorizationId !== result.principal) {
         throw new SaslFailure(

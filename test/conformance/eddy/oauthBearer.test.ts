@@ -33,6 +33,19 @@ describe('a cluster with OAUTHBEARER authentication', () => {
     assert.match(cluster.stderr, /rejected: it expired at/);
   });
 
+  it('logs why it rejects the token of KafkaJS, which does not acknowledge the error', async () => {
+    const cluster = await start();
+    const admin = new Kafka({
+      brokers: [...cluster.servers],
+      logLevel: logLevel.NOTHING,
+      retry: { retries: 0 },
+      sasl: { mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: 'text' }) },
+    }).admin();
+    clean.defer(() => admin.disconnect());
+    await assert.rejects(admin.connect().then(() => admin.listTopics()));
+    await eventually('the reason is logged', () => /rejected: it is not a JSON/.exec(cluster.stderr)?.[0]);
+  });
+
   it('authenticates KafkaJS, and re-authenticates it when its token expires', async () => {
     const cluster = await start('--authorizer', '--super-user', 'anna');
     const tokenRequests: number[] = [];
