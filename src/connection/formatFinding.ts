@@ -81,7 +81,8 @@ function formatProtocolFinding(finding: ProtocolFinding | CertificateResult, l10
     case 'passwordRejected':
       return l10n.t(
         'Authentication failed: {0} Check the user name and password.',
-        withPeriod(finding.reason),
+        // The broker's message starts with the same words.
+        withPeriod(finding.reason.replace(/^Authentication failed(?::| during authentication due to) /, '')),
       );
     case 'loginFailed':
       return l10n.t('The login failed: {0}', finding.reason);

@@ -99,7 +99,7 @@ describe('a cluster with TLS and SASL', () => {
       ].join('\n');
     for (const [text, code, pattern] of [
       [settings('secret', 'broker.pem'), 0, /^$/],
-      [settings('wrong', 'broker.pem'), 3, /^eddy: Authentication failed: .+\. Check the user name/],
+      [settings('wrong', 'broker.pem'), 3, /^eddy: Authentication failed: invalid .+\. Check the user name/],
       [settings('secret', 'other.pem'), 3, /not signed by a trusted CA/],
     ] as const) {
       writeFileSync(file, text);
