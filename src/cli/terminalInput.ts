@@ -14,7 +14,7 @@ const ctrlZ = 0x1a;
 
 export function readTerminal(input: AsyncIterable<Buffer>, platform = process.platform): TerminalInput {
   return platform === 'win32'
-    ? { chunks: readUntilEndKey(input), endKeys: 'Ctrl+Z and then Enter' }
+    ? { chunks: readUntilEndKey(input), endKeys: 'Ctrl+D and then Enter' }
     : { chunks: input, endKeys: 'Ctrl+D' };
 }
 

@@ -12,7 +12,7 @@ describe('readTerminal', () => {
       const input = type('서울\r\n', `last${key}\r\n`, 'ignored\r\n');
       const { chunks, endKeys } = readTerminal(input, 'win32');
       assert.equal(await text(chunks), '서울\r\nlast');
-      assert.equal(endKeys, 'Ctrl+Z and then Enter');
+      assert.equal(endKeys, 'Ctrl+D and then Enter');
       assert.ok(input.destroyed);
     });
   }
