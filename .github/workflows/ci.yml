@@ -1,0 +1,65 @@
+# Tests Eddy on Linux, Windows and macOS, and builds the VSIX and the npm package on each.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+      # This Node.js runs npm. The scripts use the version in package.json.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci --no-audit --no-fund
+
+      - name: Run npm test
+        if: runner.os == 'Linux'
+        run: npm test
+
+      # The other unit tests depend on /proc, POSIX programs, file modes or path separators.
+      - name: Run the checks, the portable unit tests and the simulation
+        if: runner.os != 'Linux'
+        run: |
+          npm run check
+          npx mocha --reporter dot test/unit/{base,broker,diagnosis,faults,kafkaFile,messages,naming,protocol,registry,scan,schema} --recursive --extension .test.ts
+          npm run test:simulation
+      - name: Test the command line and the npm package on Windows
+        if: runner.os == 'Windows'
+        run: npm run test:wine
+      - name: Test the command line and the npm package on macOS
+        if: runner.os == 'macOS'
+        run: npm test -- package
+
+      - name: Build both packages
+        run: |
+          npm pack
+          npm run package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages-${{ runner.os }}
+          path: |
+            dist/vsix/*.vsix
+            eddy-kafka-*.tgz
+          if-no-files-found: error
