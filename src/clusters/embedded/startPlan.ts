@@ -136,7 +136,7 @@ function addFileUsers(
       ...settings,
       protocol: usesTls(settings) ? 'SASL_SSL' : 'SASL_PLAINTEXT',
       mechanisms: mechanismsByStrength.filter((name) => security?.sasl?.mechanisms.includes(name)),
-      users: [...new Set([...Object.keys(users), ...settings.users])],
+      users: [...new Set([...Object.keys(users), ...(usesSasl(settings) ? settings.users : [])])],
       authorizer: security?.authorizer !== undefined,
       superUsers: [...new Set([...superUsers, ...settings.superUsers])],
     },

@@ -11,6 +11,7 @@ import {
   type SecuritySettings,
   sanitizeSecuritySettings,
 } from '../../clusters/embedded/embeddedSecurity.ts';
+import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -47,7 +48,10 @@ export function registerSecurity(
       await vscode.window.showTextDocument(vscode.Uri.file(keys.caFile));
     },
     async 'eddy.cluster.setPassword'({ user }) {
-      if (await promptForPassword(keys, user)) await offerRestart();
+      const file = clusters.local.projectFile;
+      if (user !== undefined && file !== undefined && isFileUser(user, file.content.users))
+        await offerClusterFile(user, file.path);
+      else if (await promptForPassword(keys, user)) await offerRestart();
     },
   } satisfies Handlers;
 }
@@ -85,6 +89,22 @@ function createRestartPrompt(
     );
     if ((await vscode.window.showInformationMessage(restartedMessage, show)) === show) await showSetup();
   };
+}
+
+/** Returns true if the password comes from the cluster file. A user in the settings overrides the file. */
+function isFileUser(user: string, fileUsers: Readonly<Record<string, string>> = {}): boolean {
+  const settings = readSecuritySettings();
+  return Object.hasOwn(fileUsers, user) && !(usesSasl(settings) && settings.users.includes(user));
+}
+
+async function offerClusterFile(user: string, path: string): Promise<void> {
+  const open = vscode.l10n.t('Open File');
+  const message = vscode.l10n.t(
+    'The password of "{0}" comes from the cluster file. To change it, edit "users" in that file.',
+    user,
+  );
+  if ((await vscode.window.showInformationMessage(message, open)) === open)
+    await vscode.window.showTextDocument(vscode.Uri.file(path));
 }
 
 async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {

@@ -117,6 +117,12 @@ describe('planStart', () => {
     assert.equal(plan.security.keys.passwords.get('app'), 'a');
   });
 
+  it('omits the users of the settings if only the file turns on SASL, because they cannot log in', () => {
+    const security = { ...noSecurity, settings: { ...noSecurity.settings, users: ['app'] } };
+    const plan = planStart({ ...sources({ users: { admin: 'a' } }), security });
+    assert.deepEqual(plan.security.settings.users, ['admin']);
+  });
+
   it('never offers the ports of the container listener as other ports', () => {
     const { options } = planStart(sources({ brokers: 1, containers }));
     assert.deepEqual([isContainerPort(options, 19_092), isContainerPort(options, 9092)], [true, false]);
