@@ -38,10 +38,12 @@ export function findRunBlockers(
 ): readonly RunBlocker[] {
   const { l10n, variables } = context;
   const lines = LineIndex.forEditor(file.text);
+  const isForSelectedCluster = actions.every((action) => checkGuard(file, action, context) === undefined);
   const problems = [
     ...diagnoseFile(file, variables.functions),
     ...expressionProblems(file),
-    ...missingVariables(file, variables),
+    // Each cluster has its own variables, so on the wrong cluster a missing variable would hide the cause.
+    ...(isForSelectedCluster ? missingVariables(file, variables) : []),
   ]
     .filter(({ severity, code }) => severity === 'error' || blockingWarnings.includes(code))
     .sort((a, b) => a.start - b.start)
@@ -99,16 +101,14 @@ function findIgnoredLines({ text }: KafkaFile, actions: readonly RunAction[]): r
     .map(({ index }) => lines.lineAt(index));
 }
 
-function checkCluster(
-  file: KafkaFile,
-  action: RunAction,
-  { service, brokers, l10n }: RunContext,
-): string | undefined {
-  const guardError = checkClusterGuard(
-    clusterAt(file, action.kind === 'step' ? undefined : action.positionedBlock),
-    service.profile,
-    l10n,
-  );
+function checkGuard(file: KafkaFile, action: RunAction, { service, l10n }: RunContext): string | undefined {
+  const cluster = clusterAt(file, action.kind === 'step' ? undefined : action.positionedBlock);
+  return checkClusterGuard(cluster, service.profile, l10n);
+}
+
+function checkCluster(file: KafkaFile, action: RunAction, context: RunContext): string | undefined {
+  const { brokers, l10n } = context;
+  const guardError = checkGuard(file, action, context);
   if (guardError !== undefined || action.kind !== 'step') return guardError;
   const { text } = action.pragma.value;
   const step = readStep(text);

@@ -38,6 +38,7 @@ describe('run blockers', () => {
     ['-- @do: fault registry', 1, /requires an Eddy cluster/],
     ['-- @do: wait 1s\n-- @do: kill 2', 2, /requires an Eddy cluster/],
     [`${producer}{}\n###\n${consumer}-- @cluster: prod`, 5, /cluster "prod"/],
+    [`-- @cluster: prod\n${producer}{{region}}`, 2, /cluster "prod"/],
     ['-- nothing', 1, /no PRODUCER or CONSUMER/],
   ] as const) {
     it(`does not run ${JSON.stringify(text)}`, async () => {
