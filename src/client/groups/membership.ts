@@ -158,7 +158,7 @@ export class Membership {
   }
 
   async #run(): Promise<void> {
-    while (!this.#abort.signal.aborted) {
+    for (let isFirstAttempt = true; !this.#abort.signal.aborted; isFirstAttempt = false) {
       try {
         await this.#protocol.join();
       } catch (error) {
@@ -167,7 +167,8 @@ export class Membership {
           break;
         }
         if (!rejoinErrors.has(reason.name)) {
-          this.#handlers.onError(reason);
+          // The first lookup in a new cluster always fails, because it only creates the offsets topic.
+          if (!isFirstAttempt || reason.name !== 'COORDINATOR_NOT_AVAILABLE') this.#handlers.onError(reason);
           if (!reason.retriable) {
             break;
           }
