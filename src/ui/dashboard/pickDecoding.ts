@@ -68,8 +68,14 @@ export async function pickDecoding(options: DecodingOptions): Promise<DecodingSe
     picker.onDidHide(() => resolve(undefined));
     picker.show();
   });
-  picker.dispose();
-  return await item?.pick?.();
+  // The picker stays open until the next prompt replaces it. Closing it would return the focus to the
+  // dashboard after a delay, and that would close the next prompt.
+  picker.busy = true;
+  try {
+    return await item?.pick?.();
+  } finally {
+    picker.dispose();
+  }
 }
 
 function generalItems({
