@@ -20,7 +20,8 @@ export async function openManual(extensionUri: vscode.Uri, location: unknown): P
   const [, page = 'README.md', fragment = ''] = match ?? [];
   const uri = vscode.Uri.joinPath(extensionUri, 'docs', page).with({ fragment });
   try {
-    await vscode.commands.executeCommand('markdown.showPreview', uri);
+    // An unlocked preview would replace the user's own, and would follow the active Markdown editor.
+    await vscode.commands.executeCommand('markdown.showPreview', uri, undefined, { locked: true });
   } catch (cause) {
     const message = vscode.l10n.t(
       'Cannot open the manual, because the Markdown preview is not available. Enable the built-in extension "Markdown Language Features".',
