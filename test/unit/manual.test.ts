@@ -9,7 +9,9 @@ import { commandNames, helpText } from '../../src/cli/help.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const paths = globSync(['README.md', 'docs/*.md'], { cwd: root }).map((path) => path.replaceAll('\\', '/'));
+const paths = globSync(['README.md', 'media/*.md', 'docs/*.md'], { cwd: root }).map((path) =>
+  path.replaceAll('\\', '/'),
+);
 const pages = new Map(paths.map((path) => [path, read(path)]));
 const koreanReadme = 'docs/README.ko.md';
 const manual = [...pages].flatMap(([path, text]) => (path === koreanReadme ? [] : text)).join('\n');
