@@ -1,5 +1,6 @@
 /** Starts an in-process cluster on a data directory and free ports, in the same way as the extension does. */
 import type { ServerOptions } from '../../src/server/control.ts';
+import type { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
 import { startCluster } from '../../src/server/startCluster.ts';
 import { RawClient } from './rawClient.ts';
 
@@ -7,11 +8,13 @@ export interface StoredCluster {
   readonly wire: RawClient;
   /** The log lines so far. */
   readonly lines: readonly string[];
+  readonly registryUrl: string | undefined;
   close(): Promise<void>;
 }
 
+/** @param source a data directory, or the file of a saved in-memory cluster */
 export async function startStoredCluster(
-  directory: string,
+  source: string | MemoryFileStore,
   options: Partial<ServerOptions> = {},
 ): Promise<StoredCluster> {
   const lines: string[] = [];
@@ -22,7 +25,7 @@ export async function startStoredCluster(
     defaultReplicationFactor: 3,
     memoryLimitMebibytes: 256,
     topics: [],
-    storage: { directory, flush: 'os' as const },
+    ...(typeof source === 'string' && { storage: { directory: source, flush: 'os' as const } }),
   };
   const server = await startCluster(
     { ...defaults, ...options },
@@ -32,8 +35,14 @@ export async function startStoredCluster(
       },
       log: (line) => lines.push(line),
       memoryChanged: () => {},
+      disks: typeof source === 'string' ? undefined : source.disks,
     },
   );
   const wire = new RawClient(server.listening[0]?.port ?? 0);
-  return { wire, lines, close: async () => void (await server.close()) };
+  return {
+    wire,
+    lines,
+    registryUrl: server.schemaRegistry?.url,
+    close: async () => void (await server.close()),
+  };
 }

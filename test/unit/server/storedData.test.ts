@@ -7,6 +7,7 @@ import { cpSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
+import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import { accounts, committed, groupId, orders } from '../../storedData/contents.ts';
 import { unpack } from '../../storedData/packed.ts';
 import { type StoredCluster, startStoredCluster } from '../../storedData/startStoredCluster.ts';
@@ -21,8 +22,11 @@ describe('stored data', () => {
   const running: StoredCluster[] = [];
   afterEach(() => Promise.all(running.splice(0).map((cluster) => cluster.close())));
 
-  const start = async (path = directory(), options: Partial<ServerOptions> = {}): Promise<StoredCluster> => {
-    const cluster = await startStoredCluster(path, options);
+  const start = async (
+    source: string | MemoryFileStore = directory(),
+    options: Partial<ServerOptions> = {},
+  ): Promise<StoredCluster> => {
+    const cluster = await startStoredCluster(source, options);
     running.push(cluster);
     return cluster;
   };
@@ -39,6 +43,18 @@ describe('stored data', () => {
       }
     });
   }
+
+  it('loads all data and schemas of a format 1 cluster with a registry', async () => {
+    unpack('format-1-registry', directory());
+    await assertAllDataAndSchemas(await start(directory(), { schemaRegistryPort: 0 }));
+  });
+
+  it('loads all data and schemas of a saved in-memory cluster', async () => {
+    unpack('format-1-memory', directory());
+    const store = await MemoryFileStore.open(join(directory(), 'saved'), [1, 2, 3], assert.fail);
+    assert.ok(store);
+    await assertAllDataAndSchemas(await start(store, { schemaRegistryPort: 0 }));
+  });
 
   const metadata = '__cluster_metadata-0';
   const oldSegment = 'node-1/orders-0/00000000000000000000.log';
@@ -125,8 +141,22 @@ async function flipBit(path: string): Promise<void> {
   await writeFile(path, bytes);
 }
 
+async function assertAllDataAndSchemas(cluster: StoredCluster): Promise<void> {
+  await assertAllData(cluster, ['_schemas']);
+  const read = async (path: string): Promise<unknown> =>
+    (await fetch(`${cluster.registryUrl}${path}`)).json();
+  assert.partialDeepStrictEqual(await read('/subjects/orders-value/versions/1'), {
+    id: 1,
+    schema: '"string"',
+  });
+  assert.partialDeepStrictEqual(await read('/config/orders-value'), { compatibilityLevel: 'FORWARD' });
+}
+
 async function assertAllData({ wire }: StoredCluster, extraTopics: readonly string[] = []): Promise<void> {
-  assert.deepEqual(await wire.topics(), ['__consumer_offsets', accounts.name, ...extraTopics, orders.name]);
+  assert.deepEqual(
+    await wire.topics(),
+    ['__consumer_offsets', accounts.name, ...extraTopics, orders.name].sort(),
+  );
   assert.deepEqual(await wire.read(orders.name), expectedOrders);
   const values = (await wire.read(accounts.name)).map((record) => record.slice(record.indexOf(':') + 1));
   assert.deepEqual(new Map(values.map((value) => [value.split('=')[0], value])), latest);
