@@ -1,7 +1,7 @@
 /**
- * The contents of the packed clusters, which are the same in every data format. The `stopped` and `killed`
- * directories have the format of commit 3accc44. Commit 16474260 wrote the `registry` directory and the
- * `memory` file, which also have the subject `orders-value`.
+ * The contents of the packed clusters, which are the same in every data format. Commit 3accc44 wrote the two
+ * `oldest` directories. Commit 16474260 wrote the `registry` directory and the `memory` file, which also have
+ * the subject `orders-value`.
  */
 
 /** A topic with config overrides and one segment for each round of messages. */

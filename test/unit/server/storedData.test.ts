@@ -31,9 +31,9 @@ describe('stored data', () => {
     return cluster;
   };
 
-  for (const shutdown of ['stopped', 'killed']) {
-    it(`loads all data of a format 1 cluster that was ${shutdown}`, async () => {
-      unpack(`format-1-${shutdown}`, directory());
+  for (const fixture of ['stopped', 'killed', 'oldest-stopped', 'oldest-killed']) {
+    it(`loads all data of a format 1 cluster: ${fixture}`, async () => {
+      unpack(`format-1-${fixture}`, directory());
       // The second round loads the files that the first round wrote.
       for (let round = 0; round < 2; round++) {
         const cluster = await start();
