@@ -4,7 +4,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.stereotype.Component;
 
-/** Tells the world of orders, and hears of coupons. */
+/** Publishes order events and consumes coupon events. */
 @Component
 public class OrderEvents {
   static final String ORDER_CREATED = "orderCreated";
