@@ -140,6 +140,7 @@ export {
   stub as languages,
   stub as ProgressLocation,
   stub as QuickInputButtons,
+  stub as QuickPickItemKind,
   stub as StatusBarAlignment,
   stub as TestRunProfileKind,
   stub as tests,
