@@ -30,8 +30,13 @@ export function restoreLogs(
       report(`${directory} has no readable topic ID: moved aside to ${strayName}`, 'movedAside');
       continue;
     }
-    if (node.readTopicId(directory) !== topicId)
+    const storedId = node.readTopicId(directory);
+    if (storedId !== topicId) {
       storage.replace(`${directory}/${partitionMetadataName}`, writePartitionMetadata(topicId));
+      const otherTopic = image.topicsById.get(storedId ?? '')?.name;
+      if (otherTopic !== undefined)
+        report(`${directory} was shared with the topic ${otherTopic}, and may contain its messages`, 'lost');
+    }
     const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
     const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
     const checkpointedHighWatermark = node.checkpointedHighWatermark(directory);
@@ -45,7 +50,8 @@ export function restoreLogs(
 
 /**
  * Returns the topic ID stored in the directory. Falls back to the ID in the metadata if the stored one is
- * missing or corrupted.
+ * missing or corrupted, or belongs to a topic whose name differs only in case. Version 0.1 stored such topics
+ * in one directory if the disk ignored case.
  */
 function resolveTopicId(
   node: StoredNode,
@@ -55,7 +61,9 @@ function resolveTopicId(
   const storedId = node.readTopicId(directory);
   const topicImage = image.topicsByName.get(topic);
   if (topicImage?.partitions[partition]?.replicas.includes(node.recovery.nodeId) !== true) return storedId;
-  return storedId === undefined || isCorruptedId(storedId, topicImage.id) ? topicImage.id : storedId;
+  if (storedId === undefined || isCorruptedId(storedId, topicImage.id)) return topicImage.id;
+  const isShared = image.topicsById.get(storedId)?.name.toLowerCase() === topic.toLowerCase();
+  return isShared ? topicImage.id : storedId;
 }
 
 /**

@@ -1,11 +1,12 @@
 /** Tests a data directory with topics whose names differ only in case, or are reserved on Windows. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
 import { readNodeFiles } from '../../../src/server/dataDirectory.ts';
 import { Persistence } from '../../../src/server/persistence.ts';
 import { completeRestore, stageRestore } from '../../../src/server/stagedRestore.ts';
+import { type StoredCluster, startStoredCluster } from '../../storedData/startStoredCluster.ts';
 import { createBatch, noon } from '../broker/log/batches.ts';
 import { useFileSystemDoubles } from '../fileSystemDoubles.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
@@ -84,6 +85,30 @@ describe('directory aliases', () => {
       mkdirSync(join(directory(), 'node-1', 'Orders-0'));
       await append('orders');
       assert.deepEqual(listDirectories(), ['Orders-0', 'orders+1-0']);
+    });
+
+    it('separates two topics that shared a directory in version 0.1, and reports it', async () => {
+      const withCluster = async (action: (cluster: StoredCluster) => Promise<void>): Promise<void> => {
+        const cluster = await startStoredCluster(directory());
+        await action(cluster).finally(cluster.close);
+      };
+      await withCluster(async ({ wire }) => {
+        for (const name of ['Orders', 'orders']) await wire.createTopic(name, {});
+        await wire.produce('Orders', ['a']);
+        assert.deepEqual(await wire.read('orders'), []);
+      });
+      for (const node of ['node-1', 'node-2', 'node-3']) {
+        const path = (name: string): string => join(directory(), node, name);
+        renameSync(path('orders+1-0/partition.metadata'), path('Orders-0/partition.metadata'));
+        rmSync(path('orders+1-0'), { recursive: true });
+      }
+      await withCluster(async ({ wire, lines }) => {
+        assert.match(lines.join(), /Orders-0 was shared with the topic orders/);
+        await wire.produce('orders', ['b']);
+      });
+      await withCluster(async ({ wire }) => {
+        assert.deepEqual([await wire.read('Orders'), await wire.read('orders')], [['0:a'], ['0:b']]);
+      });
     });
 
     it('restores a snapshot with such topics', async () => {
