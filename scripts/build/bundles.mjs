@@ -1,0 +1,128 @@
+/**
+ * The table of the shipped bundles and of the files that are copied unchanged. Code that only some sessions
+ * need (schemas, fake data, YAML, key stores, project files, the linter's parser) goes into separate bundles
+ * that load on first use.
+ */
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { asciiOutput, lazyBundles, lazyModules, sharedLibraries, withoutUnusedEncodings } from './plugins.mjs';
+
+const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+
+const common = {
+  bundle: true,
+  outdir: 'dist',
+  logLevel: 'warning',
+  metafile: true,
+};
+
+const node = {
+  ...common,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node22',
+  outExtension: { '.js': '.cjs' },
+  // The extension host loads the bundles as CommonJS, so convert dynamic imports to `require` calls.
+  supported: { 'dynamic-import': false },
+  // jsonc-parser needs its ESM entry because bundlers cannot follow the imports of its CommonJS entry.
+  alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
+  banner: { js: "const importMetaUrl = require('node:url').pathToFileURL(__filename).href;" },
+  define: { 'import.meta.url': 'importMetaUrl', 'import.meta.main': 'false' },
+};
+
+/** The esbuild options of each name that `--only` accepts. */
+export const builds = {
+  extension: {
+    ...node,
+    entryPoints: { extension: 'src/extension.ts' },
+    external: ['vscode'],
+    plugins: [lazyBundles(), sharedLibraries()],
+  },
+  lint: {
+    ...node,
+    entryPoints: {
+      lint: 'src/lint/runLint.ts',
+      lintWorker: 'src/lint/worker.ts',
+      parserWorker: 'src/lint/parserWorker.ts',
+    },
+    define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
+    plugins: [lazyBundles('treeSitter'), sharedLibraries()],
+  },
+  encodings: {
+    ...node,
+    entryPoints: { encodings: 'node_modules/iconv-lite/lib/index.js' },
+    charset: 'utf8',
+    plugins: [withoutUnusedEncodings()],
+  },
+  yaml: { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' } },
+  faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
+  worker: {
+    ...node,
+    entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
+    plugins: [lazyBundles('schemas'), lazyModules(), sharedLibraries()],
+  },
+  schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
+  javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
+  project: {
+    ...node,
+    entryPoints: { project: 'src/host/projectBundle.ts' },
+    plugins: [lazyBundles(), sharedLibraries()],
+  },
+  re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
+  cli: {
+    ...node,
+    entryPoints: { cli: 'src/cli/launcher.ts', cliMain: 'src/cli/cli.ts' },
+    define: {
+      ...node.define,
+      'import.meta.main': 'true',
+      'process.env.EDDY_VERSION': JSON.stringify(version),
+    },
+    // Include the encodings, so that the code cache covers them.
+    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(), asciiOutput()],
+  },
+  mcp: {
+    ...node,
+    entryPoints: { mcp: 'src/mcp/serveMcp.ts' },
+    plugins: [lazyBundles(), sharedLibraries()],
+  },
+  package: {
+    ...node,
+    entryPoints: {
+      'package/index': 'src/package/startCluster.ts',
+      'package/client': 'src/package/clientBundle.ts',
+    },
+    plugins: [lazyBundles(), sharedLibraries()],
+  },
+  webview: {
+    ...common,
+    platform: 'browser',
+    format: 'iife',
+    target: 'es2022',
+    entryPoints: { webview: 'webview/main.ts', learn: 'webview/learn/main.ts' },
+    loader: { '.ttf': 'file' },
+    assetNames: '[name]',
+  },
+};
+
+/** The builds that only the VSIX contains. The npm package contains all others. */
+export const editorBuilds = ['extension', 'project', 'webview'];
+
+/** The WebAssembly files that the linter's parser loads on demand. They are copied next to its bundle. */
+const parsers = 'node_modules/@vscode/tree-sitter-wasm/wasm';
+const languages = ['c-sharp', 'go', 'java', 'php', 'python', 'ruby', 'rust', 'tsx', 'typescript'];
+const grammars = [
+  `${parsers}/tree-sitter.wasm`,
+  ...languages.map((language) => `${parsers}/tree-sitter-${language}.wasm`),
+  'node_modules/@tree-sitter-grammars/tree-sitter-kotlin/tree-sitter-kotlin.wasm',
+  'node_modules/tree-sitter-scala/tree-sitter-scala.wasm',
+];
+
+/** The files that a build copies, as a map from the target to the source. */
+export const copiedFiles = {
+  lint: {
+    // When it is bundled, the parser cannot find Node's `require`.
+    'dist/treeSitter.cjs': `${parsers}/tree-sitter.js`,
+    ...Object.fromEntries(grammars.map((file) => [`dist/grammars/${basename(file)}`, file])),
+  },
+  package: { 'dist/package/index.d.cts': 'src/package/index.d.cts' },
+};

@@ -1,0 +1,105 @@
+/** The esbuild plugins that split the bundles, and that make them smaller or faster to load. */
+import { readFile, writeFile } from 'node:fs/promises';
+
+/** A dynamic import of one of these modules becomes a `require` of its own bundle. */
+const lazyChunks = [
+  { chunk: 'faker', filter: /^@faker-js\/faker/ },
+  { chunk: 'yaml', filter: /^yaml$/ },
+  { chunk: 'treeSitter', filter: /^@vscode\/tree-sitter-wasm$/ },
+  { chunk: 'lint', filter: /\/runLint\.ts$/ },
+  { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
+  { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
+  { chunk: 'project', filter: /\/projectBundle\.ts$/ },
+  { chunk: 'mcp', filter: /\/serveMcp\.ts$/ },
+  { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },
+];
+
+/**
+ * Splits off the named lazy bundles, or all of them if none is named. The other modules are bundled normally.
+ */
+export function lazyBundles(...names) {
+  return {
+    name: 'lazy-bundles',
+    setup(build) {
+      const chunks = lazyChunks.filter(({ chunk }) => names.length === 0 || names.includes(chunk));
+      for (const { chunk, filter } of chunks) {
+        build.onResolve({ filter }, ({ kind, path }) => {
+          if (kind === 'entry-point') return undefined;
+          if (kind === 'dynamic-import') {
+            return externalBundle(build, chunk);
+          }
+          return { errors: [{ text: `${path} belongs to a lazy bundle: import it with import()` }] };
+        });
+      }
+    },
+  };
+}
+
+/**
+ * Keeps these libraries in separate bundles, so that they are shipped only once. They are not loaded lazily.
+ */
+export function sharedLibraries() {
+  return {
+    name: 'shared-libraries',
+    setup(build) {
+      build.onResolve({ filter: /^iconv-lite$/ }, () => externalBundle(build, 'encodings'));
+      build.onResolve({ filter: /^yaml$/ }, () => externalBundle(build, 'yaml'));
+      build.onResolve({ filter: /^re2js$/ }, () => externalBundle(build, 're2'));
+    },
+  };
+}
+
+/** Refers to another bundle of `dist`. The bundles of the npm package's API are one folder deeper. */
+function externalBundle(build, name) {
+  const isNested = Object.keys(build.initialOptions.entryPoints).some((entry) => entry.includes('/'));
+  return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
+}
+
+/** Removes the tables of unused encodings, which make up two thirds of iconv-lite (see `decodeText.ts`). */
+export function withoutUnusedEncodings() {
+  return {
+    name: 'without-unused-encodings',
+    setup(build) {
+      const filter = /iconv-lite.encodings.tables.(big5|cp936|cp950|eucjp|gb|shiftjis)/;
+      build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
+    },
+  };
+}
+
+/**
+ * Loads `crypto`, `tls` and `re2js` on the first use of an export. They take a fifth of the startup time, and
+ * most clusters never need them.
+ */
+export function lazyModules() {
+  const namespace = 'lazy-module';
+  return {
+    name: 'lazy-modules',
+    setup(build) {
+      build.onResolve({ filter: /^(node:crypto|node:tls|re2js)$/, namespace: 'file' }, ({ kind, path }) =>
+        kind === 'import-statement' ? { path, namespace } : undefined,
+      );
+      build.onLoad({ filter: /./, namespace }, async ({ path }) => {
+        const names = Object.keys(await import(path)).filter((name) => /^\w+$/.test(name));
+        const getters = names.map((name) => `get ${name}() { return require('${path}').${name}; }`);
+        return { contents: `module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
+      });
+    },
+  };
+}
+
+/**
+ * Escapes the non-ASCII characters of regular expressions, which esbuild leaves unchanged. With one such
+ * character, Node decodes the whole bundle into a string with two bytes per character, which is much slower.
+ */
+export function asciiOutput() {
+  const toEscape = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return {
+    name: 'ascii-output',
+    setup(build) {
+      build.onEnd(async ({ metafile }) => {
+        for (const file of Object.keys(metafile?.outputs ?? {}).filter((name) => name.endsWith('.cjs')))
+          await writeFile(file, (await readFile(file, 'utf8')).replace(/[\u0080-\uffff]/g, toEscape));
+      });
+    },
+  };
+}
