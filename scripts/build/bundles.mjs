@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { asciiOutput, lazyBundles, lazyModules, sharedLibraries, withoutUnusedEncodings } from './plugins.mjs';
+import { asciiOutput, lazyBundles, lazyModules, sharedLibraries, sharedVscodeImport, withoutUnusedEncodings } from './plugins.mjs';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 
@@ -30,13 +30,21 @@ const node = {
   define: { 'import.meta.url': 'importMetaUrl', 'import.meta.main': 'false' },
 };
 
+/** These modules take a fifth of the startup time of a cluster, and most clusters never need them. */
+const rareModules = ['node:crypto', 'node:tls', 're2js'];
+
 /** The esbuild options of each name that `--only` accepts. */
 export const builds = {
   extension: {
     ...node,
     entryPoints: { extension: 'src/extension.ts' },
-    external: ['vscode'],
-    plugins: [lazyBundles(), sharedLibraries()],
+    plugins: [
+      lazyBundles(),
+      lazyModules('@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite', 're2js'),
+      sharedLibraries(),
+      sharedVscodeImport(),
+      asciiOutput(),
+    ],
   },
   lint: {
     ...node,
@@ -59,7 +67,7 @@ export const builds = {
   worker: {
     ...node,
     entryPoints: { worker: 'src/server/workerLauncher.ts', workerMain: 'src/server/worker.ts' },
-    plugins: [lazyBundles('schemas'), lazyModules(), sharedLibraries()],
+    plugins: [lazyBundles('schemas'), lazyModules(...rareModules), sharedLibraries()],
   },
   schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
   javaStores: { ...node, entryPoints: { javaStores: 'src/connection/keyStore/javaStores.ts' } },
@@ -78,7 +86,7 @@ export const builds = {
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
     // Include the encodings, so that the code cache covers them.
-    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(), asciiOutput()],
+    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(...rareModules), asciiOutput()],
   },
   mcp: {
     ...node,

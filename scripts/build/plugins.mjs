@@ -66,23 +66,42 @@ export function withoutUnusedEncodings() {
   };
 }
 
-/**
- * Loads `crypto`, `tls` and `re2js` on the first use of an export. They take a fifth of the startup time, and
- * most clusters never need them.
- */
-export function lazyModules() {
+/** Evaluates each of these modules on the first use of one of its exports, instead of at startup. */
+export function lazyModules(...modules) {
   const namespace = 'lazy-module';
+  const filter = new RegExp(`^(${modules.join('|')})$`);
   return {
     name: 'lazy-modules',
     setup(build) {
-      build.onResolve({ filter: /^(node:crypto|node:tls|re2js)$/, namespace: 'file' }, ({ kind, path }) =>
+      build.onResolve({ filter, namespace: 'file' }, ({ kind, path }) =>
         kind === 'import-statement' ? { path, namespace } : undefined,
       );
       build.onLoad({ filter: /./, namespace }, async ({ path }) => {
-        const names = Object.keys(await import(path)).filter((name) => /^\w+$/.test(name));
-        const getters = names.map((name) => `get ${name}() { return require('${path}').${name}; }`);
+        const exports = await import(path);
+        // Node cannot list every export of a CommonJS module, but its default export has them all.
+        const names = new Set([...Object.keys(exports), ...Object.keys(exports.default ?? {})]);
+        const getters = [...names]
+          .filter((name) => /^\w+$/.test(name))
+          .map((name) => `get ${name}() { return require('${path}').${name}; }`);
         return { contents: `module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
       });
+    },
+  };
+}
+
+/**
+ * Imports `vscode` once for the whole bundle. Otherwise, esbuild copies all properties of the API for each
+ * file that imports it.
+ */
+export function sharedVscodeImport() {
+  const namespace = 'shared-import';
+  return {
+    name: 'shared-vscode-import',
+    setup(build) {
+      build.onResolve({ filter: /^vscode$/ }, ({ path, namespace: importer }) =>
+        importer === namespace ? { path, external: true } : { path, namespace },
+      );
+      build.onLoad({ filter: /./, namespace }, () => ({ contents: "export * from 'vscode';" }));
     },
   };
 }

@@ -17,10 +17,14 @@ export function createFormattingLocalizer(
   language: string,
   getTimeZone: () => Intl.DateTimeFormatOptions = () => ({}),
 ): FormattingLocalizer {
-  const format = new Intl.NumberFormat(language);
+  // The first number format of a process is slow to create, so it is not created at startup.
+  let format: Intl.NumberFormat | undefined;
   return {
     t: (message, ...values) => l10n.t(message, ...values),
-    count: (value) => format.format(value),
+    count(value) {
+      format ??= new Intl.NumberFormat(language);
+      return format.format(value);
+    },
     time: (timestampMs) => new Date(timestampMs).toLocaleTimeString(language, getTimeZone()),
   };
 }

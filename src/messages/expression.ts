@@ -61,7 +61,7 @@ export function compileSelector(
  * @throws if the text cannot be parsed
  */
 export function parseExpression(text: string): CelNode {
-  return environment.parse(text).ast as unknown as CelNode;
+  return parse(text).ast as unknown as CelNode;
 }
 
 interface CompiledExpression {
@@ -72,7 +72,7 @@ interface CompiledExpression {
 
 function compile(text: string): CompiledExpression | { readonly error: FilterError } {
   try {
-    const evaluate = environment.parse(text);
+    const evaluate = parse(text);
     rewriteAst(evaluate.ast as unknown as CelNode, text);
     const checked = evaluate.check();
     return checked.valid
@@ -120,7 +120,13 @@ function createRecordTest(text: string, evaluate: (record: StoredRecord) => unkn
   };
 }
 
-const environment = createEnvironment();
+/** Created on first use, so that loading this file does not load the CEL library. */
+let sharedEnvironment: Environment | undefined;
+
+function parse(text: string): ReturnType<Environment['parse']> {
+  sharedEnvironment ??= createEnvironment();
+  return sharedEnvironment.parse(text);
+}
 
 function createEnvironment(): Environment {
   const limits = {
