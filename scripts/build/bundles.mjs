@@ -5,7 +5,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { asciiOutput, lazyBundles, lazyModules, sharedLibraries, sharedVscodeImport, withoutUnusedEncodings } from './plugins.mjs';
+import {
+  asciiOutput,
+  lazyBundles,
+  lazyModules,
+  sharedLibraries,
+  sharedVscodeImport,
+  withoutUnusedEncodings,
+} from './plugins.mjs';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
 

@@ -54,5 +54,6 @@ export const containedWorks = {
 
 /** Attributions that a licence requires in addition to its text. */
 export const attributions = {
-  '@vscode/codicons': 'The icon font codicon.ttf is by Microsoft Corporation and contributors. It is unmodified.',
+  '@vscode/codicons':
+    'The icon font codicon.ttf is by Microsoft Corporation and contributors. It is unmodified.',
 };

@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { attributions, containedWorks, missingLicences } from './credits.mjs';
 
-const introduction = 'Eddy contains the following third-party material. Each work remains under its own licence.';
+const introduction =
+  'Eddy contains the following third-party material. Each work remains under its own licence.';
 
 /** @param files paths relative to the repository, with forward slashes */
 export function createNotices(files) {
@@ -44,7 +45,11 @@ function formatSection(name, facts, texts) {
 /** Returns the licence text of an entry in `credits.mjs`. The standard terms come from other licence files. */
 function readLicence({ licence, copyright, file, header }) {
   if (file !== undefined) return readText(file);
-  if (header !== undefined) return /^(\/\/.*\n)+/.exec(readText(header))[0].replace(/^\/\/ ?/gm, '').trim();
+  if (header !== undefined)
+    return /^(\/\/.*\n)+/
+      .exec(readText(header))[0]
+      .replace(/^\/\/ ?/gm, '')
+      .trim();
   const terms = {
     MIT: () => /Permission is hereby granted.*/s.exec(readText('LICENSE'))[0],
     'Apache-2.0': () => readText('node_modules/@opentelemetry/api/LICENSE'),

@@ -12,6 +12,7 @@ const javaTables = ['compareWithKafka', 'compareWithKfake', 'firstMessage'];
 const otherTables = [
   'startup',
   'editor',
+  'activation',
   'socket',
   'diagnosis',
   'failover',

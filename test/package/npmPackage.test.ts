@@ -5,10 +5,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
+import { assertCompleteNotices, sharedEntryPoints } from './notices.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const maxPackageBytes = 5 * 1024 * 1024;
@@ -86,6 +87,26 @@ describe('the npm package', function () {
         assert.match(run(node, [name], path), /^127\.0\.0\.1:\d+,127\.0\.0\.1:\d+\n$/);
     });
   }
+
+  const installed = (path: string): string => join(folder, 'node_modules', 'eddy-kafka', path);
+
+  it('has a notice for every bundled package and grammar', async () => {
+    const notices = readFileSync(installed('dist/THIRD_PARTY_NOTICES.txt'), 'utf8');
+    await assertCompleteNotices(notices, [...sharedEntryPoints, 'src/package/startCluster.ts']);
+  });
+
+  it('contains exactly the bundles that its entry points load, and has no dependencies', () => {
+    const bundles = globSync('dist/**/*.cjs', { cwd: installed('.') });
+    const loaded = new Set(['cli.cjs', 'index.cjs']);
+    for (const name of loaded) {
+      const bundle = bundles.find((path) => basename(path) === name);
+      assert.ok(bundle !== undefined, `${name} is missing`);
+      const text = readFileSync(installed(bundle), 'utf8');
+      for (const reference of text.match(/\w+\.cjs(?=["'`])/g) ?? []) loaded.add(reference);
+    }
+    assert.deepEqual(bundles.map((path) => basename(path)).sort(), [...loaded].sort());
+    assert.deepEqual(globSync('node_modules/*', { cwd: folder }), [join('node_modules', 'eddy-kafka')]);
+  });
 
   it('has types for ES modules and CommonJS', () => {
     for (const [name, text] of Object.entries(typedPrograms)) writeFileSync(join(folder, name), text);
