@@ -46,12 +46,19 @@ describe('examples', function () {
     await runInFolder(python, '-m', 'pytest', '-q', 'test_orders.py');
   });
 
-  it('installs Eddy from its repository into an empty folder', async () => {
+  it('installs Eddy from its repository into an empty folder, without the large tools', async () => {
     writeFileSync(join(folder, 'package.json'), '{}');
-    await runInFolder('npm', 'install', '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
+    const cache = `--cache=${join(folder, 'cache')}`;
+    await runInFolder('npm', 'install', cache, '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
+    const downloads = await runInFolder('npm', 'cache', 'ls', cache);
+    assert.match(downloads, /esbuild/);
+    assert.doesNotMatch(downloads, /chromium|vsce|biome/);
     assert.match(await runInFolder('npx', 'eddy', '--version'), /^\d+\.\d+\.\d+/);
     writeFileSync(join(folder, 'orders.kafka'), 'PRODUCER\ntopic: orders.v1\n\nthree apples\n');
-    assert.match(await runInFolder('npx', 'eddy', 'lint', '--all', '--fail-on', 'error', '.'), /orders\.v1/);
+    assert.match(
+      await runInFolder('npx', 'eddy', 'lint', '--all', '--fail-on', 'error', 'orders.kafka'),
+      /orders\.v1/,
+    );
   });
 
   it('spring-boot', async () => {
