@@ -6,6 +6,7 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../../src/protocol/messages/findCoordinator.ts';
 import { heartbeatApi } from '../../../../src/protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../../../src/protocol/messages/joinGroup.ts';
+import { eventually } from '../../../conformance/support.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('Membership', () => {
@@ -21,7 +22,7 @@ describe('Membership', () => {
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
     const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 10_000, heartbeatIntervalMs: 1_000 };
-    const firstError = Promise.withResolvers<readonly [string, number]>();
+    const errors: (readonly [name: string, lookups: number])[] = [];
     const membership = new Membership(
       'classic',
       (requestTimeoutMs) => new ConnectionPool(profile, { clientId: 'test', requestTimeoutMs }),
@@ -29,11 +30,11 @@ describe('Membership', () => {
       {
         onAssigned: async () => {},
         onRevoked: async () => {},
-        onError: ({ name }) => firstError.resolve([name, lookups]),
+        onError: ({ name }) => void errors.push([name, lookups]),
       },
     );
     membership.start();
-    const reported = await firstError.promise;
+    const reported = await eventually('an error is reported', () => errors[0]);
     await membership.abandon();
     broker.close();
     assert.deepEqual(reported, ['COORDINATOR_NOT_AVAILABLE', 2]);
