@@ -5,6 +5,7 @@ import type { ClusterEvent, DashboardStrings } from '../../src/dashboard/dashboa
 import { describeFaultRequest } from '../describeFault.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import type { IconName } from '../icons.ts';
+import { selectMainPartition } from './eventTarget.ts';
 
 export interface EventDescription {
   readonly icon: IconName;
@@ -109,8 +110,9 @@ function describeFenceReason(why: FenceReason, broker: number, strings: Dashboar
 }
 
 function formatPartitionNames(partitions: readonly string[], strings: DashboardStrings): string {
-  const [first = '', ...others] = partitions;
-  return others.length === 0 ? first : fillPlaceholders(strings.partitionsAndMore, first, others.length);
+  const name = selectMainPartition(partitions);
+  const otherCount = partitions.length - 1;
+  return otherCount > 0 ? fillPlaceholders(strings.partitionsAndMore, name, otherCount) : name;
 }
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];

@@ -18,10 +18,15 @@ export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefine
     case 'leader':
     case 'isr':
       // `orders-2` is partition 2 of orders.
-      return toMessagesTarget((event.partitions[0] ?? '').replace(/-\d+$/, ''));
+      return toMessagesTarget(selectMainPartition(event.partitions).replace(/-\d+$/, ''));
     default:
       return undefined;
   }
+}
+
+/** Returns the partition that represents an event. It belongs to an internal topic only if all of them do. */
+export function selectMainPartition(partitions: readonly string[]): string {
+  return partitions.find((name) => !name.startsWith('__')) ?? partitions[0] ?? '';
 }
 
 /** Returns undefined for internal topics, which the Messages view does not list. */

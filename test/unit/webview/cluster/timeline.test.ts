@@ -88,6 +88,12 @@ describe('timeline', () => {
     }
   });
 
+  it('names and links a topic of the user instead of an internal topic', () => {
+    const event = { ...leader, partitions: ['__consumer_offsets-3', 'orders-1'] };
+    assert.match(describeEvent(event, strings).what, /^orders-1 and 1 more/);
+    assert.deepEqual(findEventTarget(event), { view: 'messages', topic: 'orders' });
+  });
+
   it('describes each event and its reason', () => {
     const format = (event: ClusterEvent): string => {
       const { kind, what, why } = describeEvent(event, strings);
