@@ -28,6 +28,9 @@ export function followClusterFile(
     watcher.onDidCreate(schedule),
     watcher.onDidChange(schedule),
     watcher.onDidDelete(schedule),
+    // These events can select a cluster file without changing one.
+    vscode.workspace.onDidGrantWorkspaceTrust(schedule),
+    vscode.workspace.onDidChangeWorkspaceFolders(schedule),
     provideTerminalVariables(local, variables),
   );
 }
