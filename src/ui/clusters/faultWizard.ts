@@ -8,6 +8,7 @@ import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/
 import { apiChoices, delayPlaceholder, effectChoices } from '../../clusters/embedded/faultChoices.ts';
 import { apisByScope, type FaultScope } from '../../faults/fault.ts';
 import { maxNameLength } from '../../faults/faultValidation.ts';
+import { validateTopicName } from '../../naming/validity.ts';
 import type { Fault, FaultableApi, FaultEffect, NodeRequest } from '../../server/control.ts';
 import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/wizard.ts';
 
@@ -122,10 +123,13 @@ const nameStep: WizardStep<FaultDraft> = {
     const options = {
       prompt: scope === 'topic' ? vscode.l10n.t('Topic name') : groupOrClient,
       value: name,
-      validate: (text: string) =>
-        text.trim() === '' || text.length > maxNameLength
-          ? vscode.l10n.t('Enter 1 to {0} characters.', maxNameLength)
-          : undefined,
+      validate: (text: string) => {
+        if (text === '' || text.length > maxNameLength)
+          return vscode.l10n.t('Enter 1 to {0} characters.', maxNameLength);
+        // A fault for an invalid topic name would never apply.
+        const reason = scope === 'topic' ? validateTopicName(text)?.reason : undefined;
+        return reason && vscode.l10n.t(reason.template, ...reason.values);
+      },
     };
     return mapStepResult(await promptText(options, position), (text) => ({ name: text.trim() }));
   },
