@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { RawClient } from '../storedData/rawClient.ts';
+import { findBrokenLinks } from '../unit/markdownLinks.ts';
 import {
   captureTestEnd,
   dashboardFrame,
@@ -114,7 +115,7 @@ describe('VS Code window', function () {
     }
   });
 
-  it('ignores startOnOpen and workspace settings in an untrusted folder', async () => {
+  it('ignores startOnOpen and workspace settings in an untrusted folder, and opens the manual', async () => {
     const port = await findFreePortRange(2);
     const settings = {
       'eddy.cluster.port': port,
@@ -137,5 +138,21 @@ describe('VS Code window', function () {
     await page.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: /^Broker 1.*/ }).waitFor();
     await waitForFreePort(port + 1);
+    await checkManual(workbench);
   });
 });
+
+/** Checks the links of the installed pages, and follows one to a page with a picture. */
+async function checkManual({ root, page }: Workbench): Promise<void> {
+  const files = globSync('extensions/*/{.,docs}/*.md', { cwd: root }).map((path) => join(root, path));
+  assert.ok(files.length > 40);
+  assert.deepEqual(
+    files.flatMap((file) => findBrokenLinks(file)),
+    [],
+  );
+  await runCommand(page, 'Eddy: Open Manual');
+  const preview = dashboardFrame(page);
+  await preview.getByRole('link', { name: 'Trace a message' }).click();
+  // The promise is rejected if the picture cannot be loaded.
+  await preview.locator('img[src*="trace"]').evaluate((picture: HTMLImageElement) => picture.decode());
+}
