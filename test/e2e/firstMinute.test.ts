@@ -3,6 +3,8 @@
  * automatically.
  */
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
@@ -11,6 +13,7 @@ import {
   captureTestEnd,
   createTopic,
   dashboardFrame,
+  learnFrame,
   openEddy,
   openWorkbench,
   readStoredState,
@@ -100,7 +103,27 @@ describe('first-run experience', function () {
     await openEddy(page);
     await page.getByRole('treeitem', { name: 'Broker 3' }).waitFor();
   });
+
+  it('shows commands and lessons in Korean if that is the display language', async () => {
+    selectKorean(workbench?.root ?? assert.fail('no workbench'));
+    await page.reload();
+    await page.locator('.statusbar-item', { hasText: 'Kafka' }).first().waitFor();
+    await runCommand(page, 'Eddy: 레슨 열기');
+    const lesson = learnFrame(page).getByText('1. 파티션과 오프셋').first();
+    assert.equal(await lesson.evaluate((element) => getComputedStyle(element).wordBreak), 'keep-all');
+  });
 });
+
+/** Registers an empty language pack. After a reload, only extensions are in Korean. */
+function selectKorean(root: string): void {
+  const write = (path: string, content: unknown): void =>
+    writeFileSync(join(root, path), JSON.stringify(content));
+  const extensions = [{ extensionIdentifier: { id: 'test.korean' }, version: '1.0.0' }];
+  const translations = { vscode: join(root, 'korean.json') };
+  write('korean.json', { contents: {} });
+  write('user-data/languagepacks.json', { ko: { hash: 'ko', extensions, translations } });
+  write('user-data/User/argv.json', { locale: 'ko' });
+}
 
 /** Starts counting clicks in the workbench, and returns a function that reads the count. */
 async function countClicks(page: Page): Promise<() => Promise<number>> {
