@@ -53,7 +53,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
     const message = `The token endpoint returned no token: ${String(reason)}`;
     throw status >= 500 || status === tooManyRequests
       ? unavailableError(message)
-      : localError('AUTHENTICATION', message);
+      : localError('AUTHENTICATION', `${message} (check the client ID, secret and scope)`);
   }
   return result.access_token;
 }

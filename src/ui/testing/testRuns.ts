@@ -83,10 +83,10 @@ export class TestRuns {
     const { clusters } = this.#dependencies;
     if (clusters.choices.selected === 'embedded' || this.#confirmedConnections.has(connection)) return true;
     const { l10n, window } = vscode;
-    const question = l10n.t(
-      'Run .kafka files on "{0}"? Their messages are published to this cluster.',
-      connection.service.profile.name,
-    );
+    const { name, readOnly } = connection.service.profile;
+    const question = readOnly
+      ? l10n.t('Run .kafka files on "{0}"? It is read-only, so nothing is published.', name)
+      : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
     if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
     this.#confirmedConnections.add(connection);
     return clusters.current === connection;

@@ -124,6 +124,8 @@ describe('reading while the token endpoint fails', () => {
 
   it('stops if the endpoint rejects the client', async () => {
     statuses = [401];
-    assert.deepEqual(await read(), ['The token endpoint returned no token: HTTP 401']);
+    assert.deepEqual(await read(), [
+      'The token endpoint returned no token: HTTP 401 (check the client ID, secret and scope)',
+    ]);
   });
 });
