@@ -115,7 +115,7 @@ describe('VS Code window', function () {
     }
   });
 
-  it('ignores startOnOpen and workspace settings in an untrusted folder, and opens the manual', async () => {
+  it('opens the manual, and ignores project settings and files until the folder is trusted', async () => {
     const port = await findFreePortRange(2);
     const settings = {
       'eddy.cluster.port': port,
@@ -130,6 +130,7 @@ describe('VS Code window', function () {
       join(workspace, '.vscode', 'settings.json'),
       JSON.stringify({ 'eddy.cluster.port': port + 1 }),
     );
+    writeFileSync(join(workspace, '.eddy', 'cluster.json'), JSON.stringify({ topics: { declared: {} } }));
     await openEddy(page);
     const start = startEmptyButton(page);
     await start.waitFor();
@@ -139,6 +140,12 @@ describe('VS Code window', function () {
     await page.getByRole('treeitem', { name: /^Broker 1.*/ }).waitFor();
     await waitForFreePort(port + 1);
     await checkManual(workbench);
+    const topic = page.locator('.sidebar .monaco-list-row', { hasText: 'declared' });
+    assert.equal(await topic.count(), 0);
+
+    await runCommand(page, 'Workspaces: Manage Workspace Trust');
+    await page.locator('.workspace-trust-editor .monaco-button', { hasText: 'Trust' }).first().click();
+    await topic.waitFor();
   });
 });
 
