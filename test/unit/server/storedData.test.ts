@@ -18,9 +18,10 @@ const expectedOrders = orders.rounds.flat().map((value, offset) => `${offset}:${
 const latest = new Map(accounts.rounds.flat().map((value) => [value.split('=')[0], value]));
 
 describe('stored data', () => {
-  const directory = temporaryDirectory();
   const running: StoredCluster[] = [];
+  // Hooks run in this order, so the clusters stop before their directory is removed.
   afterEach(() => Promise.all(running.splice(0).map((cluster) => cluster.close())));
+  const directory = temporaryDirectory();
 
   const start = async (
     source: string | MemoryFileStore = directory(),
