@@ -339,8 +339,9 @@ describe('packaged extension', function () {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
   });
 
-  it('switches to a light theme', async () => {
+  it('has enough contrast in a light theme', async () => {
     await toggleTheme(page, 'vs');
+    await assertAccessible(dashboardFrame(page), 'Groups in a light theme');
   });
 
   it('reports a name that breaks the convention and applies the quick fix', async () => {
@@ -414,8 +415,6 @@ describe('packaged extension', function () {
     const capture = (name: string) => page.screenshot({ path: join(screenshotDir, `${name}.png`) });
     const topicBox = dashboard.locator('#records-topic');
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
-    // The tabs of the light theme do not pass the contrast check.
-    if ((await page.locator('.monaco-workbench.vs').count()) > 0) await toggleTheme(page, 'vs-dark');
     await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('');
     await topicBox.fill('audit');
     await topicBox.press('Enter');
