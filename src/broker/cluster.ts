@@ -24,7 +24,7 @@ import { earlierOf, Timers } from './timers.ts';
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
 
 /** The callbacks through which a connection writes to and closes the client's socket. */
-export type ClientLink = Pick<ConnectionHost, 'write' | 'close' | 'drained'>;
+export type ClientLink = Pick<ConnectionHost, 'write' | 'isCongested' | 'close' | 'drained'>;
 
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
@@ -164,6 +164,7 @@ export class Cluster {
         return node.faults.take(request);
       },
       write: (parts) => link.write(parts),
+      isCongested: () => link.isCongested?.() === true,
       defer: (run) => this.#deferred.push(run),
       close: (reason) => {
         node.connections.delete(connection);

@@ -48,6 +48,8 @@ export interface ConnectionHost {
   requestArrived?(request: FaultTarget): Fault | undefined;
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
   write(parts: readonly Buffer[]): void;
+  /** While the client has too many unread responses, no request starts until the next `receive`. */
+  isCongested?(): boolean;
   /**
    * Runs the callback after the current work has finished. The connection uses this to start the next
    * request. A response can be sent in the middle of a state change, and starting a request at that point is
@@ -180,7 +182,8 @@ export class Connection {
   #canStartRequest(): boolean {
     const next = this.#backlog[0];
     const isMuted = this.#mutedUntilMs > 0 && this.#host.broker.timers.now < this.#mutedUntilMs;
-    return next !== undefined && !isMuted && this.#responses.canStart(isProduce(next));
+    if (next === undefined || isMuted || this.#host.isCongested?.() === true) return false;
+    return this.#responses.canStart(isProduce(next));
   }
 
   #startRequest(frame: Buffer): void {

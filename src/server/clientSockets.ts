@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import type { Cluster } from '../broker/cluster.ts';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
-import { acceptClients, hasCapacity, type NodeListener, writeToSocket } from './listener.ts';
+import { acceptClients, hasCapacity, isCongested, type NodeListener, writeToSocket } from './listener.ts';
 import type { Persistence } from './persistence.ts';
 import { readSocket } from './readSocket.ts';
 import { getNodeState } from './status.ts';
@@ -71,6 +71,7 @@ export class ClientSockets {
       nodeId,
       {
         write: (parts) => afterWrite(() => writeToSocket(socket, parts)),
+        isCongested: () => isCongested(socket),
         close: (reason) => {
           const peer = client.port === undefined ? 'a container' : `${socket.remoteAddress}:${client.port}`;
           log(`broker ${nodeId} closed the connection of ${peer}: ${reason}`);
@@ -83,7 +84,11 @@ export class ClientSockets {
     );
     listener.sockets.set(socket, connection);
     if (this.#isStarting) socket.pause();
-    socket.on('drain', () => this.#resume(socket, connection));
+    socket.on('drain', () => {
+      // An empty chunk starts the requests that the congestion has held back.
+      if (connection.backlogBytes > 0) run(() => cluster.receive(connection, Buffer.alloc(0)));
+      this.#resume(socket, connection);
+    });
     // Neither event occurs if the server destroys the socket, for example after the idle timeout.
     let isClosedByClient = false;
     socket.on('end', () => {

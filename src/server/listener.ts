@@ -197,6 +197,10 @@ const maxBacklogBytes = 1024 * 1024;
 /** A connection is paused while its unsent responses exceed this size. */
 const maxUnsentBytes = 4 * 1024 * 1024;
 
+export function isCongested(socket: Socket): boolean {
+  return socket.writableLength > maxUnsentBytes;
+}
+
 export function hasCapacity(socket: Socket, connection: Connection): boolean {
-  return connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
+  return connection.backlogBytes <= maxBacklogBytes && !isCongested(socket);
 }

@@ -1,27 +1,27 @@
-/** Tests that the cluster is notified which side has closed a socket. */
+/** Tests which side is reported to have closed a socket, and the back pressure on a slow reader. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { mock } from 'node:test';
 import { Cluster } from '../../../src/broker/cluster.ts';
-import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
+import { encodeRequestFrame, FrameReader } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
+import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
+import type { ServerOptions } from '../../../src/server/control.ts';
+import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
+
+function start(options: Partial<ServerOptions>): Promise<KafkaServer> {
+  const defaults = { ports: [0], autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
+  return startCluster(
+    { ...defaults, memoryLimitMebibytes: 64, topics: [], ...options },
+    { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
+  );
+}
 
 /** Opens a connection, passes it to `close`, and returns `isClosedByClient` as the cluster receives it. */
 async function observeClose(close: (socket: Socket) => void, maxIdleMs = 60_000): Promise<unknown> {
-  const server = await startCluster(
-    {
-      ports: [0],
-      autoCreateTopics: false,
-      defaultPartitions: 1,
-      defaultReplicationFactor: 1,
-      memoryLimitMebibytes: 64,
-      topics: [],
-      configs: { 'connections.max.idle.ms': String(maxIdleMs) },
-    },
-    { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
-  );
+  const server = await start({ configs: { 'connections.max.idle.ms': String(maxIdleMs) } });
   const socket = connect(server.listening[0]?.port ?? 0, '127.0.0.1');
   try {
     const result = new Promise((resolve) =>
@@ -49,5 +49,33 @@ describe('ClientSockets', () => {
 
   it('does not attribute an idle timeout to the client', async () => {
     assert.equal(await observeClose(() => {}, 500), false);
+  });
+
+  it('starts further requests of a client only as it reads the responses', async () => {
+    // The requests arrive in one chunk, and their responses have 50 MB.
+    const count = 2_000;
+    const server = await start({ topics: [{ name: 'wide', partitions: 1_000 }] });
+    const socket = connect(server.listening[0]?.port ?? 0, '127.0.0.1');
+    try {
+      const request = encodeRequestFrame(
+        metadataApi,
+        1,
+        { correlationId: 0, clientId: 'a' },
+        { topics: null },
+      );
+      socket.write(Buffer.concat(Array.from({ length: count }, () => request).flat()));
+      await once(socket, 'readable');
+      assert.ok((server.requests[0] ?? count) < count / 2, `${server.requests[0]} requests have started`);
+      const frames = new FrameReader(2 ** 20);
+      let responseCount = 0;
+      for await (const chunk of socket) {
+        frames.feed(chunk, () => responseCount++);
+        if (responseCount === count) break;
+      }
+      assert.equal(responseCount, count);
+    } finally {
+      socket.destroy();
+      await server.close();
+    }
   });
 });
