@@ -38,6 +38,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   cli: 'mcp diagnosis project server lint run connection client naming messages kafkaFile schema',
   ui: 'faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
+  'extensionLauncher.ts': 'extension.ts',
 };
 
 /** The entries of lazy bundles that may import other folders than their own folder may. */

@@ -44,7 +44,7 @@ const rareModules = ['node:crypto', 'node:tls', 're2js'];
 export const builds = {
   extension: {
     ...node,
-    entryPoints: { extension: 'src/extension.ts' },
+    entryPoints: { extension: 'src/extensionLauncher.ts', extensionMain: 'src/extension.ts' },
     plugins: [
       lazyBundles(),
       lazyModules('@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite', 're2js'),

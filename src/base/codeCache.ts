@@ -18,26 +18,41 @@ interface BundleExports {
   readonly warmedUp: Promise<unknown>;
 }
 
+interface LoadedBundle<Exports> {
+  readonly exports: Exports;
+  /** Stores the code that V8 has compiled so far, unless the bundle was loaded from the cache. */
+  readonly saveCache: () => void;
+}
+
 const maxFiles = 20;
 /** A file starts with the CRC-32 of the rest, because V8 can crash on damaged data. */
 const checksumBytes = 4;
 
+/** Runs the CommonJS bundle at `path`. Resolves when it has warmed up and its code is cached. */
+export async function runWithCodeCache(path: string, name: string): Promise<void> {
+  const bundle = loadWithCodeCache<BundleExports>(path, name);
+  await bundle.exports.warmedUp;
+  bundle.saveCache();
+}
+
 /**
- * Runs the CommonJS bundle at `path`. Resolves when it has warmed up and its code is cached.
+ * Loads the CommonJS bundle at `path`.
  * @param name the cache entry; uses of a bundle that run different code should have different names
  */
-export async function runWithCodeCache(path: string, name: string): Promise<void> {
+export function loadWithCodeCache<Exports>(path: string, name: string): LoadedBundle<Exports> {
   const source = readFileSync(path);
   const cacheFile = getCacheFile(name, source);
   const cachedData = cacheFile === undefined ? undefined : readCache(cacheFile);
   const wrapped = `(function (module, require, __filename, __dirname) {${source}\n})`;
   const script = new Script(wrapped, { filename: path, ...(cachedData && { cachedData }) });
-  const module = { exports: {} as BundleExports };
+  const module = { exports: {} as Exports };
   script.runInThisContext()(module, createRequire(path), path, dirname(path));
-  await module.exports.warmedUp;
   // V8 rejects code that was compiled with other flags.
   const isCached = cachedData !== undefined && script.cachedDataRejected !== true;
-  if (cacheFile !== undefined && !isCached) writeCache(cacheFile, script);
+  const saveCache = (): void => {
+    if (cacheFile !== undefined && !isCached) writeCache(cacheFile, script);
+  };
+  return { exports: module.exports, saveCache };
 }
 
 /**

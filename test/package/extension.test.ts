@@ -1,30 +1,12 @@
 /** Tests the built extension without a workbench: the notices in the VSIX, and what activation loads. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { packageExtension } from '../../scripts/package.ts';
+import { activateBundle } from './activateBundle.ts';
 import { assertCompleteNotices, sharedEntryPoints } from './notices.ts';
-
-const root = join(import.meta.dirname, '..', '..');
-
-/** Activates the bundle with a fake of VS Code, and prints the names of the loaded bundles. */
-const activation = `
-const fake = require.resolve('./test/unit/ui/fakeVscode.ts');
-const { stub, withStubs } = require(fake);
-require('node:module').registerHooks({ resolve: (name, from, next) => next(name === 'vscode' ? fake : name, from) });
-const state = withStubs({ get: (_key, fallback) => fallback });
-const storageUri = { fsPath: process.argv[1] };
-const context = { subscriptions: [], storageUri, globalStorageUri: storageUri, secrets: stub };
-const extension = require('./dist/extension.cjs');
-extension.activate(withStubs({ ...context, workspaceState: state, globalState: state }));
-extension.deactivate().then(() => {
-  const bundles = Object.keys(require.cache).filter((file) => file.endsWith('.cjs'));
-  process.stdout.write(bundles.map((file) => path.basename(file)).join(), () => process.exit());
-});
-`;
 
 describe('the built extension', () => {
   let folder = '';
@@ -34,8 +16,18 @@ describe('the built extension', () => {
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   it('loads no other bundle during activation', () => {
-    const args = ['--input-type=commonjs', '--eval', activation, folder];
-    assert.equal(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }), 'extension.cjs');
+    assert.deepEqual(activateBundle(folder).bundles, ['extension.cjs']);
+  });
+
+  it('caches its compiled code after an activation, and activates with it', () => {
+    const home = join(folder, 'home');
+    const environment = { HOME: home, XDG_CACHE_HOME: home, LOCALAPPDATA: home };
+    const listCache = () => globSync(join(home, '**/code/extension-*')).map((file) => statSync(file).mtimeMs);
+    activateBundle(folder, environment);
+    const written = listCache();
+    assert.equal(written.length, 1);
+    activateBundle(folder, environment);
+    assert.deepEqual(listCache(), written);
   });
 
   it('has a notice in the VSIX for every bundled package, grammar and font', async function () {
