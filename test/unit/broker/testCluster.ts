@@ -281,9 +281,14 @@ export function produceBody(name: string, records: Buffer, acks = -1, timeoutMs 
   return { acks, timeoutMs, topicData: [{ name, topicId, partitionData: [{ index: 0, records }] }] };
 }
 
-export function fetchBody(name: string, fetchOffset: number, topicId = zeroUuid) {
+export function fetchBody(
+  name: string,
+  fetchOffset: number,
+  topicId = zeroUuid,
+  partitionMaxBytes = 1_000_000,
+) {
   const partitions = [
-    { partition: 0, fetchOffset, partitionMaxBytes: 1_000_000, currentLeaderEpoch: -1, logStartOffset: -1 },
+    { partition: 0, fetchOffset, partitionMaxBytes, currentLeaderEpoch: -1, logStartOffset: -1 },
   ];
   return {
     maxWaitMs: 300,

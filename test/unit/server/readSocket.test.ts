@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { decodeRecords } from '../../../src/protocol/records.ts';
 import { readSocket } from '../../../src/server/readSocket.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { RawConnection } from '../../conformance/raw/connection.ts';
+import { decodeValues } from '../../conformance/raw/topics.ts';
 import { eventually } from '../../conformance/support.ts';
 import { createBatch, fetchBody, produceBody } from '../broker/testCluster.ts';
 
@@ -65,22 +65,17 @@ describe('readSocket', () => {
     const consumer = new RawConnection(open());
     consumer.socket.pause();
     const requestCount = server.requests[0] ?? 0;
-    const fetches = Array.from({ length: storedCount }, (_, offset) =>
-      consumer.send(fetchApi, 12, fetchBody('orders', offset)),
-    );
-    await eventually(
-      'all fetches have arrived',
-      () => server?.requests[0] === requestCount + storedCount || undefined,
-    );
+    // One response has all records, because the broker starts no further request while much is unsent.
+    const readResponse = consumer.send(fetchApi, 12, fetchBody('orders', 0, undefined, 2 ** 25));
+    await eventually('the fetch has arrived', () => server?.requests[0] === requestCount + 1 || undefined);
     for (let index = storedCount; index < 2 * storedCount; index++)
       await Promise.all(producers.map((producer) => produce(producer, index)));
     assert.ok(server.memory.droppedBytes >= storedCount * createValue(0).length);
 
     consumer.socket.resume();
-    for (const [offset, readResponse] of fetches.entries()) {
-      const records = (await readResponse()).responses[0]?.partitions[0]?.records ?? Buffer.alloc(0);
-      const [record] = decodeRecords(records);
-      assert.ok(record?.value?.toString() === createValue(offset), `the value at offset ${offset}`);
-    }
+    const values = decodeValues((await readResponse()).responses[0]?.partitions[0]?.records);
+    assert.equal(values.length, storedCount);
+    for (const [offset, value] of values.entries())
+      assert.ok(value === createValue(offset), `the value at offset ${offset}`);
   });
 });
