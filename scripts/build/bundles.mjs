@@ -85,6 +85,8 @@ export const builds = {
     plugins: [lazyBundles(), sharedLibraries()],
   },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
+  cel: { ...node, entryPoints: { cel: 'node_modules/@marcbachmann/cel-js/lib/index.js' } },
+  messagePack: { ...node, entryPoints: { messagePack: 'node_modules/@msgpack/msgpack/dist.esm/index.mjs' } },
   cli: {
     ...node,
     entryPoints: { cli: 'src/cli/launcher.ts', cliMain: 'src/cli/cli.ts' },

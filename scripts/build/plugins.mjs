@@ -36,16 +36,25 @@ export function lazyBundles(...names) {
   };
 }
 
+const sharedChunks = [
+  { chunk: 'encodings', filter: /^iconv-lite$/ },
+  { chunk: 'yaml', filter: /^yaml$/ },
+  { chunk: 're2', filter: /^re2js$/ },
+  { chunk: 'cel', filter: /^@marcbachmann\/cel-js$/ },
+  { chunk: 'messagePack', filter: /^@msgpack\/msgpack$/ },
+];
+
 /**
- * Keeps these libraries in separate bundles, so that they are shipped only once. They are not loaded lazily.
+ * Keeps these libraries in separate bundles, so that they are shipped only once. They are not loaded lazily,
+ * unless `lazyModules` also lists them.
  */
 export function sharedLibraries() {
   return {
     name: 'shared-libraries',
     setup(build) {
-      build.onResolve({ filter: /^iconv-lite$/ }, () => externalBundle(build, 'encodings'));
-      build.onResolve({ filter: /^yaml$/ }, () => externalBundle(build, 'yaml'));
-      build.onResolve({ filter: /^re2js$/ }, () => externalBundle(build, 're2'));
+      for (const { chunk, filter } of sharedChunks) {
+        build.onResolve({ filter }, () => externalBundle(build, chunk));
+      }
     },
   };
 }
