@@ -2,15 +2,16 @@
 import { addTo } from '../base/multimap.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
 import { type DerivedTopic, findDerivedTopics, isDeadLetterName, isHiddenTopic } from './derivedTopics.ts';
-import type { FlowEdge, FlowGraph, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
+import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
 import { matchGroups } from './matchGroups.ts';
 import { PublisherMatcher } from './matchPublishers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
+import { placeFindings } from './placeFindings.ts';
 import { ServiceNodes } from './serviceNodes.ts';
 import { listSubscriptions, type Subscription } from './subscriptions.ts';
-import { compareReadings, toReading } from './toReading.ts';
+import { compareReadings, toReading, withProblem } from './toReading.ts';
 
 /** The result does not depend on the order of the input's lists. */
 export function buildFlowGraph(input: FlowInput): FlowGraph {
@@ -50,14 +51,22 @@ class GraphBuilder {
     for (const [publisher, owner] of matcher.match(publishers)) this.#addPublisher(publisher, owner);
     this.#addCodeEdges();
     this.#addReplyEdges();
-    const topics = this.#createTopicNodes(groups);
-    const troubled = this.#readings.filter(({ needsAttention }) => needsAttention);
+    const problems = placeFindings(this.#cluster?.findings ?? [], this.#readings, this.#derived);
+    const markAndSort = (unmarked: readonly FlowReading[]): readonly FlowReading[] =>
+      unmarked.map((reading) => withProblem(reading, problems.byReading.get(reading))).sort(compareReadings);
+    const readings = markAndSort(this.#readings);
+    const edges = [...this.#edges.values()].map((edge) => ({
+      ...edge,
+      readings: markAndSort(edge.readings),
+    }));
+    const topics = this.#createTopicNodes(groups, problems.byTopic);
+    const troubled = readings.filter(({ needsAttention }) => needsAttention);
     const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
-    for (const { readings } of this.#edges.values()) readings.sort(compareReadings);
     return {
       nodes: [...services, ...topics].sort((a, b) => compareIds(a.id, b.id)),
-      edges: [...this.#edges.values()].sort((a, b) => compareIds(a.id, b.id)),
-      readings: this.#readings.sort(compareReadings),
+      edges: edges.sort((a, b) => compareIds(a.id, b.id)),
+      readings,
+      otherProblems: problems.others,
       publishersFrom: this.#cluster?.publishers === undefined ? 'code' : 'traffic',
     };
   }
@@ -153,7 +162,10 @@ class GraphBuilder {
     return topic !== undefined && !isHiddenTopic(topic) && !this.#derived.has(topic);
   }
 
-  #createTopicNodes(groups: ReadonlyMap<Subscription, Owner>): readonly TopicNode[] {
+  #createTopicNodes(
+    groups: ReadonlyMap<Subscription, Owner>,
+    problems: ReadonlyMap<string, FlowProblem>,
+  ): readonly TopicNode[] {
     const groupOwners = new Map([...groups].map(([{ group }, owner]) => [group.groupId, owner]));
     const foldedByTopic = new Map<string, FoldedTopic[]>();
     for (const [name, { kind, owner }] of [...this.#derived].sort(([a], [b]) => compareIds(a, b))) {
@@ -169,15 +181,22 @@ class GraphBuilder {
       else this.#services.addFoldedTopic(application, folded);
     }
     const names = [...this.#topicNames].filter((name) => this.#hasNode(name));
-    return names.map((name) => this.#createTopicNode(name, foldedByTopic.get(name) ?? []));
+    return names.map((name) =>
+      this.#createTopicNode(name, foldedByTopic.get(name) ?? [], problems.get(name)),
+    );
   }
 
-  #createTopicNode(name: string, foldedTopics: readonly FoldedTopic[]): TopicNode {
+  #createTopicNode(
+    name: string,
+    foldedTopics: readonly FoldedTopic[],
+    problem: FlowProblem | undefined,
+  ): TopicNode {
     const { messageCount, rate } = this.#clusterTopics.get(name) ?? {};
     const isDeadLetter = isDeadLetterName(name);
     const hasFoldedDeadLetters = foldedTopics.some(
       (topic) => topic.kind === 'deadLetter' && (topic.messageCount ?? 0) > 0,
     );
+    const hasDeadLetters = hasFoldedDeadLetters || (isDeadLetter && (messageCount ?? 0) > 0);
     return {
       type: 'topic',
       id: toTopicNodeId(name),
@@ -186,8 +205,9 @@ class GraphBuilder {
       messageCount,
       rate,
       foldedTopics,
-      needsAttention: hasFoldedDeadLetters || (isDeadLetter && (messageCount ?? 0) > 0),
+      needsAttention: hasDeadLetters || problem !== undefined,
       isDeadLetter,
+      problem,
     };
   }
 

@@ -48,6 +48,17 @@ export interface TopicNode {
   readonly needsAttention: boolean;
   /** True for a dead-letter topic that is not folded: it has no single owner, or another service reads it. */
   readonly isDeadLetter?: boolean;
+  /** The worst of the graph's `otherProblems` that concern this topic. */
+  readonly problem?: FlowProblem | undefined;
+}
+
+/** A finding of the diagnosis. Its texts are localized. */
+export interface FlowProblem {
+  /** The group, or else the topic, or else the client ID. */
+  readonly name: string;
+  /** A few words, as in the tree. */
+  readonly label: string;
+  readonly message: string;
 }
 
 export interface FoldedTopic {
@@ -67,6 +78,8 @@ export interface FlowReading extends Omit<GroupProgress, 'partitions'> {
   /** The ID of the service node. */
   readonly service: string;
   readonly needsAttention: boolean;
+  /** The worst finding. A group can have one even if it has caught up. */
+  readonly problem?: FlowProblem;
   /** The message that `fact` describes, or else the oldest waiting one. */
   readonly message:
     | { readonly topic: string; readonly partition: number; readonly offset: number }
@@ -97,6 +110,8 @@ export interface FlowGraph {
   readonly edges: readonly FlowEdge[];
   /** All readings, worst first. Every group has at least one, or is in the `foldedGroups` of one. */
   readonly readings: readonly FlowReading[];
+  /** The findings that no reading shows, such as those of publishers, worst first. */
+  readonly otherProblems: readonly FlowProblem[];
   /** Only an Eddy cluster reports who publishes. */
   readonly publishersFrom: 'traffic' | 'code';
 }

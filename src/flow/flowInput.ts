@@ -1,5 +1,6 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
+import type { Explanation, Severity, Subject } from '../diagnosis/rule.ts';
 import type { ServiceLocation } from '../naming/topicMap.ts';
 
 export interface FlowInput {
@@ -28,6 +29,13 @@ export interface FlowCluster {
   readonly groups: readonly FlowGroup[];
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;
+  readonly findings: readonly FlowFinding[];
+}
+
+/** The part of a displayed finding that the graph needs. */
+export interface FlowFinding extends Pick<Explanation, 'label' | 'message'> {
+  readonly severity: Severity;
+  readonly subject: Pick<Subject, 'groupId' | 'topic' | 'clientId'>;
 }
 
 export interface FlowTopic {

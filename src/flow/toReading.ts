@@ -5,7 +5,7 @@ import {
   summarizeProgress,
 } from '../diagnosis/progress/groupProgress.ts';
 import { findNotableMessage, needsAttention } from '../diagnosis/progress/needsAttention.ts';
-import type { FlowReading } from './flowGraph.ts';
+import type { FlowProblem, FlowReading } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
 import type { Subscription } from './subscriptions.ts';
 
@@ -31,12 +31,22 @@ export function toReading(subscription: Subscription, service: string): FlowRead
   };
 }
 
+export function withProblem(reading: FlowReading, problem: FlowProblem | undefined): FlowReading {
+  if (problem === undefined) return reading;
+  const marked = { ...reading, problem, needsAttention: true };
+  if (reading.needsAttention || !isWorking(reading)) return marked;
+  // The note and the waiting message of a working group change with every update, and are not the cause.
+  return { ...marked, fact: undefined, message: undefined };
+}
+
 /** Sorts the worst reading first. The lag is ignored, so that rows do not move with every update. */
 export function compareReadings(a: FlowReading, b: FlowReading): number {
-  const byProblem = Number(b.needsAttention) - Number(a.needsAttention);
+  const byAttention = Number(b.needsAttention) - Number(a.needsAttention);
+  const byProblem = Number(b.problem !== undefined) - Number(a.problem !== undefined);
   const byProgress =
     a.needsAttention && b.needsAttention ? compareProgress({ ...a, waiting: 0 }, { ...b, waiting: 0 }) : 0;
   return (
+    byAttention ||
     byProblem ||
     byProgress ||
     Number(isWorking(a)) - Number(isWorking(b)) ||

@@ -1,5 +1,6 @@
 /** Tests the Flow view with the two services in the current folder. */
 import assert from 'node:assert/strict';
+import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { type MailingTraffic, startMailingTraffic } from '../e2e/startMailingTraffic.ts';
@@ -12,6 +13,7 @@ describe('the Flow view', function () {
   let page: Page;
   let brokers: string[];
   let traffic: MailingTraffic | undefined;
+  let audit: Consumer | undefined;
   const headline = (text: RegExp): Locator => page.locator('.flow-headline', { hasText: text });
   const row = (name: RegExp): Locator => page.getByRole('row', { name });
   const showTable = (name: string): Promise<void> => page.getByRole('radio', { name }).click();
@@ -22,7 +24,7 @@ describe('the Flow view', function () {
   });
 
   after('disconnect the clients', async () => {
-    await Promise.all([traffic?.producer.disconnect(), traffic?.consumer.disconnect()]);
+    await Promise.all([traffic?.producer.disconnect(), traffic?.consumer.disconnect(), audit?.disconnect()]);
   });
 
   it('creates one missing topic, and then all others', async () => {
@@ -70,6 +72,17 @@ describe('the Flow view', function () {
     await page.getByRole('columnheader', { name: 'Reads from' }).waitFor();
     assert.equal(await page.getByRole('columnheader', { name: 'Actions' }).count(), 0);
     await capture(page, 'flow-services');
+  });
+
+  it('shows the diagnosed problem of a group that is caught up', async () => {
+    const kafka = new Kafka({ clientId: 'audit', brokers, logLevel: logLevel.NOTHING });
+    audit = kafka.consumer({ groupId: 'audit', maxWaitTimeInMs: 200 });
+    await audit.subscribe({ topic: 'orderCreated', fromBeginning: false });
+    await audit.run({ eachMessage: async () => {} });
+    await showTable('Groups');
+    await row(/^Needs attention: audit .*skipped existing messages · caught up/).waitFor({ timeout: 30_000 });
+    await headline(/audit: skipped existing messages/).waitFor();
+    await capture(page, 'flow-problem');
   });
 
   it('replaces the picture with the tables in a narrow window', async () => {

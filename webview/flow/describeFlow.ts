@@ -108,7 +108,9 @@ function isFormerSubscription({ status, groupId }: FlowReading, { readings }: Fl
 }
 
 function describeFirst(readings: readonly FlowReading[]): readonly string[] {
-  return readings.slice(0, 1).map((reading) => `${reading.groupId}: ${describeStatus(reading, l10n)}.`);
+  return readings
+    .slice(0, 1)
+    .map((reading) => `${reading.groupId}: ${reading.problem?.label ?? describeStatus(reading, l10n)}.`);
 }
 
 function listWarnings(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: NumberFormatter): string[] {
@@ -117,6 +119,10 @@ function listWarnings(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: N
     warnings.push(
       l10n.t('Groups whose coordinator is not responding: {0}.', numbers.count(staleGroups.length)),
     );
+  const [problem, ...moreProblems] = graph.otherProblems;
+  if (problem !== undefined) warnings.push(`${problem.name}: ${problem.label}.`);
+  if (moreProblems.length > 0)
+    warnings.push(l10n.t('Other problems: {0}.', numbers.count(moreProblems.length)));
   const deadLetters = listTopics(graph)
     .flatMap((topic): readonly Pick<TopicNode, 'messageCount'>[] =>
       topic.isDeadLetter ? [topic] : listDeadLetters(topic),

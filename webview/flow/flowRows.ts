@@ -82,8 +82,8 @@ export function isWorking({ status, needsAttention }: FlowReading): boolean {
 }
 
 function rankReading(reading: FlowReading): number {
-  const { needsAttention, status, waiting = 0 } = reading;
-  if (needsAttention && status === 'retrying') return 0;
+  const { needsAttention, problem, status, waiting = 0 } = reading;
+  if (problem !== undefined || (needsAttention && status === 'retrying')) return 0;
   if (needsAttention) return status === 'reading' || status === 'caught-up' ? 2 : 1;
   if (!isWorking(reading)) return waiting > 0 ? 3 : 4;
   // Each further digit of the lag moves a working group up.

@@ -10,7 +10,7 @@ import * as frame from '../state.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderInference, renderWarning } from './tableCells.ts';
+import { renderFoldedTopic, renderInference, renderProblem, renderWarning } from './tableCells.ts';
 
 export const groupTable = new FlowTable<GroupRow>({
   id: 'groups',
@@ -53,7 +53,8 @@ function renderStatus({ reading, topic }: GroupRow): TemplateResult {
   const status = describeStatus(reading, l10n);
   const isStale = frame.cluster.value.staleGroups.includes(reading.groupId);
   const note = isStale ? l10n.t('This is the last known state.') : describeReadingNote(reading);
-  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}<span class=${reading.needsAttention ? 'warn' : ''}>${status}</span>${
+  const isWarning = reading.needsAttention && reading.problem === undefined;
+  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
   }${listDeadLetters(topic).map((folded) => html` · ${renderFoldedTopic(folded)}`)}</span>`;
 }

@@ -10,7 +10,7 @@ import { canOpenCode, createTopics, openCode, openMessages, openPublish } from '
 import type { Neighbour, NodeRow } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderInference, renderWarning } from './tableCells.ts';
+import { renderFoldedTopic, renderInference, renderProblem, renderWarning } from './tableCells.ts';
 
 const maxListedNames = 8;
 
@@ -65,7 +65,7 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
       ? renderLink(name, () => openMessages(name))
       : html`<span class="cut" title=${name}>${name}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
-    <span role="cell" class="sentence">${describeTopic(node)}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderProblem(node.problem)}${describeTopic(node)}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
     <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
 }

@@ -1,7 +1,7 @@
 /** Renders the parts of a cell that several tables of the Flow view share. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { FoldedTopic, ServiceMatch } from '../../src/dashboard/dashboardProtocol.ts';
+import type { FlowProblem, FoldedTopic, ServiceMatch } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { openMessages } from './flowActions.ts';
@@ -10,6 +10,12 @@ import { renderLink } from './flowTable.ts';
 export function renderWarning(needsAttention: boolean): TemplateResult | typeof nothing {
   if (!needsAttention) return nothing;
   return html`${icon('warning', 'warn')}<span class="vh">${l10n.t('Needs attention:')}</span>`;
+}
+
+/** Renders the start of a status cell. */
+export function renderProblem(problem: FlowProblem | undefined): TemplateResult | typeof nothing {
+  if (problem === undefined) return nothing;
+  return html`<span class="warn" title=${problem.message}>${problem.label}</span> · `;
 }
 
 /** Labels a group or client that belongs to its service only by inference. */

@@ -1,11 +1,13 @@
 /**
- * The host side of the Flow view. It joins the code with the snapshots of `LiveCluster`, and posts the graph
- * when it changes. While the view is not visible, it sends no request and reads no code.
+ * The host side of the Flow view. It joins the code with the snapshots of `LiveCluster` and with the
+ * findings, and posts the graph when it changes. While the view is not visible, it sends no request and reads
+ * no code.
  */
 import type { Disposable } from '../../base/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveFindings } from '../../clusters/live/liveFindings.ts';
 import { buildFlowGraph } from '../../flow/buildFlowGraph.ts';
 import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
@@ -19,6 +21,7 @@ import { toFlowCluster } from './toFlowCluster.ts';
 
 export interface FlowDependencies extends TopicCreationDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'failure' | 'watch'>;
+  readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
   /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
@@ -64,10 +67,11 @@ export class FlowSession implements ViewSession {
       return;
     }
     if (this.#subscriptions !== undefined) return;
-    const { live, flowCode } = this.#deps;
+    const { live, findings, flowCode } = this.#deps;
     this.#outdatedOffsets = live.snapshot?.offsets;
     this.#subscriptions = [
       live.watch((topics) => this.#selectCountedTopics(topics)),
+      findings.watch(),
       flowCode.onDidChange(() => this.#update()),
     ];
     void this.poll();
@@ -115,7 +119,10 @@ export class FlowSession implements ViewSession {
     return watcher;
   }
 
-  /** Builds at most one graph per snapshot and version of the code. New publishers wait for the next one. */
+  /**
+   * Builds at most one graph per snapshot, version of the code and set of findings. New publishers wait for
+   * the next one.
+   */
   #update(): void {
     if (this.#subscriptions === undefined) return;
     const { live, flowCode } = this.#deps;
@@ -129,12 +136,13 @@ export class FlowSession implements ViewSession {
       snapshot === undefined || snapshot.offsets === this.#outdatedOffsets || watcher?.state === 'loading';
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
-    const inputs = [code, connection, snapshot, isStale];
+    const { findings } = this.#deps.findings.state;
+    const inputs = [code, connection, snapshot, isStale, JSON.stringify(findings)];
     if (inputs.every((input, index) => input === this.#inputs[index])) return;
     this.#inputs = inputs;
     const graph = buildFlowGraph({
       ...code,
-      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers),
+      cluster: snapshot && toFlowCluster(snapshot, watcher?.publishers, findings),
     });
     this.#graph = graph;
     const canCreateTopics =

@@ -1,6 +1,6 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 import type { ClusterSnapshot } from '../../clusters/live/clusterSnapshot.ts';
-import type { FlowCluster, FlowPublisher } from '../../flow/flowInput.ts';
+import type { FlowCluster, FlowFinding, FlowPublisher } from '../../flow/flowInput.ts';
 
 /**
  * Rates are known only if the cluster reports its publishers. They are not derived from offsets, because
@@ -9,6 +9,7 @@ import type { FlowCluster, FlowPublisher } from '../../flow/flowInput.ts';
 export function toFlowCluster(
   { cluster, groups, messageCounts = [] }: ClusterSnapshot,
   publishers: readonly FlowPublisher[] | undefined,
+  findings: readonly FlowFinding[],
 ): FlowCluster {
   const rates = new Map<string | undefined, number>();
   for (const { topic, rate } of publishers ?? []) rates.set(topic, (rates.get(topic) ?? 0) + rate);
@@ -27,6 +28,7 @@ export function toFlowCluster(
   return {
     topics,
     groups,
+    findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };
 }

@@ -86,6 +86,7 @@ describe('the flow graph of any input', () => {
             topics: input.cluster.topics.toReversed(),
             groups: input.cluster.groups.toReversed(),
             publishers: input.cluster.publishers?.toReversed(),
+            findings: input.cluster.findings.toReversed(),
           },
         };
         assert.deepEqual(buildFlowGraph(reversed), buildFlowGraph(input));

@@ -1,7 +1,13 @@
 /** Builds inputs for the tests of the flow graph. */
 import { type PartitionProgress, summarizeProgress } from '../../../src/diagnosis/progress/groupProgress.ts';
 import type { FlowGraph, ServiceNode, TopicNode } from '../../../src/flow/flowGraph.ts';
-import type { FlowGroup, FlowInput, FlowPublisher, ServiceIds } from '../../../src/flow/flowInput.ts';
+import type {
+  FlowFinding,
+  FlowGroup,
+  FlowInput,
+  FlowPublisher,
+  ServiceIds,
+} from '../../../src/flow/flowInput.ts';
 
 export type SampleService = Partial<
   Omit<ServiceIds, 'service'> & Record<'reads' | 'writes' | 'unknown' | 'named', readonly string[]>
@@ -12,6 +18,7 @@ export interface SampleCluster {
   readonly topics: Readonly<Record<string, number>>;
   readonly groups?: readonly FlowGroup[];
   readonly publishers?: readonly FlowPublisher[] | undefined;
+  readonly findings?: readonly FlowFinding[];
 }
 
 export function createInput(
@@ -34,6 +41,7 @@ export function createInput(
     cluster: cluster && {
       groups: [],
       publishers: [],
+      findings: [],
       ...cluster,
       topics: Object.entries(cluster.topics).map(([name, messageCount]) => ({ name, messageCount, rate: 0 })),
     },

@@ -32,7 +32,8 @@ export function isInferred(node: FlowNode): boolean {
 
 /** Returns the two lines of an arrow's label. The status is undefined if the group is simply reading. */
 export function summarizeReading(reading: FlowReading): { lag: string; status: string | undefined } {
-  return { lag: describeLag(reading, formatShortCount), status: describeNotableStatus(reading, l10n) };
+  const status = reading.problem?.label ?? describeNotableStatus(reading, l10n);
+  return { lag: describeLag(reading, formatShortCount), status };
 }
 
 /** Returns the lines of an arrow's tooltip and accessible name. */
@@ -45,7 +46,8 @@ export function describeEdge(
   if (!isSeen) lines.push(l10n.t('Only in the code'));
   const groups = readings.map((reading) => {
     const progress = `${describeLag(reading, formatCount)}, ${describeStatus(reading, l10n)}`;
-    return l10n.t('Group {0}: {1}', reading.groupId, progress);
+    const line = l10n.t('Group {0}: {1}', reading.groupId, progress);
+    return reading.problem === undefined ? line : `${line}\n${reading.problem.message}`;
   });
   return [...lines, ...limitList(groups)];
 }
@@ -66,7 +68,8 @@ function describeTopic(topic: TopicNode): string[] {
     topic.state === 'missing'
       ? l10n.t('The code uses this topic, but the cluster does not have it.')
       : summarizeTopic(topic, formatCount);
-  return [l10n.t('Topic {0}', topic.name), state];
+  const lines = [l10n.t('Topic {0}', topic.name), state];
+  return topic.problem === undefined ? lines : [...lines, topic.problem.message];
 }
 
 function summarizeTopic(

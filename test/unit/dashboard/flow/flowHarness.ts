@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
 import type { ReadableCluster } from '../../../../src/clusters/live/clusterSnapshot.ts';
 import { LiveCluster } from '../../../../src/clusters/live/liveCluster.ts';
+import { LiveFindings } from '../../../../src/clusters/live/liveFindings.ts';
 import type { DashboardUpdate, FlowNode } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { FlowSession } from '../../../../src/dashboard/flow/flowSession.ts';
 import type { SessionConnection } from '../../../../src/dashboard/viewSession.ts';
@@ -14,6 +15,7 @@ export class FlowHarness {
   readonly code = new FakeFlowCode();
   readonly posted: DashboardUpdate[] = [];
   readonly live: LiveCluster;
+  readonly findings = new LiveFindings();
   readonly session: FlowSession;
   isConfirmed = true;
 
@@ -28,6 +30,7 @@ export class FlowHarness {
       { ...frame, refreshMetadata: () => this.live.refresh() },
       {
         live: this.live,
+        findings: this.findings,
         flowCode: this.code,
         connection: () => connection,
         l10n: englishFormatter,
@@ -89,5 +92,6 @@ export class FlowHarness {
   async close(): Promise<void> {
     await this.session.close();
     this.live.dispose();
+    this.findings.dispose();
   }
 }

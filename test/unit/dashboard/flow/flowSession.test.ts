@@ -74,6 +74,25 @@ describe('FlowSession', () => {
     assert.deepEqual([flow.updates.length, flow.getNode('payments').state], [1, 'exists']);
   });
 
+  it('shows the findings, and polls those of another Kafka only while the view is visible', async () => {
+    const texts = { label: 'blocked', message: 'A transaction is open.', fix: 'End it.' };
+    const finding = {
+      rule: 'open-transaction',
+      key: 'tx',
+      severity: 'warning',
+      since: 0,
+      evidence: {},
+    } as const;
+    const findings = [{ ...finding, ...texts, subject: { role: 'consumer', groupId: 'billing' } } as const];
+    const read = async () => ({ findings, unavailableRules: [], isPaused: false });
+    flow.findings.connect({ isRemote: true, canWrite: false, hasProject: false, read });
+    await flow.open();
+    await clock.advance(1_000);
+    assert.equal(flow.last.graph.readings[0]?.problem?.label, 'blocked');
+    flow.session.setActiveView(null);
+    assert.deepEqual(flow.findings.state.findings, []);
+  });
+
   it('marks the last graph as stale while the cluster does not respond', async () => {
     await flow.open();
     cluster.isDown = true;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FlowGraph } from '../../../../src/flow/flowGraph.ts';
+import type { FlowGraph, FlowProblem } from '../../../../src/flow/flowGraph.ts';
 import {
   describeFlow,
   describeForAnnouncement,
@@ -14,6 +14,10 @@ function headline(graph: FlowGraph, change: Partial<FlowCluster> = {}): string {
   return [...(isWarning ? ['!'] : []), lead, ...details].join(' ');
 }
 
+function createProblem(name: string, label: string): FlowProblem {
+  return { name, label, message: 'The evidence.' };
+}
+
 describe('the headline of the Flow view', () => {
   const audit = groupReading('audit', 'orders');
   const deadLetters = topicNode('orders', {
@@ -23,6 +27,19 @@ describe('the headline of the Flow view', () => {
     'counts a group once, whatever the number of its topics': [
       graphOf([groupReading('ledger', 'a', stuck), groupReading('ledger', 'b', stuck), audit]),
       '! Groups that need attention: 1 of 2. ledger: not committing.',
+    ],
+    'names the finding of a group that has caught up': [
+      graphOf([
+        { ...audit, needsAttention: true, problem: createProblem('audit', 'skipped existing messages') },
+      ]),
+      '! Groups that need attention: 1 of 1. audit: skipped existing messages.',
+    ],
+    'warns about the findings of publishers': [
+      {
+        ...graphOf([audit]),
+        otherProblems: [createProblem('orders', 'mixed formats'), createProblem('ordrs', 'misspelt topic')],
+      },
+      '! orders: mixed formats. Other problems: 1. Groups that are reading: 1 of 1. No group has lag.',
     ],
     'reports that nothing runs': [
       graphOf([], [serviceNode('mail', { state: 'notRunning' })]),
