@@ -110,6 +110,7 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
     case 'beyondEnd':
       return l10n.t('Has committed offset {0}, but the partition ends at {1}.', fact.committed, fact.end);
     case 'noOwner':
+    case 'notConnected':
     case 'noLeader':
     case 'notFetching':
     case 'unknownStart':
@@ -124,6 +125,8 @@ function describePlainFact(type: PlainFactType, l10n: Localizer): string {
   switch (type) {
     case 'noOwner':
       return l10n.t('No member of the group reads this partition.');
+    case 'notConnected':
+      return l10n.t('Was a member before the cluster started, and has not connected since.');
     case 'noLeader':
       return l10n.t('The partition has no leader, so its lag is unknown.');
     case 'notFetching':

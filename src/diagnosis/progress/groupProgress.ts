@@ -72,8 +72,17 @@ export type ProgressFact =
   | { readonly type: 'idleMembers'; readonly count: number; readonly memberCount: number }
   | { readonly type: PlainFactType };
 
-/** `unknownStart`: the group has no commit, and the cluster does not report fetches. */
-export type PlainFactType = 'noOwner' | 'noLeader' | 'notFetching' | 'unknownStart' | 'severalCommitters';
+/**
+ * `notConnected`: the owner was restored from a stored cluster, and has sent no request since.
+ * `unknownStart`: the group has no commit, and the cluster does not report fetches.
+ */
+export type PlainFactType =
+  | 'noOwner'
+  | 'notConnected'
+  | 'noLeader'
+  | 'notFetching'
+  | 'unknownStart'
+  | 'severalCommitters';
 
 /** The progress in one partition, in one topic, or in all topics of a group. */
 export interface Progress {
@@ -160,5 +169,6 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'rebalancing',
   'noPartitions',
   'disconnected',
+  'notConnected',
   'sharedClientId',
 ]);

@@ -68,6 +68,11 @@ export class MemberIndex {
     );
   }
 
+  /** Returns true if the member has sent no request since the cluster started. A full index cannot know. */
+  isUnseen(memberId: string): boolean {
+    return !this.#byMemberId.has(memberId) && this.#byMemberId.size < maxConsumers;
+  }
+
   /** Returns true if the member has stopped sending heartbeats, as it does at a breakpoint. */
   isSilent(memberId: string, now: number): boolean {
     return now - (this.#byMemberId.get(memberId)?.activeAt ?? now) > maxHeartbeatAgeMs;

@@ -198,6 +198,9 @@ export class ProgressModel {
     if (group.members.length === 0)
       return hasManualConsumer(view) ? undefined : this.#judgeWithoutPartitions(group, history, source.now);
     if (owner === undefined) return { status: 'unassigned', isFine: false, fact: { type: 'noOwner' } };
+    // A stored cluster restores its members. Those that have ended stay until their session expires.
+    if (source.reportsFetches && this.members.isUnseen(owner.memberId))
+      return { status: 'stopped', isFine: false, fact: { type: 'notConnected' } };
     const at = this.members.findStopTime(owner.memberId, source.now);
     return at === undefined
       ? undefined

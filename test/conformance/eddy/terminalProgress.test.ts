@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict';
 import { isEddy } from '../cluster.ts';
 import { connectConsumer, connectProducer, createTopic } from '../kafkajs/clients.ts';
+import { startMember } from '../kafkajs/startMember.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, openClient } from './clients.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 import { run } from './terminal.ts';
 
 describe('the progress of a group on the command line', () => {
@@ -63,6 +65,27 @@ describe('the progress of a group on the command line', () => {
     ]);
     assert.equal(code, isEddy() ? 0 : 1, stderr);
     assert.match(stderr, isEddy() ? /^$/ : /Kafka does not report where a consumer reads/);
+  }).timeout(120_000);
+
+  it('is stopped for a member that has ended while the cluster was down', async () => {
+    const cluster = await PersistentCluster.start(clean);
+    const [topic, groupId] = ['orders', 'billing'];
+    const runOnCluster = (args: readonly string[], input?: string) =>
+      run([...args, '--bootstrap-servers', cluster.servers.join(',')], input);
+    await runOnCluster(['publish', topic], 'a\n');
+    const kill = startMember(clean, { servers: cluster.servers, groupId, topic, sessionTimeoutMs: 120_000 });
+    assert.equal((await runOnCluster(['wait', groupId, '--caught-up'])).code, 0);
+    await kill();
+    await cluster.stop('SIGTERM');
+    await cluster.start();
+
+    const { status, note } = JSON.parse(
+      (await runOnCluster(['groups', groupId, '--format', 'json'])).stdout.split('\n')[0] ?? '',
+    );
+    assert.deepEqual(
+      [status, note],
+      ['stopped', 'Was a member before the cluster started, and has not connected since.'],
+    );
   }).timeout(120_000);
 
   it('exits with 1 for a group that does not exist, and with 2 for invalid arguments', async () => {

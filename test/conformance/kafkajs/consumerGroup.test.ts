@@ -1,12 +1,10 @@
 /** KafkaJS consumer groups: partition assignment, and rebalances when members join, leave or crash. */
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { join } from 'node:path';
 import { bootstrapServers } from '../cluster.ts';
-import { type CleanUp, cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
+import { cleanUp, errorNames, eventually, expectFailure, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic, texts } from './clients.ts';
 import { assignedPartitions, partitionCounts, trackAssignment, waitForStableGroup } from './groups.ts';
+import { startMember } from './startMember.ts';
 
 describe('KafkaJS consumer group', () => {
   const clean = cleanUp();
@@ -64,7 +62,7 @@ describe('KafkaJS consumer group', () => {
     const admin = await connectAdmin(clean);
     const received = await collect(await connectConsumer(clean, { groupId, sessionTimeout: 6000 }), topic);
     await waitForStableGroup(admin, groupId, topic, 1);
-    const kill = startMember(clean, groupId, topic);
+    const kill = startMember(clean, { servers: bootstrapServers(), groupId, topic, sessionTimeoutMs: 6000 });
     const before = await waitForStableGroup(admin, groupId, topic, 2);
     const victim = before.find((member) => member.clientId === 'victim');
     assert.ok(victim !== undefined && victim.partitions.length > 0);
@@ -182,19 +180,4 @@ function firstFetch(consumer: Awaited<ReturnType<typeof connectConsumer>>): Prom
       resolve();
     });
   });
-}
-
-/** Starts a member in a child process, and returns a function that kills it. */
-function startMember(clean: CleanUp, groupId: string, topic: string): () => Promise<void> {
-  const file = join(import.meta.dirname, 'memberProcess.ts');
-  const member = spawn(process.execPath, [file, bootstrapServers().join(','), groupId, topic], {
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
-  const exited = once(member, 'exit');
-  const kill = async (): Promise<void> => {
-    member.kill('SIGKILL');
-    await exited;
-  };
-  clean.defer(kill);
-  return kill;
 }

@@ -1,11 +1,11 @@
 /**
  * A group member in its own process, so that a test can simulate a crash: its sockets close without a
- * LeaveGroup request. The arguments are the bootstrap servers, the group and the topic. Prints one JSON line
- * per record.
+ * LeaveGroup request. The arguments are the bootstrap servers, the group, the topic and an optional session
+ * timeout. Prints one JSON line per record.
  */
 import kafkajs from 'kafkajs';
 
-const [bootstrap = '', groupId = '', topic = ''] = process.argv.slice(2);
+const [bootstrap = '', groupId = '', topic = '', sessionTimeoutMs = '6000'] = process.argv.slice(2);
 const kafka = new kafkajs.Kafka({
   clientId: 'victim',
   brokers: bootstrap.split(','),
@@ -13,7 +13,7 @@ const kafka = new kafkajs.Kafka({
 });
 const consumer = kafka.consumer({
   groupId,
-  sessionTimeout: 6000,
+  sessionTimeout: Number(sessionTimeoutMs),
   heartbeatInterval: 500,
   maxWaitTimeInMs: 300,
 });

@@ -79,6 +79,13 @@ export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
     this.#check.observe?.({ ...activity, at: this.now });
   }
 
+  /** Sends one heartbeat for each member. A member without any request counts as stopped. */
+  sendHeartbeats(): void {
+    const client = fakeClient('heartbeats', undefined, 1_000);
+    for (const { groupId, members } of this.groups)
+      for (const { memberId } of members) this.observe({ type: 'memberActive', client, groupId, memberId });
+  }
+
   /** Evaluates the rule now and after each second, and returns the last problems with their explanations. */
   run(seconds = 0): readonly (Problem<Evidence> & Explanation)[] {
     let problems = this.#evaluate();

@@ -15,6 +15,7 @@ describe('the progress of a group that is assigned a changelog topic', () => {
       const partitions = ['orders', changelog].map((topic) => ({ topic, partition: 0 }));
       for (const { topic } of partitions) cluster.createTopic(topic);
       cluster.groups = [fakeGroup('billing', [fakeMember(clientId, ...partitions)])];
+      cluster.sendHeartbeats();
       cluster.run(1);
       cluster.append({ topic: changelog, partition: 0 }, {});
       cluster.run(30);

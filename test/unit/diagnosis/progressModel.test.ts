@@ -125,6 +125,16 @@ describe('ProgressModel', () => {
     assert.equal(summarizeAfter(scenario, 8, 'silent'), `stopped 0 ${note}`);
   });
 
+  it('reports a member of a stored cluster as stopped until it connects', () => {
+    const cluster = new FakeCluster(openTransaction);
+    cluster.createTopic('orders');
+    cluster.groups = [fakeGroup('payment', [fakeMember('app', orders)], [{ ...orders, offset: 0 }])];
+    const note = 'Was a member before the cluster started, and has not connected since.';
+    assert.equal(summarize(readGroups(cluster)[0]), `stopped 0 ${note}`);
+    cluster.sendHeartbeats();
+    assert.equal(summarize(readGroups(cluster)[0]), 'caught-up ✓ 0');
+  });
+
   it('reports that a rebalance waits for a killed consumer', () => {
     const scenario = createScenario(1).fetch(0).commit(1).kill();
     scenario.run(8, 'silent');
@@ -165,6 +175,7 @@ describe('ProgressModel', () => {
       shared,
       { ...shared, groupId: 'moving', state: 'Assigning' },
     ];
+    cluster.sendHeartbeats();
     assert.deepEqual(readGroups(cluster).map(summarize), [
       'unassigned ? Subscribes to orders, but its members have no partitions.',
       'caught-up ✓ 0 Members without a partition: 1 of 2.',
@@ -181,6 +192,7 @@ describe('ProgressModel with one client ID in two groups', () => {
     cluster.groups = ['first', 'second'].map((groupId) =>
       fakeGroup(groupId, [fakeMember('rdkafka', orders)]),
     );
+    cluster.sendHeartbeats();
     const readOffset = (groupId: string) =>
       cluster.observe({
         type: 'offsetRead',
