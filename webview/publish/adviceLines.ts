@@ -11,6 +11,7 @@ import {
   differsFromSuggestion,
   getSuggestion,
   getWarnings,
+  hasEarlierEdits,
   isAwaitingSuggestion,
   isFixCurrent,
   openSuggestionSource,
@@ -30,6 +31,7 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
       : html`<span>${source}</span>`;
   const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers')} @click=${acceptSuggestion}>${l10n.t('Reset to suggestion')}</button>`;
   return html`<span class="fact source">${icon('info')}${label}</span>
+    ${hasEarlierEdits() ? html`<span>${l10n.t('Your earlier edits were kept.')}</span>` : nothing}
     ${differsFromSuggestion() ? link : nothing}`;
 }
 

@@ -18,6 +18,10 @@ const checkDebounceMs = 250;
 
 const response = signal<Extract<DashboardUpdate, { readonly type: 'suggestion' }> | undefined>(undefined);
 const checked = signal<{ readonly draft: Draft; readonly warnings: readonly DraftWarning[] } | null>(null);
+/**
+ * True if the user had edited the message before the suggestion arrived, for example for another listener.
+ */
+const hadEdits = signal(false);
 let lastCheck = { id: 0, draft: state.initialDraft };
 
 /**
@@ -57,6 +61,11 @@ export function getSuggestion(): DraftSuggestion | null {
 
 export function differsFromSuggestion(): boolean {
   return findDifferences(state.draft.value, getSuggestedFields()).length > 0;
+}
+
+/** Returns true if the form shows older input in place of the suggestion. */
+export function hasEarlierEdits(): boolean {
+  return hadEdits.value && differsFromSuggestion();
 }
 
 /** Replaces the key, the value and the headers, including the user's input. */
@@ -124,6 +133,7 @@ function getSuggestedFields(): MessageFields {
 function applySuggestion(): void {
   const draft = state.draft.value;
   state.suggestedTopic.value = draft.topic;
+  hadEdits.value = state.editedFields.value.size > 0;
   state.draft.value = mergeSuggestion(draft, getSuggestedFields(), state.editedFields.value);
   state.problems.value = [];
 }

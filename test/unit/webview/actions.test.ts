@@ -17,7 +17,12 @@ import {
 } from '../../../webview/practice/practiceActions.ts';
 import { pendingRequest } from '../../../webview/practice/practiceState.ts';
 import { live, pausedGroup, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
-import { acceptSuggestion, getWarnings, isFixCurrent } from '../../../webview/publish/adviceState.ts';
+import {
+  acceptSuggestion,
+  getWarnings,
+  hasEarlierEdits,
+  isFixCurrent,
+} from '../../../webview/publish/adviceState.ts';
 import * as publishing from '../../../webview/publish/publishActions.ts';
 import {
   draft,
@@ -342,6 +347,22 @@ describe('dashboard actions', () => {
       assert.deepEqual(content(), ['13', 'long', '{"id":14}']);
       acceptSuggestion();
       assert.deepEqual(content(), ['15', 'long', '{"id":15}']);
+    });
+
+    it('reports edits that a new suggestion has kept, but not edits of the suggestion', () => {
+      suggest('14');
+      publishing.changeDraft({ value: '{"broken"' });
+      assert.equal(hasEarlierEdits(), false);
+      page.receive({
+        type: 'show',
+        view: 'publish',
+        topic: 'orders',
+        listener: { path: 'Orders.java', line: 8 },
+      });
+      suggest('15');
+      assert.deepEqual([draft.value.value, hasEarlierEdits()], ['{"broken"', true]);
+      acceptSuggestion();
+      assert.equal(hasEarlierEdits(), false);
     });
 
     it("fills the form for a listener, keeps typed text, and sets up only the listener's topic", () => {
