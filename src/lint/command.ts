@@ -27,7 +27,7 @@ import {
   NamingConfigError,
   toLintConfig,
 } from './namingConfig.ts';
-import { formatPipedAdvice } from './report/conventionAdvice.ts';
+import { describeUnenforcedConvention, formatPipedAdvice } from './report/conventionAdvice.ts';
 import { formatJsonReport } from './report/jsonReport.ts';
 import type { CheckedName, LintReport } from './report/lintReport.ts';
 import { ProgressLine } from './report/progressLine.ts';
@@ -76,7 +76,7 @@ export async function runLintCommand(
   { terminal, showsProgress = false, writeOutput, writeError }: CommandOutput,
 ): Promise<number> {
   try {
-    const { paths, format, all, failOn, config, usesCache, writesBaseline, suggestsConvention } =
+    const { paths, format, all, failOn, isStrict, config, usesCache, writesBaseline, suggestsConvention } =
       readArguments(args);
     const writeNote = (text: string): void => writeError(`eddy: ${text}\n`);
     const startMs = performance.now();
@@ -89,7 +89,7 @@ export async function runLintCommand(
       return scanner.close();
     });
     const targets = writesBaseline ? await adoptConvention(scanned, suggestsConvention, writeNote) : scanned;
-    const report = await createReport(targets);
+    const report = await createReport(targets, isStrict);
     const printsProposal = suggestsConvention && !writesBaseline;
     if (printsProposal) writeOutput(formatProposal(targets, format === 'json'));
     else if (format === 'json') writeOutput(formatJsonReport(report, all));
@@ -120,6 +120,9 @@ export async function runLintCommand(
       writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
     if (report.unreadableTargets.length > 0) return 3;
     if (printsProposal) return 0;
+    const hasAdvice = format === 'text';
+    const unenforcedNote = describeUnenforcedConvention(report, hasAdvice);
+    if (unenforcedNote !== undefined && failOn === severityRank('warning')) writeNote(unenforcedNote);
     const findings = report.names.flatMap((checked) => checked.findings);
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
@@ -161,6 +164,8 @@ interface LintArguments {
   readonly format: (typeof formats)[number];
   readonly all: boolean;
   readonly failOn: number;
+  /** True if `--fail-on` is explicit. Such a check must not start to pass when violations are added. */
+  readonly isStrict: boolean;
   readonly config: string | undefined;
   readonly usesCache: boolean;
   readonly writesBaseline: boolean;
@@ -172,7 +177,7 @@ function readArguments(args: readonly string[]): LintArguments {
   const format = formats.find((candidate) => candidate === values.format);
   if (format === undefined)
     throw new UsageError(`--format: expected ${formats.join(', ')}, got "${values.format}"`);
-  const failOn = severityRanks[values['fail-on']];
+  const failOn = severityRanks[values['fail-on'] ?? 'warning'];
   if (failOn === undefined)
     throw new UsageError(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
   const writesBaseline = values['write-baseline'];
@@ -186,6 +191,7 @@ function readArguments(args: readonly string[]): LintArguments {
     format,
     all: values.all,
     failOn,
+    isStrict: values['fail-on'] !== undefined,
     config: values.config,
     usesCache: !values['no-cache'],
     writesBaseline,
@@ -201,7 +207,7 @@ function parseLintOptions(args: readonly string[]) {
       options: {
         format: { type: 'string', default: 'text' },
         all: { type: 'boolean', default: false },
-        'fail-on': { type: 'string', default: 'warning' },
+        'fail-on': { type: 'string' },
         config: { type: 'string' },
         'write-baseline': { type: 'boolean', default: false },
         'suggest-convention': { type: 'boolean', default: false },
@@ -231,7 +237,7 @@ async function scanPaths(
   return targets;
 }
 
-async function createReport(targets: readonly LintTarget[]): Promise<LintReport> {
+async function createReport(targets: readonly LintTarget[], isStrict: boolean): Promise<LintReport> {
   const configs = [...new Set(targets.map(({ config }) => config))];
   const topics = await collectTopicUses(
     targets.map((target) => ({ ...target, toDisplayPath: (path) => displayPathInFolder(target, path) })),
@@ -249,6 +255,7 @@ async function createReport(targets: readonly LintTarget[]): Promise<LintReport>
       config,
       oneSidedByName,
       origins,
+      isStrict,
     ),
   );
   const skipped = targets.flatMap(listSkippedPaths);
@@ -284,6 +291,7 @@ function checkNames(
   config: LoadedConfig | undefined,
   oneSidedByName: ReadonlyMap<string, TopicUsage['oneSided']>,
   origins: TopicOrigins,
+  isStrict = false,
 ): (CheckedName & { readonly argument: string })[] {
   const usages = targets.flatMap((target) =>
     target.result.files.flatMap((fileNames) => {
@@ -305,7 +313,11 @@ function checkNames(
       }));
     }),
   );
-  const linter = new NameLinter({ ...toLintConfig(config), originOf: (name) => origins.getOrigin(name) });
+  const linter = new NameLinter({
+    ...toLintConfig(config),
+    isStrict,
+    originOf: (name) => origins.getOrigin(name),
+  });
   for (const name of usages) linter.add(name);
   return usages.map(({ argument, file, location, through, ...usage }) => ({
     argument,

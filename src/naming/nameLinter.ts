@@ -35,6 +35,8 @@ export interface LintConfig {
   readonly originOf?: ((name: string) => TopicOrigin) | undefined;
   /** True if a team config exists. Violations are then reported with their full severity. */
   readonly hasTeamConfig: boolean;
+  /** If true, one conforming name enables the convention, however many names violate it. */
+  readonly isStrict?: boolean;
 }
 
 export interface NameEvaluation {
@@ -78,6 +80,7 @@ export class NameLinter {
   get usesConvention(): boolean {
     if (this.#config.hasTeamConfig) return true;
     if (this.#conformingCount === 0) return false;
+    if (this.#config.isStrict) return true;
     return this.#violationCount <= Math.max(this.#conformingCount, maxViolationsInSmallProject);
   }
 

@@ -26,3 +26,16 @@ export function formatPipedAdvice(report: LintReport): string | undefined {
   );
   return isNeeded ? `${formatConventionAdvice(report).join('\n')}\n` : undefined;
 }
+
+/**
+ * Returns a note if violations were reported only as information, with the way to enforce the convention.
+ * @param hasAdvice true if the output contains the advice above, which already names the team configuration
+ */
+export function describeUnenforcedConvention({ names }: LintReport, hasAdvice: boolean): string | undefined {
+  const unenforced = names.filter(({ usesConvention, location }) => !usesConvention && !location.mention);
+  if (!unenforced.some(({ verdict }) => verdict === 'convention')) return undefined;
+  const reason = 'the naming convention is not enforced in source files, because too few names follow it';
+  if (unenforced.some(({ verdict }) => verdict === 'conforming'))
+    return `${reason}. To enforce it, pass --fail-on warning`;
+  return hasAdvice ? undefined : `${reason}. To enforce it, create ${teamConfigPath}`;
+}

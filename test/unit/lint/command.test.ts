@@ -273,6 +273,24 @@ describe('eddy lint', () => {
       assert.equal((await lint('--fail-on=error', folder.root)).code, 0);
     });
 
+    for (const format of ['--format=text', '--format=json', '--format=sarif'])
+      it(`is 1 for many violations only with --fail-on, and a note names that option (${format})`, async () => {
+        const names = Array.from({ length: 25 }, (_, index) => `legacy${index}`);
+        folder.write({ 'a.ts': producerSource(conforming, ...names) });
+        const explicit = await lint(format, '--fail-on=warning', folder.root);
+        assert.equal(explicit.code, 1);
+        assert.doesNotMatch(explicit.stderr, /too few/i);
+        const implicit = await lint(format, folder.root);
+        assert.equal(implicit.code, 0);
+        assert.match(implicit.stderr, /not enforced.*--fail-on warning/);
+      });
+
+    it('is 0 with a note if no name follows the convention', async () => {
+      const { code, stderr } = await lint('--format=sarif', folder.root);
+      assert.equal(code, 0);
+      assert.match(stderr, /not enforced.*create \.eddy\/naming\.json/);
+    });
+
     it('is 1 for an illegal name even with --fail-on error', async () => {
       folder.write({ 'b.ts': producerSource('or ders') });
       assert.equal((await lint('--fail-on=error', folder.root)).code, 1);

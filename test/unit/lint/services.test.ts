@@ -30,7 +30,7 @@ describe('the service of a file', () => {
       writeOutput: (text) => {
         stdout += text;
       },
-      writeError: assert.fail,
+      writeError: (text) => assert.match(text, /convention is not enforced/),
     });
     const topics: readonly ReportedTopic[] = JSON.parse(stdout).topics;
     return topics.flatMap(({ name, writes }) => writes.map(({ service }) => `${service} → ${name}`));

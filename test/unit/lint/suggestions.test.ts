@@ -25,7 +25,8 @@ describe('suggested names in a project', () => {
       output += text;
     };
     const args = ['--format', format, join(folder.root, path)];
-    const writeError = (text: string) => assert.match(text, /^(?:Naming convention: |$)/);
+    const writeError = (text: string) =>
+      assert.match(text, /^(?:Naming convention: |eddy: .* not enforced|$)/);
     await runLintCommand(args, scannerInThisThread, '1.2.3', { writeOutput, writeError });
     return output;
   }
