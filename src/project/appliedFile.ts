@@ -5,7 +5,8 @@
 
 import { join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
-import { mkdir, readFile, rename, writeFile } from '../base/retryingFs.ts';
+import { makeDirectory } from '../base/makeDirectory.ts';
+import { readFile, rename, writeFile } from '../base/retryingFs.ts';
 import type { ClusterFile } from './clusterFile.ts';
 
 const fileName = '.applied.json';
@@ -35,7 +36,7 @@ export async function readAppliedFile(directory: string): Promise<AppliedFile | 
  */
 export async function writeAppliedFile(directory: string, { path, content }: AppliedFile): Promise<void> {
   const target = join(directory, fileName);
-  await mkdir(directory, { recursive: true });
+  await makeDirectory(directory);
   await writeFile(`${target}.tmp`, JSON.stringify({ path, content }), { mode: 0o600 });
   await rename(`${target}.tmp`, target);
 }

@@ -4,8 +4,7 @@
  */
 
 import { closeSync, openSync, writeFileSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from '../base/errors.ts';
 import {
@@ -15,6 +14,7 @@ import {
   lockFileName,
   readLockHolder,
 } from '../base/lockHolder.ts';
+import { makeDirectory } from '../base/makeDirectory.ts';
 import { rename, rm } from '../base/retryingFs.ts';
 import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import { StorageError } from './storageError.ts';
@@ -67,28 +67,6 @@ export class DirectoryLock {
       closeSync(descriptor);
     }
   }
-}
-
-/**
- * Creates a directory and its parents. Node's recursive `mkdir` loops forever on file systems such as /proc.
- */
-async function makeDirectory(path: string): Promise<void> {
-  const parent = dirname(path);
-  if (parent !== path && !(await exists(parent))) await makeDirectory(parent);
-  try {
-    await mkdir(path);
-  } catch (error) {
-    const isDirectory = await stat(path)
-      .then((stats) => stats.isDirectory())
-      .catch(() => false);
-    if (!isDirectory) throw error;
-  }
-}
-
-async function exists(path: string): Promise<boolean> {
-  return stat(path)
-    .then(() => true)
-    .catch(() => false);
 }
 
 /** Returns the descriptor of the new lock file, or else the process that holds the lock. */

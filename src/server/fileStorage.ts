@@ -6,7 +6,8 @@
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
-import { mkdir, open, rename, rm, truncate } from '../base/retryingFs.ts';
+import { makeDirectory } from '../base/makeDirectory.ts';
+import { open, rename, rm, truncate } from '../base/retryingFs.ts';
 import { retryWhileBusy } from '../base/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from './control.ts';
@@ -167,7 +168,7 @@ export class FileStorage {
       return await open(file, flags);
     } catch (error) {
       if (errorCode(error) !== 'ENOENT') throw error;
-      await mkdir(dirname(file), { recursive: true });
+      await makeDirectory(dirname(file));
       this.#unsynced.directoryChanged(dirname(dirname(path)));
       return await open(file, flags);
     }

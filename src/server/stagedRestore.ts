@@ -6,7 +6,8 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { mkdir, readdir, rename, rm, utimes, writeFile } from '../base/retryingFs.ts';
+import { makeDirectory } from '../base/makeDirectory.ts';
+import { readdir, rename, rm, utimes, writeFile } from '../base/retryingFs.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { metaPropertiesName, writeMetaProperties } from '../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
@@ -35,7 +36,7 @@ export async function stageRestore(
       const aliases = new DirectoryAliases(directory);
       for (const [name, { bytes, modified }] of files) {
         const path = join(incomplete, nodeDirectoryName(nodeId), aliases.resolve(name));
-        await mkdir(dirname(path), { recursive: true });
+        await makeDirectory(dirname(path));
         await writeFile(path, name === metaPropertiesName ? properties : bytes, {
           flush: flush === 'always',
         });
