@@ -2,11 +2,15 @@
  * Protects the messages of a stored cluster from changed broker configs in its cluster file. It is for starts
  * that cannot prompt. `prepareCluster` does the same for topic configs.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { lockFileName } from '../base/lockHolder.ts';
 import type { ServerOptions } from '../server/control.ts';
 import { readAppliedFile, writeAppliedFile } from './appliedFile.ts';
 import type { ClusterFile, ConfigValues } from './clusterFile.ts';
 import { formatConfigChange } from './clusterPlan.ts';
 import { findDeletingBrokerConfigs } from './deletingConfigs.ts';
+import { findNonEmptyTopics } from './findNonEmptyTopics.ts';
 
 export interface DeletionPolicy {
   /** Whether to apply the changes that can delete messages. */
@@ -37,7 +41,8 @@ export async function guardStoredCluster(
   if (newTopics.length > 0) log(`new topics in the cluster file: ${newTopics.join(', ')}`);
   // An explicit option overrides the file, so the file's value has no effect.
   const isFromFile = (name: string): boolean => String(options.configs?.[name]) === String(after[name]);
-  const deleting = findDeletingBrokerConfigs(before, after);
+  let deleting = findDeletingBrokerConfigs(before, after);
+  if (deleting.length > 0 && (await isKnownToBeEmpty(directory))) deleting = [];
   for (const name of deleting.filter(isFromFile)) {
     const change = `set broker config ${formatConfigChange(name, before[name], after[name])}`;
     if (allowsDeletion) log(`applying a change that can delete messages: ${change}`);
@@ -52,6 +57,12 @@ export async function guardStoredCluster(
     },
     recordStart: () => writeAppliedFile(directory, { content }),
   };
+}
+
+async function isKnownToBeEmpty(directory: string): Promise<boolean> {
+  // The previous process can still write messages while this start waits for its lock.
+  if (existsSync(join(directory, lockFileName))) return false;
+  return (await findNonEmptyTopics(directory))?.size === 0;
 }
 
 function revertConfigs(

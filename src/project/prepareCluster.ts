@@ -13,6 +13,7 @@ import type { ServerOptions } from '../server/control.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import { type ClusterChange, canDeleteMessages, formatChange } from './clusterPlan.ts';
 import { checkOverride } from './compose/checkOverride.ts';
+import { findNonEmptyTopics } from './findNonEmptyTopics.ts';
 import type { DeletionPolicy } from './guardStoredCluster.ts';
 import type { ClusterAccess } from './internalUser.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
@@ -48,7 +49,7 @@ export async function prepareCluster(
         service,
         registry,
         seeds: marker?.isSeeded !== true,
-        accepts: (change) => reviewChange(change, cluster, policy),
+        select: (changes) => selectChanges(changes, cluster, policy),
       },
     );
     for (const note of notes) cluster.log(note);
@@ -59,6 +60,20 @@ export async function prepareCluster(
   } finally {
     await service.close();
   }
+}
+
+async function selectChanges(
+  changes: readonly ClusterChange[],
+  cluster: StartedCluster,
+  policy: DeletionPolicy,
+): Promise<readonly ClusterChange[]> {
+  const { storage } = cluster.options;
+  const needsCheck = storage !== undefined && changes.some(canDeleteMessages);
+  const nonEmptyTopics = needsCheck ? await findNonEmptyTopics(storage.directory) : undefined;
+  return changes.filter((change) => {
+    const isEmptyTopic = change.kind === 'setTopicConfigs' && nonEmptyTopics?.has(change.topic) === false;
+    return reviewChange(isEmptyTopic ? { ...change, canDeleteMessages: false } : change, cluster, policy);
+  });
 }
 
 /** Reports a change to an existing topic, which only a stored cluster has. Returns whether to apply it. */

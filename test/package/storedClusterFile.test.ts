@@ -34,6 +34,7 @@ describe('a stored cluster with a changed cluster file', () => {
   async function readRetention(
     content: ClusterFile,
     options: ClusterOptions = {},
+    topicsToFill: readonly string[] = [],
   ): Promise<readonly unknown[]> {
     await using cluster = await startCluster({
       ...options,
@@ -44,6 +45,7 @@ describe('a stored cluster with a changed cluster file', () => {
       profile: { id: 'test', name: 'test', bootstrapServers: cluster.brokers },
     });
     try {
+      for (const topic of topicsToFill) await client.produce([{ topic, value: Buffer.from('a') }]);
       const { values } = await client.admin.describeTopicConfigs(['own', 'inherited'], {
         names: ['retention.ms'],
       });
@@ -75,15 +77,25 @@ describe('a stored cluster with a changed cluster file', () => {
   }
 
   it('keeps its retention in startCluster until allowDeletion is set', async () => {
-    await readRetention(original);
+    await readRetention(original, {}, ['own', 'inherited']);
     const warning = once(process, 'warning');
     assert.deepEqual(await readRetention(changed), ['600000', '-1']);
     assert.match(String(await warning), /can delete messages: .*log\.retention\.hours.*allowDeletion/);
     assert.deepEqual(await readRetention(changed, { allowDeletion: true }), ['6', '604800000']);
   });
 
+  it('applies every change if it has no messages', async () => {
+    await readRetention(original, { schemaRegistry: true });
+    assert.deepEqual(await readRetention(changed), ['6', '604800000']);
+  });
+
+  it('changes an empty topic, but not the default of a topic with messages', async () => {
+    await readRetention(original, {}, ['inherited']);
+    assert.deepEqual(await readRetention(changed), ['6', '-1']);
+  });
+
   it('lets an explicit broker config override the stored one', async () => {
-    await readRetention(original);
+    await readRetention(original, {}, ['own', 'inherited']);
     const configs = { 'log.retention.hours': 1 };
     assert.deepEqual(await readRetention(changed, { configs }), ['600000', '3600000']);
   });
@@ -93,8 +105,9 @@ describe('a stored cluster with a changed cluster file', () => {
     assert.doesNotMatch(readFileSync(join(directory(), 'data/.applied.json'), 'utf8'), /secret/);
   });
 
-  it('reports each change in broker, and skips the deleting ones at every start until --allow-deletion', () => {
+  it('reports each change in broker, and skips the deleting ones at every start until --allow-deletion', async () => {
     assert.doesNotMatch(runBroker(original), /change|new topics/);
+    await readRetention(original, {}, ['own', 'inherited']);
     const first = runBroker(changed);
     assert.match(first, /new topics in the cluster file: added\n/);
     assert.match(first, /applying a change: add partitions to topic inherited \(3 -> 4\)/);
