@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import { serversVariable } from '../../src/project/clusterVariables.ts';
 import { announceEditorCluster } from '../../src/project/editorCluster.ts';
 import { cliPath, connectMcp, type McpSession } from './mcpClient.ts';
 
@@ -177,6 +178,22 @@ describe('eddy mcp', () => {
     assert.equal((await mcp.call('fault', { command: 'heal' })).brokers[0].faults, undefined);
     assert.match(await mcp.fail('fault', { command: 'crash 1' }), /Use one of:\nkill N/);
     assert.match(await mcp.fail('fault', { command: 'kill 9' }), /9/);
+  });
+
+  it('resets a joined cluster that stores its data only with allowDeletion', async () => {
+    const folder = await createWorkspace();
+    const joinCluster = ({ brokers }: Cluster) =>
+      open(folder, { env: { [serversVariable]: brokers.join() } });
+    const stored = await joinCluster(await startOtherCluster({ dataDirectory: join(folder, 'data') }));
+    const countMessages = async () =>
+      (await stored.call('read', { topic: 'orders' })).untrustedMessages.length;
+    await stored.call('publish', { topic: 'orders', messages: [{ value: 'valuable' }] });
+    assert.match(await stored.fail('cluster', { action: 'reset' }), /stores its data.*allowDeletion/);
+    assert.equal(await countMessages(), 1);
+    await stored.call('cluster', { action: 'reset', allowDeletion: true });
+    assert.equal(await countMessages(), 0);
+    const temporary = await joinCluster(await startOtherCluster());
+    assert.equal((await temporary.call('cluster', { action: 'reset' })).owner, 'user');
   });
 
   it("joins the editor's cluster, and changes the cluster only on request", async () => {

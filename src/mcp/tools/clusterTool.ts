@@ -21,11 +21,13 @@ reset: deletes the messages of all topics and publishes the seeds again. A joine
       .boolean()
       .optional()
       .describe("With start: discard this server's own cluster and join the editor's"),
+    allowDeletion: z.boolean().optional().describe('With reset: the user agreed to delete stored data'),
   }),
   annotations: { readOnlyHint: false, destructiveHint: true, openWorldHint: false },
-  async run({ action, useEditor }, { clusters, root }) {
+  async run({ action, useEditor, allowDeletion = false }, { clusters, root }) {
     if (useEditor && action !== 'start') throw new Error('useEditor requires the action "start".');
-    if (action === 'reset') await reset(clusters);
+    if (allowDeletion && action !== 'reset') throw new Error('allowDeletion requires the action "reset".');
+    if (action === 'reset') await reset(clusters, allowDeletion);
     const cluster = await (action === 'start'
       ? clusters.select(useEditor ? 'editor' : 'start')
       : clusters.select('current'));
@@ -76,9 +78,15 @@ async function describeCluster(cluster: EmbeddedCluster): Promise<object> {
   };
 }
 
-async function reset(clusters: McpClusters): Promise<void> {
+async function reset(clusters: McpClusters, allowsDeletion: boolean): Promise<void> {
   const cluster = await clusters.select('default');
   const control = await getControl(cluster);
+  const { origin } = await control.request({ type: 'status' }, 'status');
+  // The cluster that this server starts is always temporary.
+  if (origin?.isTemporary !== true && !allowsDeletion)
+    throw new Error(
+      'Nothing was deleted, because the user started this cluster and it stores its data. If the user agrees to delete all its messages, repeat the call with allowDeletion: true.',
+    );
   const removeMessages = async () => void (await control.request({ type: 'reset' }, 'done'));
   const file = await clusters.loadFile(cluster.address.clusterFile);
   await (file === undefined ? removeMessages() : resetCluster(file, cluster.address, removeMessages));
