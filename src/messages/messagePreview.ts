@@ -11,7 +11,7 @@ import { isJson } from './jsonDocument.ts';
 import { checksumFieldNames, exactFieldNames, isBase64 } from './jsonLine.ts';
 import type { StoredRecord } from './message.ts';
 
-export const cutMarker = '…[cut]';
+const cutMarker = '…[cut]';
 /** The MCP server cuts longer texts and larger lists in every result, so a preview must not contain them. */
 export const maxPreviewTextLength = 4_000;
 const maxItems = 200;
@@ -58,6 +58,11 @@ export function isCut(data: unknown): boolean {
   return typeof data === 'string' && data.endsWith(cutMarker);
 }
 
+/** Returns true if the data was cut at any depth. */
+export function hasCutPart(data: unknown): boolean {
+  return JSON.stringify(data ?? null).includes(`${cutMarker}"`);
+}
+
 function previewHeaders({ headers, decoded }: StoredRecord, maxLength: number): readonly unknown[] {
   const previews: unknown[] = [];
   for (const [index, { key, value }] of headers.slice(0, maxHeaders).entries()) {
@@ -87,13 +92,16 @@ function previewSide(record: StoredRecord, side: RecordSide, maxLength: number, 
   const forms = text.length > maxLength ? [] : listForms(exact, decoded?.json);
   const shown = forms.find((form) => fits(form, maxBytes));
   if (shown === undefined) {
-    const excerpt = cut(decodedText(decoded) ?? text, Math.min(maxLength, maxExcerptLength));
+    const parsed = forms.find((form) => form !== exact);
+    const excerpt =
+      cutToFit(parsed, maxBytes) ?? cut(decodedText(decoded) ?? text, Math.min(maxLength, maxExcerptLength));
     return { [side]: excerpt, ...details, [`${side}CutFromBytes`]: bytes.length };
   }
   const json = JSON.stringify(shown);
   const isLossless =
     decoded?.json === undefined &&
-    (shown === exact || (json === exact && !isBase64(shown) && !hasUnsafeInteger(shown)));
+    (shown === exact ||
+      (json === exact && !isBase64(shown) && !hasUnsafeInteger(shown) && !hasCutPart(shown)));
   if (isLossless || !isExact) return { [side]: shown, ...details };
   return {
     [side]: shown,
@@ -108,6 +116,29 @@ function listForms(exact: BytesData, decodedJson: string | undefined): readonly 
   if (decodedJson !== undefined) return [parseExactly(decodedJson)];
   const isJsonText = typeof exact === 'string' && /^\s*[{[]/.test(exact) && isJson(exact);
   return isJsonText ? [parseExactly(exact), exact] : [exact];
+}
+
+/** Halves the limits for the parts of an object or array until it fits. Returns undefined for other data. */
+function cutToFit(data: unknown, maxBytes: number): unknown {
+  if (typeof data !== 'object' || data === null) return undefined;
+  for (let scale = 1; scale * maxItems >= 2; scale /= 2) {
+    const shortened = cutParts(data, scale, 0);
+    if (fits(shortened, maxBytes)) return shortened;
+  }
+  return undefined;
+}
+
+/** A text, list or map that is cut ends with `cutMarker`. */
+function cutParts(data: unknown, scale: number, depth: number): unknown {
+  const maxLength = Math.floor(scale * maxPreviewTextLength);
+  if (typeof data === 'string' && data.length > maxLength) return cut(data, maxLength - cutMarker.length);
+  if (typeof data !== 'object' || data === null) return data;
+  if (depth >= maxDepth) return cutMarker;
+  const maxCount = Array.isArray(data) ? Math.floor(scale * maxItems) : maxItems;
+  let entries = Object.entries(data);
+  if (entries.length > maxCount) entries = [...entries.slice(0, maxCount - 1), [cutMarker, cutMarker]];
+  entries = entries.map(([name, item]) => [name, cutParts(item, scale, depth + 1)]);
+  return Array.isArray(data) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
 }
 
 function fits(data: unknown, maxBytes: number): boolean {

@@ -99,6 +99,7 @@ const anyPayload = fc.oneof(
       '[1e20,-0]',
       '{"__proto__":1}',
       'a…[cut]',
+      '{"a":"…[cut]"}',
       'base64:AA==',
       `[${'1,'.repeat(300)}1]`,
     ].map((text) => Buffer.from(text)),
@@ -187,6 +188,18 @@ function testLongFields(): void {
     assert.equal(await joinParts(topic, 'exactValue'), Buffer.from(text).toString('base64'));
     assert.deepEqual(JSON.parse(await joinParts(topic, 'headers')), [['trace', text]]);
     assert.match(await mcp.fail('read', { topic, partition: 0, part: { offset: 1 } }), /offset 1/);
+  });
+
+  it('keeps an object, and cuts its long texts, lists and maps', async () => {
+    const list = Array.from({ length: 1_200 }, (_, index) => index);
+    for (const field of ['a'.repeat(6_000), Array(4).fill('가'.repeat(3_000)), list, { ...list }]) {
+      const bytes = Buffer.from(JSON.stringify({ field, id: 1 }));
+      const [{ value, valueCutFromBytes }] = await readMessages(await fillTopic([{ value: bytes }]), {
+        limit: 1,
+      });
+      assert.deepEqual([value.id, typeof value.field, valueCutFromBytes], [1, typeof field, bytes.length]);
+      assert.match(await mcp.fail('publish', { topic: 'orders', messages: [{ value }] }), /was cut/);
+    }
   });
 
   it('never publishes one that was cut', async () => {

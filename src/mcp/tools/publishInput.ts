@@ -10,7 +10,7 @@ import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import { LineError } from '../../messages/lineError.ts';
-import { hasUnsafeInteger, isCut } from '../../messages/messagePreview.ts';
+import { hasCutPart, hasUnsafeInteger, isCut } from '../../messages/messagePreview.ts';
 import { type ParsedMessage, readJsonText } from '../../messages/readJsonLine.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 
@@ -96,7 +96,8 @@ function parseMessage(message: InputMessage, line: number): ParsedMessage {
 function findCutField(message: InputMessage): string | undefined {
   for (const side of sides) {
     const exactName = exactFieldNames[side];
-    if (`${side}CutFromBytes` in message || (isCut(message[side]) && !(exactName in message))) return side;
+    if (`${side}CutFromBytes` in message || (hasCutPart(message[side]) && !(exactName in message)))
+      return side;
     if (isCut(message[exactName])) return exactName;
   }
   // Headers are an object, a list of pairs, or a list of objects.

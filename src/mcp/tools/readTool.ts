@@ -7,7 +7,7 @@ import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { exactFieldNames } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { cutMarker, previewMessage } from '../../messages/messagePreview.ts';
+import { hasCutPart, previewMessage } from '../../messages/messagePreview.ts';
 import { secretPlaceholder } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { partArgument, readPart } from './messagePart.ts';
@@ -86,9 +86,7 @@ export const readTool = defineTool({
       throw new Error(`No message could be read at offset ${part.offset} of partition ${partition}.`);
     }
     const messages = records.map((record) => maskExactFields(preview(record), record, mask));
-    const isCut = messages.some(
-      (message) => message.omittedHeaders || JSON.stringify(message).includes(`${cutMarker}"`),
-    );
+    const isCut = messages.some((message) => message.omittedHeaders || hasCutPart(message));
     const notes = [
       ...problems,
       decoder.schemaProblem,
