@@ -92,6 +92,14 @@ export function batchView(buffer: Buffer, position: number): Buffer {
   return buffer.subarray(position, position + readBatchSize(buffer, position));
 }
 
+/** Compares the bytes that the CRC covers, except for the maximum timestamp, which a broker may correct. */
+export function hasSameContent(batch: Buffer, other: Buffer): boolean {
+  return (
+    batch.subarray(crcStart, maxTimestampOffset).equals(other.subarray(crcStart, maxTimestampOffset)) &&
+    batch.subarray(producerIdOffset).equals(other.subarray(producerIdOffset))
+  );
+}
+
 export function readBaseOffset(buffer: Buffer, position: number): number {
   return readInt64(buffer, position);
 }

@@ -98,6 +98,39 @@ export class VarintReader {
   }
 }
 
+/**
+ * Returns the largest timestamp delta of the records in [start, end), or -Infinity if there are none. This
+ * loop runs for every produced record, and is several times faster than one that uses `VarintReader`.
+ * @throws RecordError if the record lengths do not match the range
+ */
+export function scanMaxTimestampDelta(bytes: Buffer, start: number, end: number): number {
+  let maxDelta = Number.NEGATIVE_INFINITY;
+  let position = start;
+  while (position < end) {
+    let byte = bytes[position++] as number;
+    let length = byte & 127;
+    for (let shift = 7; byte > 127 && shift < 32; shift += 7) {
+      byte = bytes[position++] as number;
+      length |= (byte & 127) << shift;
+    }
+    const next = position + (length >> 1);
+    // One byte of attributes precedes the delta, whose lowest bit is the sign.
+    byte = bytes[position + 1] as number;
+    position += 2;
+    const isNegative = (byte & 1) === 1;
+    let delta = (byte & 127) >> 1;
+    for (let scale = 64; byte > 127; scale *= 128) {
+      byte = bytes[position++] as number;
+      delta += (byte & 127) * scale;
+    }
+    if (next < position || next > end) throw RecordError.invalid('Record has an invalid length');
+    if (isNegative) delta = -delta - 1;
+    if (delta > maxDelta) maxDelta = delta;
+    position = next;
+  }
+  return maxDelta;
+}
+
 /** Writes into a buffer of exactly `size` bytes, from the position `start`. Only `reserve` enlarges it. */
 export class VarintWriter {
   buffer: Buffer;

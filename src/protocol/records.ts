@@ -1,7 +1,7 @@
 /**
  * Parses the records of a batch lazily for viewers, replay and compaction, and builds batches for internal
- * topics and tests. The produce and fetch paths must not use this file. They read only batch headers
- * (`recordBatch.ts`).
+ * topics and tests. The produce and fetch paths avoid decoding. They use the batch headers
+ * (`recordBatch.ts`) and `scanMaxTimestamp`.
  */
 import type { Compression } from './compression.ts';
 import { compressionCodec } from './compression.ts';
@@ -9,6 +9,7 @@ import { crc32c } from './crc32c.ts';
 import {
   batchHeaderSize,
   batchSizeAt,
+  batchView,
   compressionMask,
   controlBit,
   crcStart,
@@ -21,6 +22,7 @@ import {
   RecordError,
   readBaseOffset,
   readBaseTimestamp,
+  readBatchSize,
   readCompressionCodec,
   readMagic,
   readMaxTimestamp,
@@ -36,7 +38,13 @@ import {
   writeProducer,
   writeTimestamps,
 } from './recordBatch.ts';
-import { utf8Length, VarintReader, VarintWriter, varintSize } from './recordVarints.ts';
+import {
+  scanMaxTimestampDelta,
+  utf8Length,
+  VarintReader,
+  VarintWriter,
+  varintSize,
+} from './recordVarints.ts';
 
 export interface RecordHeader<Bytes extends Uint8Array = Buffer> {
   readonly key: string;
@@ -165,6 +173,27 @@ export function* decodeRecords(
     yield record;
   }
   if (reader.remaining > 0) throw RecordError.invalid(`${reader.remaining} bytes follow the last record`);
+}
+
+/**
+ * Returns the largest create time of the records in the batch at `position`, or -1 if they have none.
+ * @throws RecordError if the input is malformed or cannot be decompressed
+ */
+export function scanMaxTimestamp(bytes: Buffer, position: number, compression?: Compression): number {
+  let maxDelta: number;
+  if (readCompressionCodec(bytes, position) === 0) {
+    maxDelta = scanMaxTimestampDelta(
+      bytes,
+      position + batchHeaderSize,
+      position + readBatchSize(bytes, position),
+    );
+  } else {
+    const records = decompressRecords(batchView(bytes, position), compression, defaultMaxBytes);
+    maxDelta = scanMaxTimestampDelta(records, 0, records.length);
+  }
+  const maxTimestamp = readBaseTimestamp(bytes, position) + maxDelta;
+  if (!Number.isSafeInteger(maxTimestamp)) throw RecordError.invalid('Record batch has no valid timestamp');
+  return Math.max(maxTimestamp, noTimestamp);
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * One replica's log of a partition: append, read, truncation and retention. Batches are stored as the
- * producer sent them, except for baseOffset and leaderEpoch. `Partition` manages the high watermark and
- * replication.
+ * producer sent them, except for baseOffset, leaderEpoch and a wrong maxTimestamp. `Partition` manages the
+ * high watermark and replication.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -23,6 +23,7 @@ import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
 import { LogHost } from './logHost.ts';
 import type { LogOptions } from './logOptions.ts';
+import { setMaxTimestamp } from './maxTimestamp.ts';
 import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
 import { ProducerState } from './producerState.ts';
 import { countExpiredSegments } from './retention.ts';
@@ -124,8 +125,8 @@ export class Log {
   appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
     this.host.advanceTime(now);
     const context = { config: this.#configs, origin, now, compression: this.host.compression };
-    const rejection = validateRecords(records, context);
-    if (rejection !== undefined) return rejectedAppend(rejection);
+    const validated = validateRecords(records, context);
+    if (!Array.isArray(validated)) return rejectedAppend(validated);
     for (let position = 0; hasBatchAt(records, position); position += readBatchSize(records, position)) {
       const checkResult = this.producers.check(records, position, origin);
       if (checkResult?.kind === 'reject') return rejectedAppend(checkResult.rejection);
@@ -136,8 +137,11 @@ export class Log {
     const sizeBefore = this.#sizeBytes;
     this.#chunks ??= new ChunkWriter(this.host.memory);
     let maxTimestamp = noTimestamp;
-    for (let position = 0; hasBatchAt(records, position); position += readBatchSize(records, position)) {
+    let position = 0;
+    for (const batchMaxTimestamp of validated) {
       const batch = this.#chunks.copy(records, position, readBatchSize(records, position));
+      position += batch.length;
+      setMaxTimestamp(batch, 0, batchMaxTimestamp);
       stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch, now, timestampType });
       this.#append(batch, 0);
       maxTimestamp = Math.max(maxTimestamp, readMaxTimestamp(batch, 0));

@@ -1,6 +1,6 @@
 /**
- * Validates batches before the leader appends them (Kafka's LogValidator). Layout, CRC, counts, sizes and
- * timestamps are checked from the batch header. Records are decoded only on compacted topics, on topics
+ * Validates batches before the leader appends them (Kafka's LogValidator). Layout, CRC, counts and sizes
+ * are checked from the batch header. Records are decoded only on compacted topics, on topics
  * with a limit for old timestamps, and to name the invalid ones.
  */
 import type { Compression } from '../../protocol/compression.ts';
@@ -22,12 +22,12 @@ import {
   readCrc,
   readLastOffsetDelta,
   readMagic,
-  readMaxTimestamp,
   readProducerId,
   readRecordCount,
 } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import type { LogConfig } from './logConfig.ts';
+import { computeMaxTimestamp } from './maxTimestamp.ts';
 
 /**
  * The source of the records: a client's Produce request, a group or transaction coordinator, or the Raft
@@ -62,24 +62,29 @@ interface ValidationContext {
 }
 
 /**
- * Returns the reason why `records` cannot be appended, or undefined if all batches are valid. A partial batch
- * at the end is ignored, as in Kafka. Clients must send exactly one batch with magic 2 (Produce version 3 and
- * later).
+ * Returns the reason why `records` cannot be appended, or the maximum timestamp of each batch if all are
+ * valid. A partial batch at the end is ignored, as in Kafka. Clients must send exactly one batch with magic 2
+ * (Produce version 3 and later).
  */
-export function validateRecords(records: Buffer, context: ValidationContext): AppendRejection | undefined {
+export function validateRecords(records: Buffer, context: ValidationContext): AppendRejection | number[] {
   try {
+    const maxTimestamps: number[] = [];
     let position = 0;
     for (;;) {
       const size = batchSizeAt(records, position);
       if (size === 0) break;
       const rejection = validateBatch(records, position, size, context);
       if (rejection !== undefined) return rejection;
+      const maxTimestamp = computeMaxTimestamp(records, position, context.compression);
+      const contentRejection = validateContents(records, position, maxTimestamp, context);
+      if (contentRejection !== undefined) return contentRejection;
+      maxTimestamps.push(maxTimestamp);
       position += size;
       if (context.origin === 'client' && batchSizeAt(records, position) > 0) {
         return invalidRecord('A Produce request must contain exactly one record batch per partition');
       }
     }
-    return position === 0 ? invalidRecord('No record batch to append') : undefined;
+    return position === 0 ? invalidRecord('No record batch to append') : maxTimestamps;
   } catch (error) {
     if (error instanceof RecordError) return { error: error.code, message: error.message };
     throw error;
@@ -118,10 +123,7 @@ function validateBatch(
     const message = `Record batch of ${size} bytes exceeds segment.bytes, ${config.segmentBytes}`;
     return { error: errorCodes.RECORD_LIST_TOO_LARGE, message };
   }
-  return (
-    (origin === 'client' ? validateClientBatch(records, position) : validateOffsets(records, position)) ??
-    validateContents(records, position, context)
-  );
+  return origin === 'client' ? validateClientBatch(records, position) : validateOffsets(records, position);
 }
 
 function validateClientBatch(records: Buffer, position: number): AppendRejection | undefined {
@@ -158,9 +160,9 @@ function validateOffsets(records: Buffer, position: number): AppendRejection | u
 function validateContents(
   records: Buffer,
   position: number,
+  newest: number,
   { config, now, compression }: ValidationContext,
 ): AppendRejection | undefined {
-  const newest = readMaxTimestamp(records, position);
   const hasCreateTimes = config.messageTimestampType === 'CreateTime' && newest !== noTimestamp;
   if (!hasCreateTimes && isLogAppendTime(records, position))
     return invalidTimestamp('Producers must not set the timestamp type to LogAppendTime');

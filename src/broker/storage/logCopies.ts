@@ -4,7 +4,7 @@
  */
 import {
   batchView,
-  crcStart,
+  hasSameContent,
   readBaseOffset,
   readLastOffset,
   readLeaderEpoch,
@@ -46,10 +46,9 @@ export class LogCopies {
    * after `from`. Returns their offsets and epochs.
    */
   findPositions(batch: Buffer, from: number): readonly LogPosition[] {
-    const content = batch.subarray(crcStart);
     return this.#copies
       .flatMap((files) => [...batchesBetween(files, from, Number.POSITIVE_INFINITY)])
-      .filter((other) => readBaseOffset(other, 0) >= from && content.equals(other.subarray(crcStart)))
+      .filter((other) => readBaseOffset(other, 0) >= from && hasSameContent(batch, other))
       .map((other) => ({ nextOffset: readBaseOffset(other, 0), epoch: readLeaderEpoch(other, 0) }));
   }
 }

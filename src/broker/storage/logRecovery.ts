@@ -4,6 +4,7 @@
  * range, it becomes a gap. The batches after it are always retained. (Kafka's LogLoader instead truncates at
  * the damage and fetches the rest from the leader.)
  */
+import type { Compression } from '../../protocol/compression.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
 import type { RecoveredLog } from '../log/logOptions.ts';
@@ -37,6 +38,8 @@ export interface LogRecoveryContext {
   readonly checkpointedStart?: number;
   /** Tracks the memory of the recovered segments. */
   readonly memory?: LogMemory;
+  /** Decompresses the batches that were stored without a maximum timestamp. */
+  readonly compression?: Compression | undefined;
   /** The copies of this log on other brokers. */
   readonly copies?: LogCopies;
   /** In a compacted log, a gap does not imply lost data. */
@@ -56,7 +59,7 @@ export function recoverLog(
 ): LogRecoveryResult {
   const { memory = new LogMemory(), isCompacted = false } = context;
   const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
-  const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint);
+  const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint, context.compression);
   const firstEpochOffset = checkpoint[0]?.startOffset ?? Number.POSITIVE_INFINITY;
   // DeleteRecords updates both the log start offset checkpoint and the leader epoch checkpoint. If they
   // disagree, one is damaged. Use the lower offset, so that no records are hidden.

@@ -1,4 +1,5 @@
 /** Repairs a damaged log from other brokers' copies, and tracks the offsets that no copy has. */
+import type { Compression } from '../../protocol/compression.ts';
 import {
   readBaseOffset,
   readLastOffset,
@@ -8,6 +9,7 @@ import {
   writeLeaderEpoch,
 } from '../../protocol/recordBatch.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
+import { computeMaxTimestamp, setMaxTimestamp } from '../log/maxTimestamp.ts';
 import type { Segment } from '../log/segment.ts';
 import type { LogPosition } from './batchScanning.ts';
 import type { LogCopies } from './logCopies.ts';
@@ -29,12 +31,14 @@ export interface RepairSummary {
 export class LogRepair {
   readonly #copies: LogCopies;
   readonly #epochs: LeaderEpochCache;
+  readonly #compression: Compression | undefined;
   readonly #lostRanges: [number, number][] = [];
   readonly #modifiedSegments = new Set<Segment>();
   #repairedCount = 0;
 
   /** @param epochs the entries of the log's leader epoch checkpoint */
-  constructor(copies: LogCopies, epochs: readonly EpochEntry[]) {
+  constructor(copies: LogCopies, epochs: readonly EpochEntry[], compression: Compression | undefined) {
+    this.#compression = compression;
     this.#copies = copies;
     this.#epochs = new LeaderEpochCache(epochs);
   }
@@ -50,6 +54,14 @@ export class LogRepair {
 
   markModified(segment: Segment): void {
     this.#modifiedSegments.add(segment);
+  }
+
+  /**
+   * Corrects the maximum timestamp of a verified batch in place. Releases up to 0.3 stored the producer's
+   * value. The file is not rewritten, because the batch keeps its size and every start has the same result.
+   */
+  correctMaxTimestamp(bytes: Buffer, position: number): void {
+    setMaxTimestamp(bytes, position, computeMaxTimestamp(bytes, position, this.#compression));
   }
 
   /** Fills the damaged range between the end of the segment and `to` with batches from other copies. */
@@ -108,8 +120,10 @@ export class LogRepair {
     if (from >= to) return [];
     const matchesEpoch = (offset: number, epoch: number): boolean => this.#matchesEpoch(offset, epoch);
     const batches = this.#copies.between(from, to, matchesEpoch, isLogStart);
-    for (const batch of batches)
+    for (const batch of batches) {
+      this.correctMaxTimestamp(batch, 0);
       this.#repairedCount += readLastOffset(batch, 0) - readBaseOffset(batch, 0) + 1;
+    }
     return batches;
   }
 

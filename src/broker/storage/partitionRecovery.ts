@@ -89,6 +89,7 @@ export function recoverDirectory(
   const checkpointedStart = node.logStarts.get(directory)?.offset ?? 0;
   const context = {
     checkpointedStart,
+    compression: options.compression,
     copies,
     isCompacted,
     ...(options.memory && { memory: options.memory }),

@@ -48,6 +48,7 @@ export function readSegment(
       isInSequence(bytes, position, before, nextSegmentStart);
     if (isValid && !isLastInLog(bytes, position, nextSegmentStart)) {
       epoch = readLeaderEpoch(bytes, position);
+      if (!isVerified) repair.correctMaxTimestamp(bytes, position);
       segment.append(bytes, position);
       position += readBatchSize(bytes, position);
       continue;
@@ -56,6 +57,7 @@ export function readSegment(
     if (repaired !== undefined) {
       if (!repaired.batch.equals(bytes.subarray(position, repaired.end))) repair.markModified(segment);
       epoch = readLeaderEpoch(repaired.batch, 0);
+      repair.correctMaxTimestamp(repaired.batch, 0);
       segment.append(repaired.batch, 0);
       position = repaired.end;
       continue;

@@ -7,13 +7,16 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { batchPositions, batchView, readLeaderEpoch } from '../../../src/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../../src/protocol/records.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
+import { withMaxTimestamp } from '../../unit/protocol/withMaxTimestamp.ts';
 import { dataRecords, decodeText } from '../checkers/clusterInspector.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
+import { startMs } from './scenarioCluster.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
 
 /**
  * `produce orders-0 acks=all [at=1] [timeout=30s] a b` sends one batch to the leader, or to the node `at`,
  * and waits for the response. With `sequence=0`, the batch comes from the scenario's idempotent producer.
+ * `timestamp=-1` sets the time of the records, and `max-timestamp=-1` only that of the batch header.
  */
 function produce(scenario: Scenario, command: ScenarioCommand): readonly string[] {
   const { node, body, values } = buildProduceRequest(scenario, command);
@@ -39,10 +42,12 @@ function buildProduceRequest(scenario: Scenario, { words, options }: ScenarioCom
     sequence === undefined
       ? {}
       : { producerId: getProducerId(scenario), producerEpoch: 0, baseSequence: Number(sequence) };
-  const records = encodeBatch({
-    records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp: cluster.now })),
+  const timestamp = Number(options.get('timestamp') ?? startMs + cluster.now);
+  const batch = encodeBatch({
+    records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp })),
     ...identity,
   });
+  const records = withMaxTimestamp(batch, Number(options.get('max-timestamp') ?? timestamp));
   const timeoutMs = parseDuration(options.get('timeout') ?? '30s');
   const acks = options.get('acks') === 'all' ? -1 : Number(options.get('acks') ?? -1);
   const topicId = cluster.inspector.image?.topicsByName.get(topic)?.id ?? '';

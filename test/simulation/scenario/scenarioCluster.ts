@@ -19,7 +19,7 @@ import { SimulatedDisks } from '../simulatedDisks.ts';
 import { SimulatedNetwork } from '../simulatedNetwork.ts';
 import { EventRecorder } from './eventRecorder.ts';
 
-const startMs = 1_700_000_000_000;
+export const startMs = 1_700_000_000_000;
 /** Longer than any single wait in a scenario. */
 const waitTimeoutMs = 120_000;
 const noEvents = { elected: () => {}, controller: () => {}, committed: () => {}, truncated: () => {} };
