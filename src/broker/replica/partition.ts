@@ -255,6 +255,7 @@ export class Partition {
 
   /** Appends fetched batches, and applies the leader's high watermark and log start offset. Follower only. */
   appendFetched(batches: readonly Buffer[], leaderHighWatermark: number, leaderLogStart: number): void {
+    this.log.host.advanceTime(this.#host.now());
     if (batches.length > 0) this.log.appendAsFollower(batches);
     if (leaderLogStart > this.log.logStartOffset) this.log.advanceLogStartOffset(leaderLogStart);
     this.#setHighWatermark(Math.min(leaderHighWatermark, this.log.logEndOffset));
