@@ -1,8 +1,8 @@
 /** Limits the partitions that a cluster starts with, whether a file or an option declares them. */
 import type { Localizer } from '../base/localizer.ts';
 
-/** With three replicas, a cluster of this size needs about 3 s and 550 MiB to start. Both grow linearly. */
-const maxTotalPartitions = 50_000;
+/** With three replicas, a cluster of this size still starts, but needs 4.4 GiB. Node's heap has about 4 GiB. */
+const maxTotalPartitions = 1_000_000;
 
 /** Returns an error message if the topics have too many partitions together. */
 export function checkPartitionTotal(counts: readonly number[], l10n: Localizer): string | undefined {

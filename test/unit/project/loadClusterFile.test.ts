@@ -31,11 +31,13 @@ describe('parseClusterFile', () => {
   }
 
   it('limits the partitions of all topics together, including the default counts', () => {
-    const topics = Object.fromEntries([...'abcde'].map((name) => [name, { partitions: 10_000 }]));
+    const topics = Object.fromEntries(
+      Array.from({ length: 100 }, (_, index) => [`t${index}`, { partitions: 10_000 }]),
+    );
     assert.deepEqual(listProblems(JSON.stringify({ topics })), []);
     assert.match(
       listProblems(JSON.stringify({ topics: { ...topics, f: {} } })).join(),
-      /^1: .* 50003 .* 50000/,
+      /^1: .* 1000003 .* 1000000/,
     );
     const defaults = { configs: { 'num.partitions': 30_000 }, topics: { a: {}, b: {} } };
     assert.match(listProblems(JSON.stringify(defaults)).join(), / 60000 /);

@@ -13,9 +13,9 @@ describe('mergeServerOptions', () => {
   };
 
   it('limits the partitions of the file and the options together', () => {
-    const topics = [...'abcde'].map((name) => ({ name, partitions: 10_000 }));
-    assert.equal(mergeServerOptions({}, { topics }).topics.length, 5);
-    assert.throws(() => mergeServerOptions(file, { topics }), /^RangeError: .* 50005 .* 50000/);
+    const topics = Array.from({ length: 100 }, (_, index) => ({ name: `t${index}`, partitions: 10_000 }));
+    assert.equal(mergeServerOptions({}, { topics }).topics.length, 100);
+    assert.throws(() => mergeServerOptions(file, { topics }), /^RangeError: .* 1000005 .* 1000000/);
   });
 
   it('uses the defaults without a file', () => {
