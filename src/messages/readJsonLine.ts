@@ -18,6 +18,7 @@ import {
 import { isDigit, type JsonEntry } from './jsonScanner.ts';
 import type { MessageToSend, RecordHeader } from './message.ts';
 import { RawJson } from './rawJson.ts';
+import { restoreIntegers } from './restoreIntegers.ts';
 
 /**
  * The reason why a text is not a valid message. `template` is an English string for localization, with
@@ -38,6 +39,8 @@ export interface ParsedMessage {
   readonly editedSides: readonly RecordSide[];
   /** True if the bytes of a decoded side are used without a checksum, so that an edit would be lost. */
   readonly isUnchecked: boolean;
+  /** True if `members` and `message` have the originals of integers that were rounded after the export. */
+  readonly isRestored?: true;
   readonly unknownFields: readonly string[];
   /** The source of the message, for encoders. */
   readonly members: JsonMembers;
@@ -128,13 +131,20 @@ function toMessage(json: RawJson): ParsedMessage {
   let editedSides: readonly RecordSide[] = none;
   if (key.isEdited) editedSides = ['key'];
   if (value.isEdited) editedSides = [...editedSides, 'value'];
-  return {
+  const parsed: ParsedMessage = {
     message: { partition, timestamp, key: key.bytes ?? undefined, value: value.bytes, headers },
     editedSides,
     isUnchecked: key.isUnchecked ?? value.isUnchecked ?? false,
     unknownFields: findUnknownFields(json),
     members: json,
   };
+  if (key.restoredJson === undefined && value.restoredJson === undefined) return parsed;
+  const restored = new Map(Object.entries({ key, value }));
+  const members: JsonMembers = {
+    has: (name) => json.has(name),
+    get: (name) => restored.get(name)?.restoredJson ?? json.get(name),
+  };
+  return { ...parsed, members, isRestored: true };
 }
 
 function findUnknownFields({ entries }: RawJson): readonly string[] {
@@ -146,6 +156,7 @@ interface ParsedSide {
   readonly bytes: Uint8Array | null;
   readonly isEdited?: true;
   readonly isUnchecked?: true;
+  readonly restoredJson?: string | undefined;
 }
 
 function readSide(json: RawJson, side: RecordSide, exactName: string): ParsedSide {
@@ -160,11 +171,21 @@ function readSide(json: RawJson, side: RecordSide, exactName: string): ParsedSid
   const [stored, actual] = [json.parse(json.find(checksumFieldNames[side])), jsonChecksum(text)];
   if (stored === actual) return { bytes };
   const ofBytes = typeof exact === 'string' ? jsonChecksum(exact) : undefined;
-  if (stored === undefined) return ofBytes === actual ? { bytes } : { bytes, isUnchecked: true };
+  if (stored === undefined && ofBytes === actual) return { bytes };
+  const restored = bytes === null ? undefined : restoreIntegers(text, bytes);
+  if (stored === undefined) return { bytes, isUnchecked: true, restoredJson: restored?.json };
   if (text === 'null') return { bytes: null };
+  if (restored !== undefined && jsonChecksum(restored.json) === stored)
+    return { bytes, restoredJson: restored.json };
+  if (restored?.ambiguous !== undefined)
+    throw new InvalidMessageError(
+      'The number {0} was rounded, and has several possible originals. Use a tool that keeps long integers.',
+      restored.ambiguous,
+    );
+  const restoredJson = restored?.certainJson;
+  const edited = { bytes: Buffer.from(restoredJson ?? text), restoredJson };
   const wasPlainJson = stored === ofBytes && !json.has(schemaFieldNames[side]);
-  if (wasPlainJson) return { bytes: Buffer.from(text) };
-  return { bytes: Buffer.from(text), isEdited: true };
+  return wasPlainJson ? edited : { ...edited, isEdited: true };
 }
 
 function readBytes(json: RawJson, entry: JsonEntry | undefined): Uint8Array | null {

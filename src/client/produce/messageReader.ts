@@ -55,7 +55,7 @@ const maxBatchMessages = 2000;
 const maxListedFields = 5;
 const noEncoders: PayloadEncoders = new Map();
 
-type WarningKind = 'json' | 'seconds' | 'fields' | 'edited' | 'unchecked';
+type WarningKind = 'json' | 'seconds' | 'fields' | 'edited' | 'rounded' | 'unchecked';
 
 /**
  * Yields the messages in batches.
@@ -238,7 +238,11 @@ class MessageReader {
         'fields',
         l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(unknownFields)),
       );
-    // A tool that rounds long integers causes an edit that the user has not intended.
+    if (parsed.isRestored && !this.#warnings.has('rounded'))
+      this.#warn(
+        'rounded',
+        l10n.t('Rounded integers are restored from "exactKey" or "exactValue", first in line {0}.', line),
+      );
     if (editedSides.length > 0 && !this.#warnings.has('edited'))
       this.#warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
     if (isUnchecked && encoded === message && !this.#warnings.has('unchecked')) {

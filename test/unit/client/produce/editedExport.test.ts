@@ -51,7 +51,7 @@ describe('an edited export', () => {
       const unchanged = await readInput(text, { fileName });
       assert.deepEqual([unchanged.messages.map(toHex), unchanged.warnings], [[toHex(order)], []]);
       for (const [side, edited] of [
-        ['key', text.replace('740993', '740992')],
+        ['key', text.replace('740993', '740994')],
         ['value', text.replace(':42}', ':43}')],
       ] as const)
         assert.match(
@@ -62,8 +62,8 @@ describe('an edited export', () => {
 
     it(`is encoded in ${format} with the topic's schema and format`, async () => {
       const [text, encoders] = [await exportText(order, format), await loadEncoders()];
-      const key = await readInput(text.replace('740993', '740992'), { fileName, encoders });
-      assert.deepEqual(key.messages.map(toHex), ['0020000000000000 000000000654']);
+      const key = await readInput(text.replace('740993', '740994'), { fileName, encoders });
+      assert.deepEqual(key.messages.map(toHex), ['0020000000000002 000000000654']);
       const value = await readInput(text.replace(':42}', ':43}'), { fileName, encoders });
       assert.deepEqual(value.messages.map(toHex), ['0020000000000001 000000000756']);
       assert.deepEqual(value.warnings, [`Edited keys and values are encoded again, first in line ${line}.`]);
@@ -83,6 +83,55 @@ describe('an edited export', () => {
     const line = JSON.parse(await exportText({ ...order, decoded }, 'jsonl'));
     const { messages } = await readInput(JSON.stringify({ ...line, value: { a: 'é', b: 1 } }, null, 2));
     assert.deepEqual(messages.map(toHex), [toHex(order)]);
+  });
+
+  describe('whose long integers were rounded', () => {
+    async function exportRounded(json: string, hex: string): Promise<string> {
+      const exported = {
+        ...order,
+        value: Buffer.from(hex, 'hex'),
+        decoded: { ...order.decoded, value: { json } },
+      };
+      return JSON.stringify(JSON.parse(await exportText(exported, 'jsonl')));
+    }
+
+    for (const [name, json, hex] of [
+      ['a negative long', '-9223372036854775807', '8000000000000001'],
+      ['an unsigned integer', '18446744073709551615', 'cfffffffffffffffff'],
+      ['a little-endian integer', '9007199254740993', '090100000000002000'],
+      ['a varint', '9007199254740993', '088180808080808010'],
+      ['a zigzag varint', '{"id":-9007199254740993}', '8180808080808020'],
+      ['digits', '[12345678901234567890123]', Buffer.from('[12345678901234567890123]').toString('hex')],
+      ['neighbours', '[1152921504606846977,1152921504606846978]', '10000000000000011000000000000002'],
+    ] as const)
+      it(`keeps the bytes of ${name}`, async () => {
+        const { messages, warnings } = await readInput(await exportRounded(json, hex));
+        assert.deepEqual(messages.map(toHex), [`0020000000000001 ${hex}`]);
+        assert.match(warnings.join(), /^Rounded integers/);
+      });
+
+    it('encodes the exact integer if an option selects the format, or another field was edited', async () => {
+      const encoders = new Map([
+        ['key', { format: { name: 'long' }, isExplicit: true }],
+        ['value', { format: { name: 'msgpack' }, isExplicit: true }],
+      ] as const);
+      const line = await exportRounded('[9007199254740993,1]', '92cf002000000000000101');
+      const { messages } = await readInput(line.replace(',1]', ',2]'), { encoders });
+      assert.deepEqual(messages.map(toHex), ['0020000000000001 92cf002000000000000102']);
+    });
+
+    it('detects an edit that is smaller than the rounding error', async () => {
+      const line = await exportRounded('1152921504606846977', '1000000000000001');
+      assert.match((await readInput(line.replace('847000', '846978'))).error, /"value" was edited/);
+    });
+
+    it('rejects an edit if a number has several possible originals', async () => {
+      const line = await exportRounded(
+        '[1152921504606846977,1152921504606846978]',
+        '10000000000000011000000000000002',
+      );
+      assert.match((await readInput(line.replace('[1152921504606847000,', '['))).error, /was rounded/);
+    });
   });
 
   it('accepts the checksum of a stored file', async () => {
