@@ -4,11 +4,11 @@ import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import { errorCode, errorMessage, UsageError } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
-import { getClusterVariables } from '../project/clusterVariables.ts';
+import { getClusterVariables, registryVariable } from '../project/clusterVariables.ts';
 import type { FindingHistory } from '../server/monitor/findingHistory.ts';
 import { countOf } from './admin/subcommands.ts';
 import { ignoreBrokenPipe, printError } from './output.ts';
-import { startOptions, startRunCluster } from './runCluster.ts';
+import { type RunCluster, startOptions, startRunCluster } from './runCluster.ts';
 
 /** These exit codes follow the conventions of POSIX shells. */
 const notExecutableExitCode = 126;
@@ -30,7 +30,7 @@ export async function execCommand(args: readonly string[]): Promise<number> {
   let exitCode: number;
   let history: FindingHistory;
   try {
-    const env = { ...process.env, ...getClusterVariables(cluster.servers, cluster.registryUrl) };
+    const env = createEnvironment(cluster);
     exitCode = await runProgram(program, programArgs, env);
     history = cluster.readFindingHistory();
   } finally {
@@ -43,6 +43,26 @@ export async function execCommand(args: readonly string[]): Promise<number> {
       'part of the run was not checked, because the diagnosis is paused during a fault or a broker failure',
     );
   return exitCode === 0 && isStrict && history.findings.length > 0 ? 1 : exitCode;
+}
+
+/** A `mock://` URL selects the in-memory registry of Confluent's serializers, which a test has set up. */
+function createEnvironment({ servers, registryUrl }: RunCluster): NodeJS.ProcessEnv {
+  const env = { ...process.env };
+  for (const [name, value] of Object.entries(getClusterVariables(servers, registryUrl))) {
+    const previous = process.env[name];
+    const isApplicationRegistry = value === registryUrl && name !== registryVariable;
+    if (isApplicationRegistry && previous?.startsWith('mock://')) continue;
+    env[name] = value;
+    const isFromEddy = previous === process.env[registryVariable];
+    if (!isApplicationRegistry || !previous || previous === value || isFromEddy) continue;
+    // The note omits the previous value, because it may contain a password.
+    const change =
+      value === undefined ? 'removed, because the cluster has no registry' : `replaced with ${value}`;
+    printError(
+      `${name} was ${change}. To keep your value, set it in the command: -- env ${name}=URL COMMAND`,
+    );
+  }
+  return env;
 }
 
 async function printFindings(
