@@ -7,6 +7,7 @@ import { escapeUnprintable } from '../base/textWidth.ts';
 import { applyPlan, planClusterFile, validatePlan } from '../project/applyClusterFile.ts';
 import { clusterFilePath } from '../project/clusterFile.ts';
 import { ApplyError, type ClusterPlan, canDeleteMessages, formatChange } from '../project/clusterPlan.ts';
+import { registryVariable } from '../project/clusterVariables.ts';
 import {
   ClusterFileError,
   findClusterFile,
@@ -20,6 +21,7 @@ import { confirm } from './confirm.ts';
 import { parseFormat } from './formats.ts';
 import { getLocalAddresses } from './localAddresses.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from './output.ts';
+import { isRegistryImplicit } from './resolveCluster.ts';
 
 const options = {
   file: { type: 'string' },
@@ -46,9 +48,13 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   const isLocal = (values['bootstrap-servers'] ?? values.config) === undefined;
   const addresses = { ...(isLocal && getLocalAddresses(file.content)), ...values };
   const name = values.env ?? (isLocal ? 'embedded' : (values['bootstrap-servers'] ?? values.config ?? ''));
-  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) =>
-    apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError),
-  );
+  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) => {
+    if (registry !== undefined && isRegistryImplicit(values) && file.content.schemas !== undefined)
+      printError(
+        `using the cluster's schema registry. To skip the schemas, add --bootstrap-servers and unset ${registryVariable}`,
+      );
+    return apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError);
+  });
 }
 
 async function apply(

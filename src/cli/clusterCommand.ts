@@ -15,9 +15,11 @@ import { type RegistryAdmin, RegistryError } from '../client/schemas/registrySer
 import { formatFinding } from '../connection/formatFinding.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { serversVariable } from '../project/clusterVariables.ts';
-import { printError } from './output.ts';
+import { checkClusterOwner } from './checkClusterOwner.ts';
+import { getTerminal, printError } from './output.ts';
 import {
   type ClusterSelection,
+  defaultServer,
   type ResolvedCluster,
   resolveCluster,
   resolveRegistry,
@@ -36,6 +38,12 @@ const clusterOptions = {
 export interface ClusterArguments extends ClusterSelection {
   /** If true, the address is printed on standard error before the command runs. */
   readonly isChange?: boolean;
+  /** If true, a command that changes nothing does not print the address. */
+  readonly isQuiet?: boolean;
+  /** If true, the command can delete data, and never falls back to another project's cluster. */
+  readonly canDelete?: boolean;
+  /** The path of the cluster file, if an option selects it. */
+  readonly file?: string | undefined;
   /** The ID and name of the cluster. They are compared with the `-- @cluster:` lines of a `.kafka` file. */
   readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
   /** The login for a cluster that the command has started. */
@@ -94,11 +102,15 @@ export async function withCluster(
   const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
   const registry = profile.schemaRegistry;
   const note = formatAddressNote(resolved);
-  if (isChange) printError(note);
+  // Scripts that were written for 0.2.0 expect the default address.
+  const needsHint = isRedirected(resolved) && !cluster.isQuiet && getTerminal() === undefined;
+  const printsNote = isChange || needsHint;
+  if (printsNote) printError(needsHint ? `${note}. To select another one, add --bootstrap-servers` : note);
   // A pipeline that publishes to the address in its own arguments stays silent.
-  const isAddressKnown = isChange || resolved.source === '--bootstrap-servers';
+  const isAddressKnown = printsNote || resolved.source === '--bootstrap-servers';
   const service = new TerminalClient(profile, isAddressKnown ? undefined : note);
   try {
+    if (cluster.canDelete) await checkClusterOwner(service, resolved, cluster.file);
     return await work(service, registry && new RegistryClient(registry));
   } catch (error) {
     if (error instanceof UsageError) {
@@ -107,7 +119,7 @@ export async function withCluster(
     }
     const messages =
       error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
-    if (!isChange && resolved.source === serversVariable) printError(note);
+    if (!printsNote && resolved.source === serversVariable) printError(note);
     for (const message of messages) printError(message);
     return 3;
   } finally {
@@ -135,6 +147,12 @@ export async function withRegistry(
     printError(errorMessage(error));
     return error instanceof UsageError ? 2 : 3;
   }
+}
+
+/** Returns true if something other than an option has replaced the default address. */
+function isRedirected({ profile, source }: ResolvedCluster): boolean {
+  const isOption = source === '--bootstrap-servers' || source === '--config';
+  return !isOption && !profile.bootstrapServers.includes(defaultServer);
 }
 
 function formatAddressNote({ profile, source }: ResolvedCluster): string {

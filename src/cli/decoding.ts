@@ -22,6 +22,7 @@ import type { RecordSide } from '../schema/wire.ts';
 import { anyHeader, parseFormatOption } from './formatOptions.ts';
 import { getTerminal, printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
+import { isRegistryImplicit } from './resolveCluster.ts';
 
 interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
@@ -101,9 +102,19 @@ function createTopicDecoding(
   const report = (message: string): void => printError(query.isMultiTopic ? `${topic}: ${message}` : message);
   const reportedReasons = new Set<string>();
   const reportedFormats = new Set<string>();
+  // Scripts that were written for 0.2.0 expect no decoding unless an option selects the registry.
+  let needsRawHint = registry !== undefined && isRegistryImplicit(query.cluster) && !detects;
+  if (needsRawHint && query.format === 'csv' && !hasChoice) {
+    report("the cluster's schema registry adds the columns exactKey and exactValue. To omit them, add --raw");
+    needsRawHint = false;
+  }
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) reportFailures(record, reportedReasons, report);
+    if (needsRawHint && decoded.some(hasRegisteredSchema)) {
+      report("messages are decoded with the cluster's schema registry. For their bytes, add --raw");
+      needsRawHint = false;
+    }
     if (detects) reportDetectedFormats(decoded, reportedFormats, report);
     const { schemaProblem } = decoder;
     if (schemaProblem !== undefined && !reportedReasons.has(schemaProblem)) {
@@ -113,6 +124,10 @@ function createTopicDecoding(
     return decoded;
   };
   return { decode, forgetSchemas: () => decoder.forgetSchemas() };
+}
+
+function hasRegisteredSchema({ decoded }: StoredRecord): boolean {
+  return (decoded?.key?.schema?.id ?? decoded?.value?.schema?.id) !== undefined;
 }
 
 /** Options override `.eddy/schemas.json`. */

@@ -23,6 +23,7 @@ import { FileSyntaxError, LineError } from '../messages/lineError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
 import { printError, writeStdout } from './output.ts';
+import { isRegistryImplicit } from './resolveCluster.ts';
 import { schemaOptions } from './schemaOptions.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 import { readTerminal } from './terminalInput.ts';
@@ -61,12 +62,13 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const format =
     values.format === undefined ? undefined : parseFormat(values.format, ['json', 'csv', 'text']);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
+  const onImplicitRegistry = isRegistryImplicit(values) ? printError : undefined;
   return await withCluster(values, async (service, registry) => {
     const reading: MessageReaderOptions = {
       fileName,
       format,
       allowsText: true,
-      encoders: await loadPublishEncoders(values, topic, registry),
+      encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${escapeUnprintable(text)}`),
     };

@@ -15,6 +15,7 @@ import { registryVariable, serversVariable, windowVariable } from '../project/cl
 import { ClusterFileError, findClusterFile } from '../project/loadClusterFile.ts';
 import { defaultBrokerCount, defaultPort, mergeServerOptions } from '../project/mergeServerOptions.ts';
 import { parseClusterFile } from '../project/parseClusterFile.ts';
+import { recoverPorts } from '../project/recoverPorts.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { readClientConfig } from './clientConfig.ts';
 import { printError } from './output.ts';
@@ -44,10 +45,12 @@ export interface ResolvedCluster {
     | 'the editor window'
     | typeof clusterFilePath
     | 'default';
+  /** The address in the cluster file, if it is closed and another one is used instead. */
+  readonly closedServer?: string | undefined;
 }
 
 const host = '127.0.0.1';
-const defaultServer = `${host}:${defaultPort}`;
+export const defaultServer = `${host}:${defaultPort}`;
 
 export function getProcessContext(): ResolverContext {
   return { folder: process.cwd(), environment: process.env, isPortClosed, warn: printError };
@@ -58,9 +61,14 @@ export async function resolveCluster(
   selection: ClusterSelection,
   context = getProcessContext(),
 ): Promise<ResolvedCluster> {
-  const { profile, source } = await findBrokers(selection, context);
+  const { profile, ...origin } = await findBrokers(selection, context);
   const schemaRegistry = selectRegistry(selection, profile.schemaRegistry, context);
-  return { source, profile: { ...profile, ...(schemaRegistry && { schemaRegistry }) } };
+  return { ...origin, profile: { ...profile, ...(schemaRegistry && { schemaRegistry }) } };
+}
+
+/** Returns true if a registry can only come from the environment, the editor window or the cluster file. */
+export function isRegistryImplicit(selection: ClusterSelection): boolean {
+  return (selection['schema-registry'] ?? selection.config) === undefined;
 }
 
 /**
@@ -79,7 +87,7 @@ export async function resolveRegistry(
   if (registry !== undefined || config || servers || context.environment[serversVariable]) return registry;
   const windowProfile = await findWindowProfile(selection, context);
   if (windowProfile !== undefined) return windowProfile.schemaRegistry;
-  const port = getRegistryPort(await readNearestFile(context.folder));
+  const port = getRegistryPort(await readNearestPorts(context));
   return port === undefined ? undefined : { url: `http://${host}:${port}` };
 }
 
@@ -96,7 +104,7 @@ async function findBrokers(selection: ClusterSelection, context: ResolverContext
     return { source: serversVariable, profile: toProfile(requireServers(variable, serversVariable)) };
   const windowProfile = await findWindowProfile(selection, context);
   if (windowProfile !== undefined) return { source: 'the editor window', profile: windowProfile };
-  return await findInFile(project ?? (await readNearestFile(context.folder)), project !== undefined, context);
+  return await findInFile(project ?? (await readNearestPorts(context)), project !== undefined, context);
 }
 
 /** The window's ports can differ from those of its cluster file, because of a setting or a port conflict. */
@@ -127,6 +135,7 @@ async function findInFile(
   context: ResolverContext,
 ): Promise<ResolvedCluster> {
   let server = defaultServer;
+  let closedServer: string | undefined;
   if (file.port !== undefined) {
     const first = `${host}:${file.port}`;
     const listening = await findListeningBroker(file.port, file.brokers ?? defaultBrokerCount, context);
@@ -134,9 +143,10 @@ async function findInFile(
       context.warn(
         `nothing listens on ${first}, the port in ${clusterFilePath}. Using ${defaultServer} instead`,
       );
-      return { source: 'default', profile: toProfile([defaultServer]) };
+      return { source: 'default', profile: toProfile([defaultServer]), closedServer: first };
     }
     server = listening ?? first;
+    if (server !== first) closedServer = first;
   }
   const source = file.port === undefined ? 'default' : clusterFilePath;
   const profile = toProfile([server]);
@@ -145,8 +155,8 @@ async function findInFile(
   const setsPort = typeof file.schemaRegistry === 'object' && file.schemaRegistry.port !== undefined;
   const requiresRegistry = isRequired && setsPort;
   if (port === undefined || (!requiresRegistry && (await context.isPortClosed(`${host}:${port}`))))
-    return { source, profile };
-  return { source, profile: { ...profile, schemaRegistry: { url: `http://${host}:${port}` } } };
+    return { source, closedServer, profile };
+  return { source, closedServer, profile: { ...profile, schemaRegistry: { url: `http://${host}:${port}` } } };
 }
 
 /** Tries each broker, because a fault may have stopped the first one. */
@@ -164,8 +174,19 @@ export async function readNearestFile(folder: string): Promise<ClusterFile> {
   return await readClusterFile(await findClusterFile(folder));
 }
 
-/** An invalid file is an error, because the default port could belong to another cluster. */
-async function readClusterFile(path: string | undefined): Promise<ClusterFile> {
+/** Like `readNearestFile`, but an invalid file causes only a warning if its port is clear. */
+export async function readNearestPorts({ folder, warn }: ResolverContext): Promise<ClusterFile> {
+  return await readClusterFile(await findClusterFile(folder, warn), warn);
+}
+
+/**
+ * An unclear port is always an error, because the default port could belong to another cluster.
+ * @param warn if set, only the ports of the file are needed
+ */
+async function readClusterFile(
+  path: string | undefined,
+  warn?: ResolverContext['warn'],
+): Promise<ClusterFile> {
   if (path === undefined) return {};
   const file = await readTextFile(path, undefined, englishLocalizer);
   const advice = 'Fix the file, or select the cluster with --bootstrap-servers and --schema-registry';
@@ -173,7 +194,12 @@ async function readClusterFile(path: string | undefined): Promise<ClusterFile> {
   // The schema and seed files are not checked, because they do not affect the addresses.
   const { content, problems } = parseClusterFile(file.text);
   if (content !== undefined) return content;
-  throw new UsageError(`${new ClusterFileError(path, problems).message}\n${advice}`);
+  const { message } = new ClusterFileError(path, problems);
+  const ports = recoverPorts(file.text);
+  if (warn === undefined || ports === undefined) throw new UsageError(`${message}\n${advice}`);
+  const registry = ports.schemaRegistry ? '' : ', and without a schema registry from this file';
+  warn(`warning: ${message}\nContinuing with port ${ports.port ?? defaultPort}${registry}`);
+  return ports;
 }
 
 function getRegistryPort(file: ClusterFile): number | undefined {

@@ -72,6 +72,10 @@ async function run(args: readonly string[]): Promise<number> {
       },
     };
     const { code, files } = await runAll(inputs, cluster, embedded);
+    if (isInherited && (code === 1 || code === 3))
+      printError(
+        `this run shared the cluster of ${serversVariable}, which keeps the data of earlier commands. For a fresh cluster, add --port 0`,
+      );
     if (values.junit !== undefined) {
       await mkdir(dirname(values.junit), { recursive: true });
       await writeFile(values.junit, formatJunitXml(files));

@@ -41,13 +41,13 @@ describe('the cluster that a command selects', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('is the one on the port of the cluster file, and a change names it', async () => {
+  it('is the one on the port of the cluster file, and the command names it', async () => {
     writeFileSync(join(folder, 'message.txt'), 'hello\n');
-    const note = `eddy: using the cluster at ${servers}, from .eddy/cluster.json\n`;
+    const note = `eddy: using the cluster at ${servers}, from .eddy/cluster.json. To select another one, add --bootstrap-servers\n`;
     const published = await eddy('publish', 'selected', 'message.txt');
     assert.deepEqual(published, { code: 0, stdout: '1 message sent to selected\n', stderr: note });
     assert.equal((await eddy('topic', 'create', 'selected.more')).stderr, note);
-    assert.equal((await eddy('read', 'selected')).stderr, '');
+    assert.equal((await eddy('read', 'selected')).stderr, note);
   });
 
   it('is the temporary one inside exec', async () => {

@@ -66,7 +66,9 @@ export async function groupCommand(args: readonly string[]): Promise<number> {
   const format = parseFormat(values.format, ['text', 'json']);
   const request = { ...values, group: operands[0] ?? '', topic, format };
   const isChange = subcommand !== subcommands.describe;
-  return await withCluster({ ...values, isChange }, (service) => subcommand.run(service, request));
+  return await withCluster({ ...values, isChange, canDelete: isChange }, (service) =>
+    subcommand.run(service, request),
+  );
 }
 
 async function describeGroup(service: ClusterService, { group, format }: GroupRequest): Promise<number> {

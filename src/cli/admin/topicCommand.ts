@@ -25,7 +25,8 @@ const actions = { create: createTopic, describe: describeTopic, alter: alterTopi
 export async function topicCommand(args: readonly string[]): Promise<number> {
   const request = parseTopicArguments(args);
   const isChange = request.action !== 'describe';
-  return await withCluster({ ...request.cluster, isChange }, (service) =>
+  const canDelete = request.action === 'delete' || request.action === 'alter';
+  return await withCluster({ ...request.cluster, isChange, canDelete }, (service) =>
     actions[request.action](service, request),
   );
 }

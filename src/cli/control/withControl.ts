@@ -3,12 +3,12 @@ import { UsageError } from '../../base/errors.ts';
 import type { EddyControl } from '../../client/eddyControl.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { clusterFilePath } from '../../project/clusterFile.ts';
-import { findClusterFile, loadClusterFile } from '../../project/loadClusterFile.ts';
+import { findClusterFile } from '../../project/loadClusterFile.ts';
 import { defaultPort } from '../../project/mergeServerOptions.ts';
 import type { StatusResponse } from '../../server/control.ts';
 import { type ClusterArguments, withCluster } from '../clusterCommand.ts';
 import { printError } from '../output.ts';
-import { getProcessContext, resolveCluster } from '../resolveCluster.ts';
+import { getProcessContext, readNearestPorts, resolveCluster } from '../resolveCluster.ts';
 
 export interface ControlledCluster {
   readonly control: EddyControl;
@@ -25,7 +25,7 @@ export async function withControl(
   work: (cluster: ControlledCluster) => Promise<number>,
 ): Promise<number> {
   const guess = await guessProject(values);
-  return await withCluster({ ...values, project: guess?.project }, async (service) => {
+  return await withCluster({ ...values, project: guess?.project, isQuiet: true }, async (service) => {
     const { profile } = service;
     const address = profile.bootstrapServers.join(',');
     const control = await service.eddy();
@@ -52,6 +52,6 @@ async function guessProject(values: ClusterArguments) {
   const { source } = await resolveCluster(values, { ...getProcessContext(), warn: () => {} });
   if (source !== 'default' && source !== clusterFilePath) return undefined;
   const path = await findClusterFile(process.cwd(), () => {});
-  const content = path === undefined ? {} : (await loadClusterFile(path)).content;
+  const content = await readNearestPorts(getProcessContext());
   return { path, project: { ...content, port: content.port ?? defaultPort } };
 }

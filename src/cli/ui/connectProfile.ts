@@ -3,7 +3,7 @@ import type { ClusterProfile } from '../../client/model.ts';
 import {
   type ClusterSelection,
   getProcessContext,
-  readNearestFile,
+  readNearestPorts,
   resolveCluster,
 } from '../resolveCluster.ts';
 
@@ -16,7 +16,8 @@ export async function resolveUiProfile(
   selection: ClusterSelection,
   context = getProcessContext(),
 ): Promise<ClusterProfile> {
-  // `resolveCluster` reports an invalid file, unless an option or a variable selects the cluster.
-  const project = await readNearestFile(context.folder).catch(() => undefined);
+  // `resolveCluster` reports an unclear port, unless an option or a variable selects the cluster.
+  // `FolderSettings` reports the other problems of the file.
+  const project = await readNearestPorts({ ...context, warn: () => {} }).catch(() => undefined);
   return (await resolveCluster({ ...selection, project }, context)).profile;
 }

@@ -6,7 +6,7 @@ import { escapeUnprintable } from '../../base/textWidth.ts';
 import { type DataFormat, readFormat } from '../../kafkaFile/formats.ts';
 import { parseSchemaOrigin, type RequestedSchema } from '../../schema/origin.ts';
 import type { RecordSide } from '../../schema/wire.ts';
-import { loadEncoder } from '../schemas/encoder.ts';
+import { type LoadedEncoder, loadEncoder } from '../schemas/encoder.ts';
 import { findNearestChoices } from '../schemas/findNearestChoices.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';
 import type { PayloadEncoder, PayloadEncoders } from './payloadEncoders.ts';
@@ -14,7 +14,14 @@ import { findTopicFormat } from './topicEncoders.ts';
 
 type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
-} & { readonly 'no-schema-id': boolean };
+} & {
+  readonly 'no-schema-id': boolean;
+  /**
+   * Set if no option has selected the registry. A schema file then needs no subject, and this function
+   * receives a note on whether a schema ID is sent.
+   */
+  readonly onImplicitRegistry?: ((note: string) => void) | undefined;
+};
 
 /**
  * Without an option, a side uses the topic's `format` in `.eddy/schemas.json`, or else is sent unchanged.
@@ -39,13 +46,42 @@ export async function loadPublishEncoders(
       if (format !== undefined) encoders.set(side, { format, isExplicit });
       continue;
     }
-    const loaded = await loadEncoder({ ...requested, topic, side }, context);
+    let loaded = await loadEncoder({ ...requested, topic, side }, context);
+    const isFileOption =
+      options[`${side}-schema`] !== undefined && requested.origin.type === 'registeredFile';
+    if (isFileOption && registry !== undefined && options.onImplicitRegistry !== undefined)
+      loaded = await allowMissingSubject(loaded, side, registry, options.onImplicitRegistry);
     if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
     if (loaded.failure !== undefined) throw new UsageError(escapeUnprintable(loaded.failure.message));
     const schema = loaded.encoder;
     encoders.set(side, { format: { ...requested, name: 'schema', kind: schema.kind }, schema, isExplicit });
   }
   return encoders;
+}
+
+/** If the subject exists, consumers expect a schema ID, so an unregistered file remains a failure. */
+async function allowMissingSubject(
+  loaded: LoadedEncoder,
+  side: RecordSide,
+  registry: RegistryService,
+  onNote: (note: string) => void,
+): Promise<LoadedEncoder> {
+  const advice = 'To send without an ID, add --no-schema-id';
+  if (loaded.failure === undefined) {
+    onNote(
+      `each ${side} starts with the schema ID ${loaded.encoder.id} of the cluster's registry. ${advice}`,
+    );
+    return loaded;
+  }
+  const { failure, local } = loaded;
+  if (local === undefined) return loaded;
+  const subject = failure.toRegister?.subject;
+  if (subject === undefined || (await registry.versions(subject)).length > 0)
+    return { failure: { ...failure, message: `${failure.message} ${advice}` } };
+  onNote(
+    `the registry has no subject ${subject}, so each ${side} is sent without a schema ID. For an ID, run "eddy schema register" first`,
+  );
+  return { encoder: local };
 }
 
 function parseFormatOption(options: EncoderOptions, side: RecordSide): DataFormat | undefined {

@@ -92,6 +92,32 @@ describe('resolveCluster', () => {
     assert.equal(await resolve({ 'bootstrap-servers': 'a:1' }, invalid), 'a:1 -');
   });
 
+  for (const [text, expected] of [
+    ['{"port":29092,"schemaRegistry":{"port":28081},"topics":[]}', '127.0.0.1:29092 http://127.0.0.1:28081'],
+    ['{"port":29092,"schemaRegistry":{"port":"x"},"schemas":{"a":"a.avsc"}}', '127.0.0.1:29092 -'],
+    ['{"port":29092,"topics":{"a":{},"b":{} "c":{}}}', '127.0.0.1:29092 -'],
+    ['{"brokers":0,"topcs":{}}', '127.0.0.1:9092 -'],
+    ['{"topics":{', '127.0.0.1:9092 -'],
+  ] as const)
+    it(`warns and uses the ports of ${text}`, async () => {
+      writeFileSync(join(root, '.eddy/cluster.json'), text);
+      assert.equal(await resolve({}, {}, [29092, 28081, 8081]), expected);
+      assert.match(warnings.join(), /cluster\.json:1: .*Continuing with port/s);
+    });
+
+  for (const text of [
+    '{"prot":1}',
+    '{"Port":1}',
+    '{"port":1,"port":2}',
+    '{"port":1, ==== "port":2}',
+    '{port:1}',
+    '[]',
+  ])
+    it(`rejects the unclear port of ${text}`, async () => {
+      writeFileSync(join(root, '.eddy/cluster.json'), text);
+      await assert.rejects(resolve({}), /Fix the file/);
+    });
+
   it('finds the registry alone in the same order', async () => {
     const find = async (environment: NodeJS.ProcessEnv) =>
       (await resolveRegistry({}, createContext(environment, [])))?.url;
