@@ -30,7 +30,10 @@ const managedConfigs: readonly (readonly [RegExp, (l10n: Localizer) => string])[
       l10n.t("Eddy does not read Kafka's security configs. Use its options for TLS, users and ACLs instead"),
   ],
   [/^zookeeper\./, (l10n) => l10n.t('Eddy does not use ZooKeeper. Remove the config')],
-  [/^eddy\./, (l10n) => l10n.t('Eddy reports its own state in it. Remove the config')],
+  [
+    /^eddy\.(machine|schema\.registry\.url)$/,
+    (l10n) => l10n.t('Eddy reports its own state in it. Remove the config'),
+  ],
 ];
 
 /** Returns the reason why the broker config cannot be set at startup, or undefined if it can. */

@@ -21,6 +21,11 @@ describe('validateConfigs', () => {
     });
   }
 
+  it('accepts the configs of Eddy that do not report its state', () => {
+    assert.equal(validateBrokerConfig('eddy.fast.rejoin', 'false'), undefined);
+    assert.match(validateBrokerConfig('eddy.machine', 'other') ?? '', /cannot be set/);
+  });
+
   it('suggests the topic config for a broker config', () => {
     assert.match(validateTopicConfig('message.max.bytes', '1') ?? '', /Did you mean "max.message.bytes"/);
   });
