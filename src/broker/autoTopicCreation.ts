@@ -2,6 +2,7 @@
  * Creates missing topics on demand: topics covered by `auto.create.topics.enable`, Kafka's internal topics,
  * and the internal topics of Kafka Streams applications.
  */
+import { BoundedMap } from '../base/boundedMap.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
@@ -33,6 +34,8 @@ interface TopicSettings {
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 }
 
+const maxRejectedNames = 1_000;
+
 export interface AutoCreatedTopic extends TopicSettings {
   readonly name: string;
 }
@@ -50,6 +53,8 @@ export class AutoTopicCreation {
    * `retryAtMs`, even if clients request it repeatedly.
    */
   readonly #failures = new Map<string, CreationFailure>();
+  /** The topics whose latest creation the controller rejected. */
+  readonly #rejectedNames = new BoundedMap<string, true>(maxRejectedNames);
 
   constructor(host: AutoTopicCreationHost) {
     this.#host = host;
@@ -65,7 +70,17 @@ export class AutoTopicCreation {
    * client gets a retriable error.
    */
   create(name: string, clientId: string): void {
-    this.#sendCreateRequest({ name, ...this.#settingsFor(name) }, clientId);
+    this.#sendCreateRequest({ name, ...this.#settingsFor(name) }, clientId, (_, errorCode) => {
+      // Another broker can have created the topic first.
+      if (errorCode !== errorCodes.TOPIC_ALREADY_EXISTS) this.#rejectedNames.set(name, true);
+    });
+  }
+
+  /** Returns the Metadata error of a topic that is being created. KafkaJS retries only LEADER_NOT_AVAILABLE. */
+  getPendingErrorCode(name: string): number {
+    const awaitsLeader =
+      this.#host.configs.boolean('eddy.zookeeper.topic.creation') && !this.#rejectedNames.has(name);
+    return awaitsLeader ? errorCodes.LEADER_NOT_AVAILABLE : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   }
 
   /**
@@ -95,7 +110,7 @@ export class AutoTopicCreation {
   #sendCreateRequest(
     topic: AutoCreatedTopic,
     clientId: string,
-    onRejected: (reason: string) => void = () => {},
+    onRejected: (reason: string, errorCode: number) => void,
   ): void {
     const { controllerChannel, image, observer } = this.#host;
     const { name } = topic;
@@ -105,10 +120,12 @@ export class AutoTopicCreation {
     const body = { topics: [{ ...topic, assignments: [] }], timeoutMs: 30_000, validateOnly: false };
     controllerChannel.send(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
       this.#inFlight.delete(name);
+      this.#rejectedNames.delete(name);
       const [result] = response?.topics ?? [];
       if (result?.errorCode === errorCodes.NONE) return;
       observer.topicAutoCreated?.(name, undefined);
-      if (result !== undefined) onRejected(result.errorMessage ?? errorByCode(result.errorCode).message);
+      if (result !== undefined)
+        onRejected(result.errorMessage ?? errorByCode(result.errorCode).message, result.errorCode);
     });
   }
 

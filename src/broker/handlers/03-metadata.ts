@@ -118,6 +118,7 @@ function describeByName(
     )
       return unauthorized;
     broker.autoTopics.create(name, autoCreateClientId);
+    return failedTopic(name, zeroUuid, broker.autoTopics.getPendingErrorCode(name));
   }
   return failedTopic(name, zeroUuid, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
 }

@@ -56,6 +56,7 @@ export function convertBrokerConfigs(
   // These defaults of Kafka and Redpanda differ from Eddy's.
   const configs = new Map([['num.partitions', '1']]);
   if (brokers.length > 1) configs.set('default.replication.factor', '1').set('min.insync.replicas', '1');
+  if (brokers.some(usesZooKeeper)) configs.set('eddy.zookeeper.topic.creation', 'true');
   const declared = new Map<string, string>();
   for (const broker of brokers) {
     const unsupported: string[] = [];
@@ -79,6 +80,11 @@ export function convertBrokerConfigs(
     reportLostFeatures(broker, rules, notes);
   }
   return toConfigValues([...configs, ...declared]);
+}
+
+/** With `process.roles`, Kafka runs in KRaft mode even if `zookeeper.connect` is set. */
+function usesZooKeeper({ configs }: ClassifiedService): boolean {
+  return Boolean(configs.get('zookeeper.connect')) && !configs.get('process.roles');
 }
 
 function reportLostFeatures(broker: ClassifiedService, rules: ConfigRules, notes: ImportNotes): void {

@@ -1,7 +1,9 @@
 /** Scenario commands for nodes, the network, time and metadata. */
+import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { errorByCode } from '../../../src/protocol/errors.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
 import { describeQuorumApi } from '../../../src/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { formatIsr, formatLeader } from './eventRecorder.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { parseDuration, parsePartition, type ScenarioCommand } from './transcript.ts';
@@ -29,6 +31,15 @@ function create({ cluster }: Scenario, { words, options }: ScenarioCommand): rea
   const { name: error } = errorByCode(response?.topics[0]?.errorCode ?? -1);
   return error === 'NONE' ? [] : [error];
 }
+
+/** `metadata orders [create=false]` requests a topic's metadata, and prints its error code. */
+const metadata: RunCommand = ({ cluster }, { words: [name = ''], options }) => {
+  const response = cluster.request(anyNode(cluster), metadataApi, {
+    topics: [{ name, topicId: zeroUuid }],
+    allowAutoTopicCreation: options.get('create') !== 'false',
+  });
+  return [errorByCode(response?.topics[0]?.errorCode ?? -1).name];
+};
 
 /** `kill 1` crashes a node. `kill controller` crashes the active controller. */
 const kill: RunCommand = ({ cluster }, command) => {
@@ -164,6 +175,7 @@ const quorum: RunCommand = ({ cluster }, { options }) => {
 
 export const clusterCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['create', create],
+  ['metadata', metadata],
   ['kill', kill],
   ['cut-power', cutPower],
   ['stop', stop],

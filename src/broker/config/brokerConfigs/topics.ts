@@ -24,6 +24,13 @@ export const topics: readonly ConfigDefinition[] = [
   }),
   config('delete.topic.enable', 'BOOLEAN', 'true', 'Allow topics to be deleted.'),
   config(
+    'eddy.zookeeper.topic.creation',
+    'BOOLEAN',
+    'false',
+    'Respond with LEADER_NOT_AVAILABLE while a topic is created automatically, as Kafka with ZooKeeper does.',
+    { implemented: true },
+  ),
+  config(
     'leader.imbalance.check.interval.seconds',
     'LONG',
     '300',

@@ -49,6 +49,19 @@ describe('importCompose', () => {
     assert.equal(command, 'docker compose -f compose.yaml -f .eddy/compose.override.yaml up');
   });
 
+  for (const [settings, expected] of [
+    ['KAFKA_CFG_ZOOKEEPER_CONNECT: zk', true],
+    ['KAFKA_CFG_ZOOKEEPER_CONNECT: ""', undefined],
+    ['KAFKA_CFG_ZOOKEEPER_CONNECT: zk, KAFKA_CFG_PROCESS_ROLES: broker', undefined],
+  ] as const) {
+    it(`selects the response to topic creation for ${settings}`, async () => {
+      const { content } = await importText(
+        `services: { kafka: { image: bitnami/kafka, environment: { ${settings} } } }`,
+      );
+      assert.equal(content.configs?.['eddy.zookeeper.topic.creation'], expected);
+    });
+  }
+
   it('quotes a path so that both POSIX shells and PowerShell accept the command', async () => {
     for (const quoted of [`'my compose.yaml'`, `"team's compose.yaml"`]) {
       const path = quoted.slice(1, -1);
@@ -66,6 +79,7 @@ describe('importCompose', () => {
         'num.partitions': 1,
         'default.replication.factor': 1,
         'min.insync.replicas': 1,
+        'eddy.zookeeper.topic.creation': true,
         'log.message.timestamp.after.max.ms': '9223372036854775807',
       },
       schemaRegistry: { port: 8085, compatibility: 'FULL' },
