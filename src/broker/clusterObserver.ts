@@ -3,6 +3,7 @@
  * the cluster.
  */
 import type { ErrorName } from '../protocol/errors.ts';
+import type { RequestHeader } from '../protocol/frames.ts';
 import type { Api } from '../protocol/schema.ts';
 import type { GroupEvent } from './group/groupEvents.ts';
 
@@ -61,6 +62,11 @@ export type ResponseListener = (response: object) => void;
 
 export interface ClusterObserver {
   requestReceived?(request: ClientRequest): ResponseListener | undefined;
+  /**
+   * Called before the broker closes a connection because of a request's API or version.
+   * @param api undefined if the broker supports no version of the API
+   */
+  requestUnsupported?(connection: ClientConnection, header: RequestHeader, api: Api | undefined): void;
   /** Called once, whichever side has closed the connection. */
   connectionClosed?(connection: ClientConnection): void;
   /** Not called for the duplicate of an idempotent producer's batch. */

@@ -200,22 +200,30 @@ export class Connection {
   }
 
   #handle(frame: Buffer, slot: ResponseSlot): void {
-    const { authenticator, broker } = this.#host;
+    const { authenticator, broker, handlers } = this.#host;
     if (authenticator?.expectsRawToken === true) {
       this.#handleRawSaslToken(authenticator, frame, slot);
       return;
     }
     const reader = new Reader(frame);
-    const header = decodeRequestHeader(reader, (key) => this.#host.handlers.get(key)?.api);
+    // The client ID has the same position in every header, so it is readable even if the API is unknown.
+    const header = decodeRequestHeader(
+      reader,
+      (key) => handlers.get(key)?.api ?? { key, flexibleFrom: Infinity },
+    );
     this.#clientId = header.clientId ?? '';
-    const handler = this.#host.handlers.get(header.apiKey) as Handler;
+    const handler = handlers.get(header.apiKey);
+    if (handler === undefined) {
+      broker.observer.requestUnsupported?.(this, header, undefined);
+      throw new ProtocolError(`unknown API key ${header.apiKey}`);
+    }
     const { api } = handler;
     if (authenticator !== undefined && !authenticator.allows(api.key, broker.timers.now)) {
       const reason = authenticator.rejectionReason ?? `${api.name} is not allowed before authentication`;
       throw new ProtocolError(reason);
     }
     if (header.apiVersion < api.minVersion || header.apiVersion > api.maxVersion) {
-      this.#rejectVersion(header, slot);
+      this.#rejectVersion(api, header, slot);
       return;
     }
     const stopwatch = this.#startStopwatch();
@@ -289,8 +297,9 @@ export class Connection {
    * Rejects a request with an unsupported version. For ApiVersions, it sends a version 0 response, so that
    * any client can read the supported versions (KIP-511). For other APIs, it throws.
    */
-  #rejectVersion(header: RequestHeader, slot: ResponseSlot): void {
+  #rejectVersion(api: Api, header: RequestHeader, slot: ResponseSlot): void {
     if (header.apiKey !== apiVersionsApi.key) {
+      this.#host.broker.observer.requestUnsupported?.(this, header, api);
       throw new ProtocolError(`version ${header.apiVersion} of API ${header.apiKey} is not supported`);
     }
     const { minVersion, maxVersion } = apiVersionsApi;

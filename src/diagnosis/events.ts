@@ -1,5 +1,6 @@
 /** The client activity that rules observe. Only an embedded cluster reports it. */
 import type { ErrorName } from '../protocol/errors.ts';
+import type { Api } from '../protocol/schema.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { TopicPartition } from './clusterState.ts';
 
@@ -93,6 +94,23 @@ export interface Rejected extends ClientEvent {
   readonly allowsTopicCreation?: boolean | undefined;
 }
 
+/** The broker closes a connection, because it does not support the API or the version of a request. */
+export interface RequestUnsupported extends ClientEvent {
+  readonly type: 'requestUnsupported';
+  readonly apiKey: number;
+  readonly version: number;
+  /** Undefined if the broker supports no version of the API. */
+  readonly api: Pick<Api, 'name' | 'minVersion' | 'maxVersion'> | undefined;
+}
+
+/** A request in a supported version. Reported only for Metadata, and for the API of a `requestUnsupported`. */
+export interface RequestSent extends ClientEvent {
+  readonly type: 'requestSent';
+  readonly api: string;
+  /** The topics that a Metadata request names. */
+  readonly topics: readonly string[];
+}
+
 export interface MemberRemoved {
   readonly type: 'memberRemoved';
   readonly at: number;
@@ -127,6 +145,8 @@ export type ClientActivity =
   | StreamsJoined
   | OffsetRead
   | Rejected
+  | RequestUnsupported
+  | RequestSent
   | MemberRemoved
   | TopicAutoCreated
   | TopicDeleted;

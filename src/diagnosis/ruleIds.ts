@@ -17,5 +17,6 @@ export const ruleIds: readonly string[] = [
   'mixed-formats',
   'producer-per-message',
   'rejected-requests',
+  'unsupported-request',
   'open-transaction',
 ];

@@ -19,6 +19,7 @@ import { skippedMessages } from './rules/skippedMessages.ts';
 import { stuckConsumer } from './rules/stuckConsumer.ts';
 import { unknownTopic } from './rules/unknownTopic.ts';
 import { unreadableType } from './rules/unreadableType.ts';
+import { unsupportedRequest } from './rules/unsupportedRequest.ts';
 
 export const rules: readonly Rule[] = [
   skippedMessages,
@@ -37,6 +38,7 @@ export const rules: readonly Rule[] = [
   mixedFormats,
   producerPerMessage,
   rejectedRequests,
+  unsupportedRequest,
   openTransaction,
 ];
 

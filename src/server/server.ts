@@ -13,7 +13,7 @@ import { validateDelay, validateFault } from '../faults/faultValidation.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
 import { Clock } from './clock.ts';
-import { ClusterEventLog, findActiveController, formatStraysMessage } from './clusterEventLog.ts';
+import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
 import { newClusterId } from './clusterId.ts';
 import type {
   BrokerAddress,
@@ -24,6 +24,7 @@ import type {
   ServerOptions,
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
+import { createObserver } from './createObserver.ts';
 import { parseClockAdvance } from './duration.ts';
 import {
   closeListener,
@@ -65,20 +66,7 @@ export class KafkaServer {
   /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
-  readonly #observer: ClusterObserver = {
-    requestReceived: (request) => this.monitor.onRequest(request),
-    connectionClosed: (connection) => this.monitor.onConnectionClosed(connection),
-    batchAppended: (batch) => this.monitor.onBatchAppended(batch),
-    groupEvent: (event) => {
-      this.monitor.onGroupEvent(event);
-      this.#eventLog.recordGroupEvent(event);
-    },
-    topicAutoCreated: (name, clientId) => {
-      this.#eventLog.recordAutoCreate(name, clientId);
-      if (clientId !== undefined) this.monitor.onTopicAutoCreated(name, clientId);
-    },
-    strayLogsMoved: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
-  };
+  readonly #observer: ClusterObserver;
   readonly #alarm = new Alarm(this.#clock, {
     onDue: () => this.#run(() => {}),
     hasPendingRequests: () => this.#cluster.hasPendingRequests,
@@ -102,6 +90,7 @@ export class KafkaServer {
       },
       () => this.#clock.now(),
     );
+    this.#observer = createObserver(() => this.monitor, this.#eventLog, serverHost);
     this.#persistence = persistence;
     const disks: InitialDisks | undefined = persistence ?? serverHost.disks;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));

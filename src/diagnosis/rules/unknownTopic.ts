@@ -1,17 +1,19 @@
 /**
  * Reports a topic name that is probably misspelt. The topic either does not exist, or was created
- * automatically and is used from one side only.
+ * automatically and is used from one side only. Also reports a KafkaJS client that stopped at the error of
+ * an automatic creation.
  */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { differByTypo, normalizeSpelling } from '../../naming/typos.ts';
 import type { ClusterState } from '../clusterState.ts';
-import type { ClientActivity, ObservedClient, Rejected } from '../events.ts';
+import type { ClientActivity, ObservedClient, Rejected, RequestSent } from '../events.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
 import { isDerivedTopic } from '../messageSampler.ts';
 import type { Check, Problem, Rule, Subject } from '../rule.ts';
 
 type Evidence =
+  | { readonly type: 'notRetried'; readonly similarTopic?: undefined }
   | { readonly type: 'missing'; readonly errorCount: number; readonly similarTopic: string | undefined }
   | { readonly type: 'autoCreated' | 'abandoned'; readonly similarTopic: string };
 
@@ -36,6 +38,8 @@ interface Creation {
   readonly clientId: string;
   /** Set when a connection of the client has closed. */
   disconnectedClient?: ObservedClient;
+  /** Set from the error that a KafkaJS client received until its next request for the topic. */
+  failedClient?: ObservedClient | undefined;
 }
 
 const maxSuspects = 100;
@@ -44,6 +48,8 @@ const maxUsedTopics = 10_000;
 const graceMs = 10_000;
 /** A client that has not used a topic for this long has stopped or has been fixed. */
 const idleMs = 60_000;
+/** A client that has crashed sends nothing more, so its finding must last until the user looks for it. */
+const failureRetentionMs = 300_000;
 /** Without a similar name, a producer must have retried this often and this long. */
 const minErrors = 5;
 const minRetryMs = 5_000;
@@ -60,8 +66,9 @@ class TopicNameCheck implements Check<Evidence> {
     else if (activity.type === 'topicAutoCreated')
       this.#creations.set(activity.topic, { at: activity.at, clientId: activity.clientId });
     else if (activity.type === 'disconnected') this.#recordDisconnect(activity.client);
+    else if (activity.type === 'requestSent') this.#recordRetry(activity);
     else if (activity.type === 'rejected' && activity.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
-      const { api, topic, at } = activity;
+      const { api, topic, at, client } = activity;
       if (api !== 'Metadata' || topic === undefined) return;
       const missing = this.#missing.getOrCreate(topic, () => ({
         firstAt: at,
@@ -70,6 +77,9 @@ class TopicNameCheck implements Check<Evidence> {
       }));
       missing.last = activity;
       missing.errorCount++;
+      const creation = this.#creations.get(topic);
+      const isCreator = creation?.clientId === client.clientId && activity.allowsTopicCreation === true;
+      if (isCreator && client.family === 'kafkajs') creation.failedClient = client;
     }
   }
 
@@ -92,7 +102,8 @@ class TopicNameCheck implements Check<Evidence> {
       if (isReported || !names.has(topic) || state.now - creation.at < graceMs) continue;
       const problem =
         this.#checkAutoCreated(topic, names, state.now) ??
-        this.#checkAbandoned(topic, creation, names, state.now);
+        this.#checkAbandoned(topic, creation, names, state.now) ??
+        checkNotRetried(topic, creation, state.now);
       if (problem !== undefined) problems.push(problem);
     }
     return problems;
@@ -151,6 +162,13 @@ class TopicNameCheck implements Check<Evidence> {
       : toProblem(topic, 'consumer', { client }, { type: 'abandoned', similarTopic });
   }
 
+  #recordRetry({ client, topics }: RequestSent): void {
+    for (const topic of topics) {
+      const creation = this.#creations.get(topic);
+      if (creation?.clientId === client.clientId) creation.failedClient = undefined;
+    }
+  }
+
   #recordDisconnect(client: ObservedClient): void {
     for (const creation of this.#creations.values())
       if (creation.clientId === client.clientId) creation.disconnectedClient = client;
@@ -172,6 +190,16 @@ class TopicNameCheck implements Check<Evidence> {
     }
     return cached.names.filter((name) => names.has(name));
   }
+}
+
+/** The client can still be connected, because many applications only log the error of `subscribe()`. */
+function checkNotRetried(
+  topic: string,
+  { at, failedClient: client }: Creation,
+  now: number,
+): Problem<Evidence> | undefined {
+  if (client === undefined || now - at >= failureRetentionMs) return undefined;
+  return toProblem(topic, 'consumer', { client }, { type: 'notRetried' });
 }
 
 /** Unlike the linter, this counts a plural as a typo, because the traffic is additional evidence. */
@@ -202,6 +230,12 @@ function describeUse(
       topic,
       evidence.errorCount,
     );
+  if (evidence.type === 'notRetried')
+    return l10n.t(
+      'Client {0} requested topic {1} before it existed, and did not retry. KafkaJS reports this as "This server does not host this topic-partition".',
+      clientId,
+      topic,
+    );
   if (evidence.type === 'abandoned')
     return l10n.t(
       'Topic {0} was created automatically. Client {1} requested it, and disconnected without using it.',
@@ -222,6 +256,10 @@ function describeUse(
 }
 
 function describeFix(subject: Subject, { type }: Evidence, l10n: Localizer): string {
+  if (type === 'notRetried')
+    return l10n.t(
+      'The topic now exists, so restart the application. To prevent the error, create topics before subscribe(). If your own Kafka uses ZooKeeper, set the broker config eddy.zookeeper.topic.creation to true in Eddy.',
+    );
   const place = findLibraryTerm(subject.role, subject);
   return [
     place === undefined ? l10n.t('Check the topic name.') : l10n.t('Check the topic name in {0}.', place),

@@ -18,12 +18,20 @@ import { type ClientFamily, getClientFamily, isEddyClientId } from '../../diagno
 import type { ClientList, TopicPublisher } from '../../diagnosis/clientList.ts';
 import type { ClusterState } from '../../diagnosis/clusterState.ts';
 import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
-import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
+import type {
+  ClientActivity,
+  ObservedClient,
+  RequestSent,
+  RequestUnsupported,
+} from '../../diagnosis/events.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { explainFinding, rules } from '../../diagnosis/ruleTable.ts';
+import type { RequestHeader } from '../../protocol/frames.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
+import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { PublishedRange } from '../../protocol/publishedRange.ts';
+import type { Api } from '../../protocol/schema.ts';
 import type { MessagePosition } from '../control.ts';
 import { ClientRegistry } from './clientRegistry.ts';
 import { FetchIndex } from './fetchIndex.ts';
@@ -31,7 +39,13 @@ import { FindingHistory } from './findingHistory.ts';
 import { GroupMonitor } from './groupMonitor.ts';
 import { LibraryRecognizer } from './libraryRecognizer.ts';
 import { PublisherIndex } from './publisherIndex.ts';
-import { type ActivitySink, listRemovedMembers, readRequest, readResponse } from './readActivity.ts';
+import {
+  type ActivitySink,
+  listRemovedMembers,
+  readRequest,
+  readResponse,
+  toRequestSent,
+} from './readActivity.ts';
 import { readClusterState } from './readClusterState.ts';
 
 const evaluationIntervalMs = 1_000;
@@ -65,6 +79,8 @@ export class ClusterMonitor {
   });
   readonly #recognizer = new LibraryRecognizer();
   readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
+  /** The APIs with a `requestSent` event. An event for every request would slow the brokers down. */
+  readonly #watchedApis = new Set<Api>([metadataApi]);
   readonly #sink: ActivitySink = {
     getTopicName: (name, id) => name || (id && this.#host.inspector.findTopicName(id)) || '',
     now: () => this.#host.now(),
@@ -139,8 +155,16 @@ export class ClusterMonitor {
     // The library's name is known only after ApiVersions.
     if (request.api === apiVersionsApi) return undefined;
     const client = this.#clients.get(request.connection) ?? this.#addClient(request.connection);
+    if (this.#watchedApis.has(request.api)) this.#notifyRules(toRequestSent(request, client));
     readRequest(request, client, this.#sink);
     return (response) => readResponse(request, response, client, this.#sink);
+  }
+
+  onUnsupported(connection: ClientConnection, header: RequestHeader, api: Api | undefined): void {
+    const client = this.#clients.get(connection) ?? this.#addClient(connection);
+    const { apiKey, apiVersion: version } = header;
+    if (api !== undefined) this.#watchedApis.add(api);
+    this.#notifyRules({ type: 'requestUnsupported', at: this.#host.now(), client, apiKey, version, api });
   }
 
   onConnectionClosed(connection: ClientConnection): void {
@@ -190,6 +214,15 @@ export class ClusterMonitor {
     try {
       this.groups.observe(activity);
       if (!isOwn) this.#diagnoser?.observe(activity);
+    } catch (error) {
+      this.#onRuleFailed(error);
+    }
+  }
+
+  /** Bypasses the client list and the progress of groups, for which this is not a sign of a consumer's work. */
+  #notifyRules(activity: RequestSent | RequestUnsupported): void {
+    try {
+      if (activity.client.family !== 'eddy') this.#diagnoser?.observe(activity);
     } catch (error) {
       this.#onRuleFailed(error);
     }

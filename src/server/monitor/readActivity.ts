@@ -7,12 +7,14 @@ import type {
   DeliveredRange,
   MemberRemoved,
   ObservedClient,
+  RequestSent,
 } from '../../diagnosis/events.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
+import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import { produceApi } from '../../protocol/messages/produce.ts';
@@ -44,6 +46,12 @@ const memberApis: ReadonlySet<ClientRequest['api']> = new Set([
   syncGroupApi,
   offsetCommitApi,
 ]);
+
+export function toRequestSent({ at, api, body }: ClientRequest, client: ObservedClient): RequestSent {
+  const requested = api === metadataApi ? (body as Decoded<typeof metadataApi.request>).topics : null;
+  const topics = requested?.flatMap(({ name }) => name ?? []) ?? [];
+  return { type: 'requestSent', at, client, api: api.name, topics };
+}
 
 export function readRequest(
   { at, api, body }: ClientRequest,

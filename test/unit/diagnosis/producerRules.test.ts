@@ -3,6 +3,7 @@ import type { Rejected } from '../../../src/diagnosis/events.ts';
 import { producerPerMessage } from '../../../src/diagnosis/rules/producerPerMessage.ts';
 import { rejectedRequests } from '../../../src/diagnosis/rules/rejectedRequests.ts';
 import { unknownTopic } from '../../../src/diagnosis/rules/unknownTopic.ts';
+import { unsupportedRequest } from '../../../src/diagnosis/rules/unsupportedRequest.ts';
 import { FakeCluster, fakeClient, fakeGroup, fakeMember } from './fakeCluster.ts';
 
 const batch = {
@@ -55,6 +56,31 @@ describe('unknown-topic', () => {
     );
     cluster.observe({ type: 'fetched', client, topic: 'refunds', partition: 0, offset: 0 });
     assert.deepEqual(cluster.run(), []);
+  });
+
+  function failFirstRequest(fields: Partial<Rejected> = {}) {
+    const cluster = new FakeCluster(unknownTopic);
+    cluster.observe({ type: 'topicAutoCreated', topic: 'orders', clientId: 'shop' });
+    reject(cluster, 1, { topic: 'orders', allowsTopicCreation: true, ...fields });
+    cluster.createTopic('orders');
+    return cluster;
+  }
+
+  it('reports a KafkaJS client that created a topic, until it requests the topic again', () => {
+    const cluster = failFirstRequest();
+    const request = { type: 'requestSent', api: 'Metadata', topics: ['orders'] } as const;
+    assert.deepEqual(cluster.run(5), []);
+    cluster.observe({ ...request, client: fakeClient('other') });
+    cluster.observe({ ...request, client: shop, topics: ['refunds'] });
+    assert.match(cluster.run(120)[0]?.fix ?? '', /eddy\.zookeeper\.topic\.creation/);
+    cluster.observe({ ...request, client: shop });
+    assert.deepEqual(cluster.run(), []);
+  });
+
+  it('ignores a failed first request that is old, or that the library retries', () => {
+    assert.deepEqual(failFirstRequest().run(300), []);
+    assert.deepEqual(failFirstRequest({ client: fakeClient('shop', 'java') }).run(15), []);
+    assert.deepEqual(failFirstRequest({ error: 'LEADER_NOT_AVAILABLE' }).run(15), []);
   });
 
   for (const name of ['ordres', 'order', 'Orders']) {
@@ -131,6 +157,26 @@ describe('unknown-topic', () => {
     }
     assert.equal(cluster.run(10).length, 100);
   });
+});
+
+describe('unsupported-request', () => {
+  const api = { name: 'OffsetCommit', minVersion: 2, maxVersion: 10 };
+
+  for (const [clientId, version, fix] of [
+    ['shop', 1, /^Kafka 4 .*Upgrade the client library/],
+    ['sarama', 1, /Config\.Version/],
+    ['shop', 11, /^Update Eddy/],
+  ] as const) {
+    it(`reports v${version} of ${clientId} for five minutes, although other requests succeed`, () => {
+      const cluster = new FakeCluster(unsupportedRequest);
+      const client = fakeClient(clientId);
+      cluster.observe({ type: 'requestUnsupported', client, apiKey: 8, version, api });
+      cluster.observe({ type: 'requestSent', client, api: 'Metadata', topics: [] });
+      cluster.observe({ type: 'requestSent', client: fakeClient('other'), api: api.name, topics: [] });
+      assert.match(cluster.run(299)[0]?.fix ?? '', fix);
+      assert.deepEqual(cluster.run(1), []);
+    });
+  }
 });
 
 describe('rejected-requests', () => {

@@ -1,0 +1,28 @@
+/** Forwards the events of the cluster to the monitor, the event log and the host's log. */
+import type { ClusterObserver } from '../broker/clusterObserver.ts';
+import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
+import type { ClusterMonitor } from './monitor/clusterMonitor.ts';
+import type { ServerHost } from './serverHost.ts';
+
+/** @param getMonitor returns the monitor, which is created after the cluster */
+export function createObserver(
+  getMonitor: () => ClusterMonitor,
+  eventLog: ClusterEventLog,
+  host: Pick<ServerHost, 'log'>,
+): ClusterObserver {
+  return {
+    requestReceived: (request) => getMonitor().onRequest(request),
+    requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
+    connectionClosed: (connection) => getMonitor().onConnectionClosed(connection),
+    batchAppended: (batch) => getMonitor().onBatchAppended(batch),
+    groupEvent: (event) => {
+      getMonitor().onGroupEvent(event);
+      eventLog.recordGroupEvent(event);
+    },
+    topicAutoCreated: (name, clientId) => {
+      eventLog.recordAutoCreate(name, clientId);
+      if (clientId !== undefined) getMonitor().onTopicAutoCreated(name, clientId);
+    },
+    strayLogsMoved: (nodeId, names) => host.log(formatStraysMessage(nodeId, names), 'movedAside'),
+  };
+}
