@@ -76,7 +76,7 @@ export class AutoTopicCreation {
     });
   }
 
-  /** Returns the Metadata error of a topic that is being created. KafkaJS retries only LEADER_NOT_AVAILABLE. */
+  /** Returns the error of a topic that is being created. KafkaJS retries only LEADER_NOT_AVAILABLE. */
   getPendingErrorCode(name: string): number {
     const awaitsLeader =
       this.#host.configs.boolean('eddy.zookeeper.topic.creation') && !this.#rejectedNames.has(name);

@@ -103,7 +103,7 @@ export interface RequestUnsupported extends ClientEvent {
   readonly api: Pick<Api, 'name' | 'minVersion' | 'maxVersion'> | undefined;
 }
 
-/** A request in a supported version. Reported only for Metadata, and for the API of a `requestUnsupported`. */
+/** A supported request. Reported only for Metadata, and for the API of a `requestUnsupported`. */
 export interface RequestSent extends ClientEvent {
   readonly type: 'requestSent';
   readonly api: string;

@@ -14,13 +14,19 @@ type Evidence = Pick<RequestUnsupported, 'apiKey' | 'version' | 'api'>;
 const maxTracked = 100;
 /** A client that has crashed sends nothing more, so its finding must last until the user looks for it. */
 const retentionMs = 300_000;
+const maxPlausibleVersion = 99;
+
+/** The bytes of another protocol can have the form of a request header, but with arbitrary numbers. */
+function isKafkaRequest({ apiKey, version }: RequestUnsupported): boolean {
+  return apiKey >= 0 && version >= 0 && version <= maxPlausibleVersion;
+}
 
 class UnsupportedRequestCheck implements Check<Evidence> {
   /** The latest unsupported request, by API and client ID. */
   readonly #requests = new BoundedMap<string, RequestUnsupported>(maxTracked);
 
   observe(activity: ClientActivity): void {
-    if (activity.type === 'requestUnsupported')
+    if (activity.type === 'requestUnsupported' && isKafkaRequest(activity))
       this.#requests.set(`${activity.api?.name ?? activity.apiKey} ${activity.client.clientId}`, activity);
     else if (activity.type === 'requestSent')
       this.#requests.delete(`${activity.api} ${activity.client.clientId}`);

@@ -219,7 +219,7 @@ export class ClusterMonitor {
     }
   }
 
-  /** Bypasses the client list and the progress of groups, for which this is not a sign of a consumer's work. */
+  /** Bypasses the client list and the progress of groups, which would count it as a consumer's work. */
   #notifyRules(activity: RequestSent | RequestUnsupported): void {
     try {
       if (activity.client.family !== 'eddy') this.#diagnoser?.observe(activity);

@@ -162,6 +162,13 @@ describe('unknown-topic', () => {
 describe('unsupported-request', () => {
   const api = { name: 'OffsetCommit', minVersion: 2, maxVersion: 10 };
 
+  it('ignores a version that no Kafka client sends', () => {
+    const cluster = new FakeCluster(unsupportedRequest);
+    for (const version of [-1, 5_679])
+      cluster.observe({ type: 'requestUnsupported', client: shop, apiKey: 8, version, api });
+    assert.deepEqual(cluster.run(), []);
+  });
+
   for (const [clientId, version, fix] of [
     ['shop', 1, /^Kafka 4 .*Upgrade the client library/],
     ['sarama', 1, /Config\.Version/],
