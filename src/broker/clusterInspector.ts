@@ -40,6 +40,10 @@ export class ClusterInspector {
       .map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length }));
   }
 
+  countPartitions(topic: string): number {
+    return this.#listBrokers().at(-1)?.image.topicsByName.get(topic)?.partitions.length ?? 0;
+  }
+
   findTopicName(topicId: string): string | undefined {
     for (const nodeId of this.#cluster.nodeIds) {
       const topic = this.#cluster.broker(nodeId)?.image.topicsById.get(topicId);

@@ -41,6 +41,24 @@ export function listGroupRows(group: GroupDetail): readonly GroupRow[] {
   return [{ group, topic: undefined, partition: undefined, offsets: undefined, progress: group.progress }];
 }
 
+/** Returns the partitions in which messages can wait, but which Kafka omits for lack of an owner and a commit. */
+export function listOmittedPartitions({ partitions, progress }: GroupDetail): readonly GroupPartition[] {
+  const listed = new Set(partitions.map(formatPartition));
+  const unknown = { start: undefined, end: undefined, committed: undefined, memberId: undefined };
+  return (progress?.partitions ?? [])
+    .filter((item) => item.waiting !== 0 && !listed.has(formatPartition(item)))
+    .map(({ topic, partition, waiting }) => ({ topic, partition, ...unknown, lag: waiting, removed: 0 }));
+}
+
+/** Piped text has no progress fields, so the lag of an omitted partition is its number of waiting messages. */
+export function toPipedGroup(group: GroupDetail): GroupDetail {
+  return {
+    ...group,
+    partitions: [...group.partitions, ...listOmittedPartitions(group)],
+    progress: undefined,
+  };
+}
+
 /** Returns the JSON fields of a row's progress. An unknown value is null. */
 export function toProgressFields(progress: GroupRow['progress']) {
   return {

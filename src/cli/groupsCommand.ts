@@ -6,7 +6,13 @@ import type { GroupDetail } from '../client/model.ts';
 import { printTables } from './admin/subcommands.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
-import { formatProgressTable, type GroupRow, listGroupRows, toProgressFields } from './groupRows.ts';
+import {
+  formatProgressTable,
+  type GroupRow,
+  listGroupRows,
+  toPipedGroup,
+  toProgressFields,
+} from './groupRows.ts';
 import { getTerminal, printError, writeStyled } from './output.ts';
 import { formatTable } from './table.ts';
 
@@ -22,12 +28,14 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
       name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
     const terminal = getTerminal();
+    const reader = new ProgressReader(service);
     if (format === 'text' && terminal === undefined) {
-      await writeStyled(formatPipedTable(sorted.flatMap(listGroupRows)));
+      const reported = await reader.addReportedProgress(sorted);
+      await writeStyled(formatPipedTable(reported.map(toPipedGroup).flatMap(listGroupRows)));
       for (const warning of sorted.flatMap(beyondEndWarnings)) printError(warning);
       return 0;
     }
-    const groups = await new ProgressReader(service).addProgress(sorted);
+    const groups = await reader.addProgress(sorted);
     const objects = groups
       .flatMap(listGroupRows)
       .map((row) => ({ ...toOffsetFields(row), ...toProgressFields(row.progress) }));

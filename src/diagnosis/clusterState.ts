@@ -79,6 +79,8 @@ export type PartitionMessageCount = TopicPartition & Omit<MessageCount, 'first'>
 export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransactions' | 'getRange'> {
   /** True if the model observes the activity of clients. */
   readonly reportsFetches: boolean;
+  /** Returns 0 for an unknown topic. */
+  countPartitions(topic: string): number;
   /** Counts from `offset` to the last stable offset. */
   countMessages(partition: TopicPartition, offset: number): MessageCount;
 }
@@ -110,6 +112,10 @@ export interface ClusterState {
 /** Returns false if all members are Eddy's own clients, which report their errors themselves. */
 export function isApplicationGroup({ members }: GroupState): boolean {
   return members.length === 0 || members.some(({ family }) => family !== 'eddy');
+}
+
+export function listSubscribedTopics({ members }: Pick<GroupState, 'members'>): readonly string[] {
+  return [...new Set(members.flatMap(({ subscription }) => subscription))];
 }
 
 /** Returns a name that identifies the member. Only a classic member ID starts with the client ID. */

@@ -17,7 +17,7 @@ import { isSamePartition } from '../../diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../clusterCommand.ts';
 import { confirm } from '../confirm.ts';
 import { parseFormat } from '../formats.ts';
-import { formatProgressTable, toProgressFields } from '../groupRows.ts';
+import { formatProgressTable, listOmittedPartitions, toPipedGroup, toProgressFields } from '../groupRows.ts';
 import { getTerminal, type TerminalInfo } from '../output.ts';
 import { joinNegativeValues, parsePartitions } from '../readArguments.ts';
 import { formatTable } from '../table.ts';
@@ -75,7 +75,10 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
   const terminal = getTerminal();
   const described = await requireGroup(service, group);
   const isPipedText = format === 'text' && terminal === undefined;
-  const detail = isPipedText ? described : await addProgress(service, described);
+  const reader = new ProgressReader(service);
+  const [detail = described] = isPipedText
+    ? await reader.addReportedProgress([described])
+    : await reader.addProgress([described]);
   const { state, type = 'classic', coordinator } = detail;
   const assignor = detail.protocol || undefined;
   const members = detail.members.map(({ memberId, clientId, host, groupInstanceId, assignment }) => ({
@@ -85,7 +88,9 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
     instance: groupInstanceId ?? null,
     assignment,
   }));
-  const offsets = detail.partitions.map((item) => ({
+  // In JSON, `lag` is always a difference of offsets.
+  const omitted = listOmittedPartitions(detail).map((item) => ({ ...item, lag: undefined }));
+  const offsets = [...detail.partitions, ...omitted].map((item) => ({
     topic: item.topic,
     partition: item.partition,
     committed: item.committed ?? item.startOffset ?? null,
@@ -105,7 +110,7 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
       detail.members.map((member) => [member.memberId, member.clientId, member.host, countAssigned(member)]),
       terminal,
     ),
-    terminal ? formatProgressTable([detail], terminal) : formatOffsets(detail, undefined),
+    terminal ? formatProgressTable([detail], terminal) : formatOffsets(toPipedGroup(detail), undefined),
   ];
   const { waiting, approximate, status, note } = toProgressFields(detail.progress);
   const summary = { group, state, type, assignor: assignor ?? null, coordinator };
@@ -195,11 +200,6 @@ async function requireGroup(service: ClusterService, group: string): Promise<Gro
   const detail = await service.describeGroup(group);
   if (detail.state === 'Dead') throw new UsageError(`consumer group not found: ${group}`);
   return detail;
-}
-
-async function addProgress(service: ClusterService, detail: GroupDetail): Promise<GroupDetail> {
-  const [measured = detail] = await new ProgressReader(service).addProgress([detail]);
-  return measured;
 }
 
 function countAssigned({ assignment }: GroupMember): number {

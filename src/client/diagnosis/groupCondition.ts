@@ -60,8 +60,9 @@ async function findObstacle(
   const group = await service.describeGroup(condition.groupId);
   if (group.state === 'Dead')
     return "It does not exist. Check the consumer's group ID and bootstrap servers.";
-  const obstacle = checkAssignment(toGroupState(group));
+  const state = toGroupState(group);
+  const obstacle = checkAssignment(state);
   if (obstacle !== undefined || !condition.isCaughtUp) return obstacle;
   const [progress] = (await reader.poll([group])).groups;
-  return progress && checkCaughtUp(progress, englishFormatter);
+  return progress && checkCaughtUp(state, progress, englishFormatter);
 }

@@ -16,7 +16,7 @@ import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError, unlessForbidden } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets } from '../model.ts';
 import { BacklogCounter } from './backlogCounter.ts';
-import { loadRanges, loadTransactions, toGroupState } from './remoteState.ts';
+import { loadGroupRanges, loadRanges, loadTransactions, toGroupState } from './remoteState.ts';
 
 export type ProgressService = Pick<ClusterService, 'eddy' | 'offsets' | 'read'> & {
   readonly admin: Pick<AdminService, 'describeOpenTransactions'>;
@@ -47,13 +47,20 @@ export class ProgressReader {
   async addProgress<Group extends GroupDetail>(groups: readonly Group[]): Promise<readonly Group[]> {
     const described = groups.filter(({ failure, state }) => failure === undefined && state !== 'Dead');
     if (described.length === 0) return groups;
-    const groupId = described.length === 1 ? described[0]?.groupId : undefined;
-    const response = await this.#request({ type: 'readProgress', groupId }, 'progress');
-    const progress = new Map<string, GroupProgress>(response?.groups.map((item) => [item.groupId, item]));
+    const progress = await this.#requestProgress(described);
     // The lag of a share group comes from Kafka's own API, also on an Eddy cluster.
     const others = described.filter((group) => !progress.has(group.groupId));
     if (others.length > 0)
       for (const item of (await this.poll(others)).groups) progress.set(item.groupId, item);
+    return groups.map((group) => ({ ...group, progress: progress.get(group.groupId) }));
+  }
+
+  /**
+   * Adds only the progress that an Eddy cluster reports, so it reads no messages.
+   * @throws {KafkaError} if the cluster does not respond
+   */
+  async addReportedProgress(groups: readonly GroupDetail[]): Promise<readonly GroupDetail[]> {
+    const progress = await this.#requestProgress(groups);
     return groups.map((group) => ({ ...group, progress: progress.get(group.groupId) }));
   }
 
@@ -63,17 +70,13 @@ export class ProgressReader {
    */
   poll(groups: readonly GroupDetail[]): Promise<ConsumerState> {
     return this.#enqueue(async () => {
-      const partitions = groups.flatMap((group) => group.partitions);
-      const known = partitions.flatMap(({ topic, partition, start, end }) =>
-        start === undefined || end === undefined ? [] : { topic, partition, low: start, high: end },
-      );
-      const ranges = await loadRanges(this.#service, known);
-      const isBlocked = [...ranges.values()].some(({ end, lastStable }) => lastStable < end);
+      const { isBlocked, getRange, countPartitions } = await loadGroupRanges(this.#service, groups);
       const source: ProgressSource = {
         now: this.#now(),
         reportsFetches: false,
         openTransactions: isBlocked ? await loadTransactions(this.#service) : [],
-        getRange: (partition) => ranges.get(formatPartition(partition)),
+        getRange,
+        countPartitions,
         countMessages: ({ topic, partition }, from) =>
           this.#counter.count(
             { topic, partition, from },
@@ -114,6 +117,12 @@ export class ProgressReader {
         return { ...partition, count, isApproximate };
       });
     });
+  }
+
+  async #requestProgress(groups: readonly GroupDetail[]): Promise<Map<string, GroupProgress>> {
+    const groupId = groups.length === 1 ? groups[0]?.groupId : undefined;
+    const response = await this.#request({ type: 'readProgress', groupId }, 'progress');
+    return new Map(response?.groups.map((item) => [item.groupId, item]));
   }
 
   #enqueue<Result>(action: () => Promise<Result>): Promise<Result> {

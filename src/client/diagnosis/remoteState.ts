@@ -6,6 +6,7 @@ import {
   type GroupState,
   isApplicationGroup,
   type PartitionRange,
+  type ProgressSource,
   type TransactionState,
 } from '../../diagnosis/clusterState.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
@@ -82,8 +83,65 @@ export async function loadRanges(
   service: Pick<ClusterService, 'offsets'>,
   all: readonly PartitionOffsets[],
 ): Promise<ReadonlyMap<string, PartitionRange>> {
-  const names = [...new Set(all.map(({ topic }) => topic))];
-  const stable = names.length === 0 ? [] : await service.offsets(names, { isolation: 'read_committed' });
+  return toRanges(
+    all,
+    await loadStableOffsets(
+      service,
+      all.map(({ topic }) => topic),
+    ),
+  );
+}
+
+/**
+ * Returns the ranges of the groups' partitions, and of the subscribed partitions that have neither an owner
+ * nor a commit. To save a request, the latter end at their last stable offset.
+ */
+export async function loadGroupRanges(
+  service: Pick<ClusterService, 'offsets'>,
+  groups: readonly GroupDetail[],
+): Promise<Pick<ProgressSource, 'getRange' | 'countPartitions'> & { readonly isBlocked: boolean }> {
+  const partitions = groups.flatMap((group) => group.partitions);
+  const known = partitions.flatMap(({ topic, partition, start, end }) =>
+    start === undefined || end === undefined ? [] : { topic, partition, low: start, high: end },
+  );
+  const stable = await loadStableOffsets(service, [
+    ...known.map(({ topic }) => topic),
+    ...groups.flatMap(listUnassignedTopics),
+  ]);
+  const described = new Set(partitions.map(formatPartition));
+  const others = stable.filter((partition) => !described.has(formatPartition(partition)));
+  const ranges = toRanges([...known, ...others], stable);
+  const counts = new Map<string, number>();
+  for (const { topic, partition } of stable)
+    counts.set(topic, Math.max(counts.get(topic) ?? 0, partition + 1));
+  return {
+    isBlocked: [...ranges.values()].some(({ end, lastStable }) => lastStable < end),
+    getRange: (partition) => ranges.get(formatPartition(partition)),
+    countPartitions: (topic) => counts.get(topic) ?? 0,
+  };
+}
+
+function listUnassignedTopics({ members }: GroupDetail): readonly string[] {
+  const assigned = new Set(
+    members.flatMap(({ assignment }) => flattenPartitions(assignment)).map(({ topic }) => topic),
+  );
+  return members
+    .flatMap(({ subscribedTopics = [] }) => subscribedTopics)
+    .filter((topic) => !assigned.has(topic));
+}
+
+async function loadStableOffsets(
+  service: Pick<ClusterService, 'offsets'>,
+  topics: readonly string[],
+): Promise<readonly PartitionOffsets[]> {
+  if (topics.length === 0) return [];
+  return await service.offsets([...new Set(topics)], { isolation: 'read_committed' });
+}
+
+function toRanges(
+  all: readonly PartitionOffsets[],
+  stable: readonly PartitionOffsets[],
+): ReadonlyMap<string, PartitionRange> {
   const stableEnds = new Map(stable.map((range) => [formatPartition(range), range.high]));
   const ranges = new Map<string, PartitionRange>();
   for (const range of all) {

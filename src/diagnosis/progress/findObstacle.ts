@@ -1,5 +1,5 @@
 /** Explains why a group does not yet meet the condition that a test or an agent waits for. */
-import { formatPartition, type GroupState } from '../clusterState.ts';
+import { formatPartition, type GroupState, listSubscribedTopics } from '../clusterState.ts';
 import { describeNote, type ProgressLocalizer } from './describeProgress.ts';
 import { type GroupProgress, type PartitionProgress, summarizeProgress } from './groupProgress.ts';
 
@@ -14,9 +14,19 @@ export function checkAssignment({ state, members }: GroupState): string | undefi
   return `${summary} No partition is assigned. Check that the subscribed topics exist.`;
 }
 
-/** Returns the facts of the assigned partitions in which the group has not caught up, if there are any. */
-export function checkCaughtUp({ partitions }: GroupProgress, l10n: ProgressLocalizer): string | undefined {
-  const behind = partitions.filter(({ isOwned, status }) => isOwned && status !== 'caught-up');
+/**
+ * Returns the facts of the partitions in which the group has not caught up, if there are any. The offsets of a
+ * former subscription do not count.
+ */
+export function checkCaughtUp(
+  group: GroupState,
+  { partitions }: GroupProgress,
+  l10n: ProgressLocalizer,
+): string | undefined {
+  const subscribed = new Set(listSubscribedTopics(group));
+  const behind = partitions.filter(({ topic, isOwned, status, waiting }) =>
+    isOwned ? status !== 'caught-up' : subscribed.has(topic) && waiting !== 0,
+  );
   if (behind.length === 0) return undefined;
   const note = describeNote(summarizeProgress(behind), l10n);
   const summary = `Its state is Stable, but it has not committed all messages of ${formatList(behind.map(describeLag))}.`;

@@ -7,6 +7,7 @@ import {
   formatMember,
   formatPartition,
   type GroupState,
+  listSubscribedTopics,
   type MemberState,
   type ProgressSource,
   type TopicPartition,
@@ -148,7 +149,7 @@ export class ProgressModel {
     return { status: 'stopped', isFine: false, fact: { type: 'disconnected', at: Math.max(...stopTimes) } };
   }
 
-  /** Returns the partitions that have an owner or a commit, and those that have lost their owner. */
+  /** Returns the partitions that have an owner or a commit, and those whose messages lack an owner. */
   #listViews(source: ProgressSource, group: GroupState): readonly PartitionView[] {
     const { groupId, members, state } = group;
     const { partitions, committerId } = this.#getGroup(groupId);
@@ -163,6 +164,8 @@ export class ProgressModel {
     }
     const hasLeft = (memberId: string): boolean => !members.some((member) => member.memberId === memberId);
     const isSettled = members.length > 0 && !isRebalancing(state);
+    const unowned = isSettled ? listUnownedPartitions(source, group, owners) : [];
+    const unread = new Set(unowned.map((partition) => this.#getPartition(groupId, partition, undefined)));
     const views: PartitionView[] = [];
     for (const [key, history] of partitions) {
       const [owner, offset] = [owners.get(key), offsets.get(key)];
@@ -171,7 +174,7 @@ export class ProgressModel {
       const isAbandoned =
         !isSettled && history.committed === undefined && source.getRange(history) !== undefined;
       if (
-        (owner === undefined && offset === undefined && !isAbandoned) ||
+        (owner === undefined && offset === undefined && !isAbandoned && !unread.has(history)) ||
         isOwnChangelog(group, history.topic)
       ) {
         partitions.delete(key);
@@ -225,7 +228,7 @@ export class ProgressModel {
     }
     if (members.length === 0)
       return { status: 'stopped', isFine, fact: { type: 'noMembers', at: removedAt } };
-    const topics = [...new Set(members.flatMap(({ subscription }) => subscription))];
+    const topics = listSubscribedTopics({ members });
     return { status: 'unassigned', isFine, fact: { type: 'noPartitions', topics } };
   }
 
@@ -240,6 +243,23 @@ export class ProgressModel {
     partitions.set(key, history);
     return history;
   }
+}
+
+/** Returns the subscribed partitions that have no owner, unless they are known to be empty. */
+function listUnownedPartitions(
+  source: ProgressSource,
+  group: GroupState,
+  owners: ReadonlyMap<string, MemberState>,
+): readonly TopicPartition[] {
+  return listSubscribedTopics(group)
+    .flatMap((topic) =>
+      Array.from({ length: source.countPartitions(topic) }, (_, partition) => ({ topic, partition })),
+    )
+    .filter((partition) => {
+      if (owners.has(formatPartition(partition))) return false;
+      const range = source.getRange(partition);
+      return range === undefined || range.end > range.start;
+    });
 }
 
 /** A consumer that assigns its partitions itself commits for a group without being a member. */

@@ -36,7 +36,7 @@ export function findGroupObstacle(sources: GroupSources, condition: GroupConditi
     checkAssignment(group) ??
     checkConnected(sources, group) ??
     checkFetching(sources, group) ??
-    (condition.isCaughtUp ? checkCaughtUp(sources.readProgress(group), englishFormatter) : undefined)
+    (condition.isCaughtUp ? checkCaughtUp(group, sources.readProgress(group), englishFormatter) : undefined)
   );
 }
 

@@ -53,6 +53,7 @@ export function readProgressSource(
         lastStable: leader.lastStableOffset,
       };
     },
+    countPartitions: (topic) => inspector.countPartitions(topic),
     countMessages(partition, offset) {
       const leader = findLeader(partition);
       return leader === undefined ? { count: 0, isApproximate: true } : counter.count(leader, offset);

@@ -1,5 +1,6 @@
 /** The `wait` and `groups` commands with a real consumer. */
 import assert from 'node:assert/strict';
+import kafkajs, { type PartitionAssigner } from 'kafkajs';
 import { isEddy } from '../cluster.ts';
 import { connectConsumer, connectProducer, createTopic } from '../kafkajs/clients.ts';
 import { startMember } from '../kafkajs/startMember.ts';
@@ -65,6 +66,42 @@ describe('the progress of a group on the command line', () => {
     ]);
     assert.equal(code, isEddy() ? 0 : 1, stderr);
     assert.match(stderr, isEddy() ? /^$/ : /Kafka does not report where a consumer reads/);
+  }).timeout(120_000);
+
+  it('has not caught up while a subscribed partition with messages has no owner', async () => {
+    const [topic, groupId] = [await createTopic(clean), unique('billing')];
+    const other = await createTopic(clean);
+    const assignOneTopic: PartitionAssigner = (context) => {
+      const assigner = kafkajs.PartitionAssigners.roundRobin(context);
+      return { ...assigner, assign: (group) => assigner.assign({ ...group, topics: [topic] }) };
+    };
+    const consumer = await connectConsumer(clean, { groupId, partitionAssigners: [assignOneTopic] });
+    await consumer.subscribe({ topics: [topic, other] });
+    await consumer.run({ eachMessage: async () => {} });
+    assert.equal((await run(['wait', groupId, '--caught-up'])).code, 0);
+
+    await openClient(clean).produce([{ topic: other, value: bytes('a') }]);
+    const { code, stderr } = await run(['wait', groupId, '--caught-up', '--timeout', '0s']);
+    assert.equal(code, 1);
+    assert.ok(stderr.includes(`${other}-0: No member of the group reads this partition.`), stderr);
+  }).timeout(120_000);
+
+  it('pipes the lag of a group that has stopped without a commit', async function () {
+    // Kafka retains nothing about such a partition.
+    if (!isEddy()) this.skip();
+    const [topic, groupId] = [await createTopic(clean), unique('billing')];
+    await openClient(clean).produce([{ topic, value: bytes('a') }]);
+    const consumer = await connectConsumer(clean, { groupId });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run({ autoCommit: false, eachMessage: async () => {} });
+    assert.equal((await run(['wait', groupId])).code, 0);
+    await consumer.disconnect();
+
+    assert.equal((await run(['groups', groupId])).stdout, `${groupId}\tEmpty\t${topic}\t0\t-\t-\t1\t0\t-\n`);
+    const { stdout } = await run(['group', 'describe', groupId]);
+    assert.ok(stdout.endsWith(`${topic}\t0\t-\t-\t1\t-\n`), stdout);
+    const { offsets } = JSON.parse((await run(['group', 'describe', groupId, '--format', 'json'])).stdout);
+    assert.partialDeepStrictEqual(offsets, [{ topic, lag: null, waiting: 1 }]);
   }).timeout(120_000);
 
   it('is stopped for a member that has ended while the cluster was down', async () => {

@@ -53,9 +53,12 @@ export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
     this.#messages.set(formatPartition(partition), log);
   }
 
+  countPartitions(topic: string): number {
+    return this.topics.find(({ name }) => name === topic)?.partitionCount ?? 0;
+  }
+
   getRange(partition: TopicPartition): PartitionRange | undefined {
-    const count = this.topics.find(({ name }) => name === partition.topic)?.partitionCount ?? 0;
-    if (partition.partition >= count) return undefined;
+    if (partition.partition >= this.countPartitions(partition.topic)) return undefined;
     const end = (this.#listMessages(partition).at(-1)?.offset ?? -1) + 1;
     return this.ranges.get(formatPartition(partition)) ?? { start: 0, end, lastStable: end };
   }

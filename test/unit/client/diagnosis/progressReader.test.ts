@@ -17,6 +17,9 @@ class OtherKafka {
   committed: number | undefined = 0;
   state = 'Stable';
   hasPartition = true;
+  subscribedTopics = ['orders'];
+  /** A partition that no member owns. */
+  unowned: { topic: string; partition: number; end: number; committed?: number } | undefined;
   isReadable = true;
   readCount = 0;
   readonly admin = { describeOpenTransactions: async () => [] };
@@ -26,8 +29,10 @@ class OtherKafka {
     return undefined;
   }
 
-  async offsets() {
-    return [{ ...orders, low: 0, high: this.end }];
+  async offsets(topics: readonly string[] = ['orders']) {
+    return [{ ...orders, end: this.end }, ...(this.unowned ? [this.unowned] : [])]
+      .filter(({ topic }) => topics.includes(topic))
+      .map(({ topic, partition, end }) => ({ topic, partition, low: 0, high: end }));
   }
 
   async read(...[{ ranges }, handlers]: Parameters<ClusterService['read']>) {
@@ -45,10 +50,13 @@ class OtherKafka {
   }
 
   async describeGroup(): Promise<GroupDetail> {
-    const { state, committed, end } = this;
+    const { state, committed, end, subscribedTopics, unowned } = this;
     const assignment = this.hasPartition ? [{ topic: 'orders', partitions: [0] }] : [];
-    const members = state === 'Empty' ? [] : [{ memberId: 'a', clientId: 'app', host: '', assignment }];
-    const partitions = [{ ...orders, start: 0, end, committed, lag: undefined, removed: 0, memberId: 'a' }];
+    const members =
+      state === 'Empty' ? [] : [{ memberId: 'a', clientId: 'app', host: '', assignment, subscribedTopics }];
+    const owned = { ...orders, start: 0, end, committed, lag: undefined, removed: 0, memberId: 'a' };
+    const partitions =
+      unowned?.committed === undefined ? [owned] : [owned, { ...owned, ...unowned, memberId: undefined }];
     return {
       groupId: 'billing',
       state,
@@ -145,6 +153,22 @@ describe('waitForCondition on another Kafka', () => {
     assert.match((await check({ state: 'Dead' })) ?? '', /does not exist/);
     assert.match((await check({ state: 'Reconciling' })) ?? '', /rebalance/);
     assert.match((await check({ hasPartition: false })) ?? '', /No partition/);
+  });
+
+  it('requires an owner for each subscribed partition in which messages wait', async () => {
+    const group = { committed: 6, subscribedTopics: ['orders', 'refunds'] };
+    for (const unowned of [
+      { topic: 'orders', partition: 1, end: 2 },
+      { topic: 'refunds', partition: 0, end: 2 },
+    ]) {
+      for (const item of [unowned, { ...unowned, committed: 1 }])
+        assert.match(
+          (await check({ ...group, unowned: item })) ?? '',
+          /(?:orders-1|refunds-0): No member of the group reads/,
+        );
+      for (const change of [{ end: 0 }, { committed: 2 }, { topic: 'former', committed: 1 }])
+        assert.equal(await check({ ...group, unowned: { ...unowned, ...change } }), undefined);
+    }
   });
 
   it('requires a commit after the last message of each partition', async () => {
