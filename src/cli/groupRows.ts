@@ -41,7 +41,7 @@ export function listGroupRows(group: GroupDetail): readonly GroupRow[] {
   return [{ group, topic: undefined, partition: undefined, offsets: undefined, progress: group.progress }];
 }
 
-/** Returns the partitions in which messages can wait, but which Kafka omits for lack of an owner and a commit. */
+/** Returns the partitions in which messages can wait, but which have neither an owner nor a commit. */
 export function listOmittedPartitions({ partitions, progress }: GroupDetail): readonly GroupPartition[] {
   const listed = new Set(partitions.map(formatPartition));
   const unknown = { start: undefined, end: undefined, committed: undefined, memberId: undefined };
@@ -50,7 +50,7 @@ export function listOmittedPartitions({ partitions, progress }: GroupDetail): re
     .map(({ topic, partition, waiting }) => ({ topic, partition, ...unknown, lag: waiting, removed: 0 }));
 }
 
-/** Piped text has no progress fields, so the lag of an omitted partition is its number of waiting messages. */
+/** Piped text has no progress fields, so the lag of an omitted partition counts its waiting messages. */
 export function toPipedGroup(group: GroupDetail): GroupDetail {
   return {
     ...group,

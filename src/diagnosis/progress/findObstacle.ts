@@ -15,8 +15,8 @@ export function checkAssignment({ state, members }: GroupState): string | undefi
 }
 
 /**
- * Returns the facts of the partitions in which the group has not caught up, if there are any. The offsets of a
- * former subscription do not count.
+ * Returns the facts of the partitions in which the group has not caught up, if there are any. The offsets of
+ * a former subscription do not count.
  */
 export function checkCaughtUp(
   group: GroupState,

@@ -10,6 +10,7 @@ import { harmless } from './harmless.ts';
 import { type Command, describeLongScript } from './listCommands.ts';
 import type { ImportNotes } from './projectFolder.ts';
 import type { ClassifiedService } from './serviceRoles.ts';
+import { unknownText } from './variables.ts';
 
 /** The values are not validated, and can contain unknown text. */
 export interface TopicDeclaration {
@@ -18,11 +19,20 @@ export interface TopicDeclaration {
   readonly replicationFactor: string | undefined;
   /** Each is `NAME=VALUE`. */
   readonly configs: readonly string[];
+  readonly isConditional?: boolean | undefined;
 }
 
 const text = { type: 'string' } as const;
 const texts = { type: 'string', multiple: true } as const;
-const kafkaTopicsOptions = { topic: text, partitions: text, 'replication-factor': text, config: texts };
+const kafkaTopicsOptions = {
+  topic: text,
+  partitions: text,
+  'replication-factor': text,
+  config: texts,
+  'bootstrap-server': text,
+  'command-config': text,
+  zookeeper: text,
+};
 const rpkOptions = {
   partitions: { ...text, short: 'p' },
   replicas: { ...text, short: 'r' },
@@ -35,6 +45,7 @@ const rpkOptions = {
 
 /** `parseArgs` takes quadratic time, and overflows the stack on a huge group of short flags. */
 const maxCommandLength = 32 * 1024;
+const maxUnknownConfigs = 50;
 
 /** Tools that change a cluster in ways that are not imported. */
 const otherTools = /^kafka-(?:configs|acls|(?:\w+-)*console-producer)$/;
@@ -53,8 +64,7 @@ export function findTopics(service: ClassifiedService, notes: ImportNotes): read
   };
   for (const command of service.commands) {
     if (command[0] === 'echo' || command[0] === 'printf') continue;
-    // The tool can follow a wrapper such as `timeout` or `xargs`.
-    const programs = command.map((word) => posix.basename(word).replace(/\.sh$/, ''));
+    const programs = listPrograms(command);
     const rpkCommand = programs.includes('rpk') ? command.join(' ') : '';
     const otherTool =
       programs.find((program) => otherTools.test(program)) ??
@@ -76,7 +86,44 @@ export function findTopics(service: ClassifiedService, notes: ImportNotes): read
     } else if (otherTool !== undefined || (programs.includes('kafka-topics') && command.includes('--alter')))
       notes.add(describeOtherTool(service, otherTool ?? 'kafka-topics --alter'));
   }
-  return topics;
+  return mergeByName(topics);
+}
+
+function mergeByName(topics: readonly TopicDeclaration[]): readonly TopicDeclaration[] {
+  const merged = new Map<string, TopicDeclaration>();
+  for (const topic of topics) {
+    const first = merged.get(topic.name);
+    merged.set(topic.name, first === undefined ? topic : mergeDeclarations(first, topic));
+  }
+  return [...merged.values()];
+}
+
+/** Returns each word as a program name, because a tool can follow a wrapper such as `timeout` or `xargs`. */
+export function listPrograms(command: Command): readonly string[] {
+  // Scripts search for the tool, whose path differs between images.
+  if (command[0] === unknownText && command.includes('--create') && command.includes('--topic'))
+    return ['kafka-topics'];
+  return command.map((word) => posix.basename(word).replace(/\.sh$/, ''));
+}
+
+/** The first command that runs creates the topic. If it can be either, only common values are known. */
+function mergeDeclarations(first: TopicDeclaration, next: TopicDeclaration): TopicDeclaration {
+  if (!first.isConditional) return first;
+  const merge = (key: 'partitions' | 'replicationFactor') =>
+    first[key] === next[key] ? first[key] : unknownText;
+  const nextConfigs = new Set(next.configs);
+  const configs = first.configs.filter((config) => nextConfigs.has(config));
+  const common = new Set(configs);
+  const differing = [...first.configs, ...next.configs].filter((config) => !common.has(config));
+  const unknown = new Set(
+    differing.slice(0, maxUnknownConfigs).map((config) => config.replace(/=.*/s, `=${unknownText}`)),
+  );
+  return {
+    ...next,
+    partitions: merge('partitions'),
+    replicationFactor: merge('replicationFactor'),
+    configs: [...configs, ...unknown],
+  };
 }
 
 function describeOtherTool({ name, role }: ClassifiedService, tool: string): LocalizableText {
@@ -107,12 +154,16 @@ function parseCreateTopics({
 }
 
 function parseKafkaTopics(command: Command): TopicDeclaration {
-  const { values } = parseArgs({ args: [...command], options: kafkaTopicsOptions, strict: false });
+  const args = command.slice(command.findIndex((word) => word.startsWith('--')));
+  const { values, positionals } = parseArgs({ args, options: kafkaTopicsOptions, strict: false });
+  // An unknown word can contain further configs.
+  const unknownOptions = positionals.filter((word) => word === unknownText);
   return {
     name: typeof values.topic === 'string' ? values.topic : '',
     partitions: values.partitions?.toString(),
     replicationFactor: values['replication-factor']?.toString(),
-    configs: values.config?.map(String) ?? [],
+    configs: [...(values.config?.map(String) ?? []), ...unknownOptions],
+    isConditional: command.isConditional,
   };
 }
 
@@ -124,5 +175,6 @@ function parseRpk(command: Command): readonly TopicDeclaration[] {
     partitions: values.partitions?.toString(),
     replicationFactor: values.replicas?.toString(),
     configs: values['topic-config']?.map(String) ?? [],
+    isConditional: command.isConditional,
   }));
 }

@@ -1,17 +1,29 @@
 /**
  * Lists the commands that a container would run, by reading its command line and mounted scripts. Nothing is
- * executed. `for` loops and functions are expanded. Conditions are not evaluated, so all branches are listed.
+ * executed. `for` loops and functions are expanded. All branches of an undecided condition are listed.
  */
 import { join, posix } from 'node:path';
 import type { LocalizableText } from '../../base/localizer.ts';
 import type { ComposeService } from './composeService.ts';
+import { createLimitError, parseScript, type ShellBlock } from './parseScript.ts';
 import { ComposeError, type ImportNotes, type ProjectFolder } from './projectFolder.ts';
-import { expandWord, type ShellVariables, type Statement, splitStatements } from './shellStatements.ts';
+import { predictSuccess } from './shellConditions.ts';
+import {
+  createShellScope,
+  isConditionalScope,
+  type Outcome,
+  ShellFlow,
+  type ShellScope,
+  undecidedOutcome,
+} from './shellFlow.ts';
+import { expandWord, type ShellVariables, type Statement } from './shellStatements.ts';
 import { unknownText } from './variables.ts';
 
-export type Command = readonly string[];
+/** `isConditional` is true if the command depends on an undecided condition. */
+export type Command = readonly string[] & { readonly isConditional?: boolean };
 
-const maxDepth = 20;
+const maxDepth = 80;
+const assignment = /^(\w+)(\+?)=(.*)/s;
 
 /** The number of characters that may still be read and expanded. All services of a project share it. */
 export interface ScriptBudget {
@@ -30,10 +42,11 @@ export function listCommands(
   const variables = new Map([...service.environment].map(([name, value]) => [name, [value]]));
   const main = [...(service.entrypoint ?? []), ...(service.command ?? [])];
   try {
-    for (const command of [main, ...service.hooks]) reader.readCommand(command, variables, 0);
+    for (const command of [main, ...service.hooks]) reader.readCommand(command, variables);
   } catch (error) {
     if (!(error instanceof ComposeError)) throw error;
     notes.add(describeLongScript(service));
+    reader.commands.push([unknownText]);
   }
   return reader.commands;
 }
@@ -59,7 +72,8 @@ export function findMountedFile({ mounts }: ComposeService, path: string): strin
 
 class ScriptReader {
   readonly commands: Command[] = [];
-  readonly #functions = new Map<string, readonly Statement[]>();
+  readonly functions = new Map<string, ShellBlock>();
+  readonly #flow: ShellFlow = new ShellFlow(this);
   readonly #service: ComposeService;
   readonly #project: ProjectFolder;
   readonly #notes: ImportNotes;
@@ -72,114 +86,183 @@ class ScriptReader {
     this.#notes = notes;
   }
 
-  readCommand(command: Command, variables: ShellVariables, depth: number): void {
+  readCommand(command: Command, variables: ShellVariables, parent?: ShellScope): Outcome {
     const [program, ...args] = command;
-    if (program === undefined) return;
-    this.#spend(command.length, depth);
-    const read = (statements: readonly Statement[], scriptArguments: Command) =>
-      this.#readBlock(statements, new Map([...variables, ['@', scriptArguments]]), depth + 1);
-    const body = this.#functions.get(program);
-    if (body !== undefined) read(body, args);
-    else if (program === 'source' || program === '.')
-      this.#readBlock(this.#loadScript(args[0] ?? '') ?? [], variables, depth + 1);
-    else if (/^(?:(?:ba|da|a|z)?sh|exec)$/.test(posix.basename(program))) {
+    if (program === undefined) return { success: variables };
+    const scope = createShellScope(parent);
+    this.spend(command.length, scope.depth);
+    const read = (block: ShellBlock, scriptArguments: Command) =>
+      this.#flow.readBody(block, this.assign(variables, '@', scriptArguments), scope);
+    const body = this.functions.get(program);
+    if (body !== undefined) {
+      const end = read(body, args);
+      return undecidedOutcome(end && this.#restore(end, variables, ['@', ...scope.locals]));
+    }
+    if (program === 'source' || program === '.') {
+      const script = this.#loadScript(args[0] ?? '') ?? this.#parse(unknownText);
+      return undecidedOutcome(this.#flow.readBody(script, variables, scope));
+    }
+    if (/^(?:(?:ba|da|a|z)?sh|exec)$/.test(posix.basename(program))) {
       const start = args.findIndex((arg) => !arg.startsWith('-') && arg !== 'pipefail');
       const isInline = args.slice(0, start).some((arg) => /^-[a-z]*c[a-z]*$/.test(arg));
-      if (isInline) read(this.#split(args[start] ?? ''), args.slice(start + 2));
-      else if (start >= 0) this.readCommand(args.slice(start), variables, depth + 1);
+      if (isInline) read(this.#parse(args[start] ?? ''), args.slice(start + 2));
+      else if (start >= 0) this.readCommand(args.slice(start), variables, scope);
     } else {
       const script = this.#loadScript(program);
-      if (script === undefined) this.commands.push(command);
-      else read(script, args);
+      if (script === undefined) return this.#addCommand(command, variables, scope);
+      read(script, args);
     }
+    return undecidedOutcome(variables);
   }
 
-  #readBlock(statements: readonly Statement[], variables: ShellVariables, depth: number): void {
-    this.#spend(statements.length + variables.size + 1, depth);
-    let pipeline: string[] = [];
-    for (let index = 0; index < statements.length; index++) {
-      const { words = [], isPiped } = statements[index] ?? {};
-      const [keyword, name = ''] = words;
-      if (keyword === 'for' || keyword === 'function') {
-        const end = findBlockEnd(statements, index + 1, keyword === 'for' ? ['do', 'done'] : ['{', '}']);
-        const body = statements.slice(index + 2, end);
-        index = end;
-        if (keyword === 'function') this.#functions.set(name, body);
-        else
-          for (const item of this.#expand(words[2] === 'in' ? words.slice(3) : ['"$@"'], variables))
-            this.#readBlock(body, variables.set(name, [item]), depth + 1);
-      } else if (keyword === 'xargs') this.#readXargs(words, pipeline, variables);
-      else this.#readStatement(words, variables, depth);
-      pipeline = isPiped ? [...pipeline.slice(-100), ...words] : [];
-    }
-  }
-
-  #readStatement(words: readonly string[], variables: ShellVariables, depth: number): void {
+  readStatement(words: Statement, variables: ShellVariables, scope: ShellScope): Outcome {
     const [first = '', ...rest] = words;
+    this.spend(words.length);
     if (first.endsWith('=(')) {
       const name = first.replace(/\+?=\($/, '');
       const previous = first.endsWith('+=(') ? (variables.get(name) ?? []) : [];
-      this.#spend(previous.length, depth);
-      variables.set(name, [...previous, ...this.#expand(rest, variables)]);
-      return;
+      return { success: this.assign(variables, name, [...previous, ...this.expand(rest, variables)]) };
     }
-    const start = words.findIndex((word) => !/^(?:\w+=|(?:export|local|readonly|declare)$)/.test(word));
-    for (const word of start < 0 ? words : words.slice(0, start)) {
-      const [name = '', value] = word.split(/=(.*)/s);
-      if (value !== undefined) variables.set(name, [this.#expand([value], variables).join(' ')]);
+    if (first === 'xargs') return this.#readXargs(words, variables, scope);
+    if (first === 'local' || first === 'declare') for (const word of rest) scope.locals.add(toName(word));
+    const start = words.findIndex((word) => !assignment.test(word));
+    if (start < 0 || /^(?:export|local|readonly|declare)$/.test(first)) {
+      const assigned = this.#readAssignments(words, variables);
+      const runsCommand = words.some((word) => /`|\$\((?!\()/.test(word));
+      return runsCommand ? this.#addCommand([unknownText], assigned, scope) : { success: assigned };
     }
-    if (start < 0) return;
-    const command = this.#expand(words.slice(start), variables);
-    if (command[0] === 'read') for (const name of command.slice(1)) variables.set(name, [unknownText]);
-    else this.readCommand(command, variables, depth);
+    const command = this.expand(allowUnsetVariable(words.slice(start)), variables);
+    const builtin = this.#readBuiltin(command, variables, scope);
+    if (builtin !== undefined) return builtin;
+    // Assignments before a command apply only to that command.
+    const outcome = this.readCommand(command, this.#readAssignments(words.slice(0, start), variables), scope);
+    return start === 0 ? outcome : undecidedOutcome(variables);
+  }
+
+  expand(words: Statement, variables: ShellVariables): Command {
+    return words.flatMap((word) => {
+      const fields = expandWord(word, variables);
+      this.spend(word.length + fields.join(' ').length);
+      return fields;
+    });
+  }
+
+  assign(variables: ShellVariables, name: string, value: readonly string[]): ShellVariables {
+    this.spend(variables.size + value.length);
+    return new Map(variables).set(name, value);
+  }
+
+  spend(work: number, depth = 0): void {
+    this.#budget.remaining -= work;
+    if (this.#budget.remaining < 0 || depth > maxDepth) throw createLimitError();
+  }
+
+  #addCommand(command: Command, variables: ShellVariables, scope: ShellScope): Outcome {
+    this.commands.push(Object.assign([...command], { isConditional: isConditionalScope(scope) }));
+    const succeeds = predictSuccess(command);
+    if (succeeds === undefined) return undecidedOutcome(variables);
+    return succeeds ? { success: variables } : { failure: variables };
+  }
+
+  #readAssignments(words: Statement, variables: ShellVariables): ShellVariables {
+    let result = variables;
+    for (const word of words) {
+      const [, name, plus, value = ''] = assignment.exec(word) ?? [];
+      if (name === undefined) continue;
+      const text = plus ? `"\${${name}:-}"${value}` : value;
+      result = this.assign(result, name, [this.expand([text], result).join(' ')]);
+    }
+    return result;
+  }
+
+  /** Returns undefined unless the command jumps or changes variables. */
+  #readBuiltin(
+    [program, ...args]: Command,
+    variables: ShellVariables,
+    scope: ShellScope,
+  ): Outcome | undefined {
+    switch (program) {
+      case 'return':
+      case 'break':
+      case 'continue':
+        scope.jumps[program].push(variables);
+        return {};
+      case 'exit':
+        // Reading continues after a failure, which usually concerns a variable that only the user sets.
+        return (args[0] ?? '0') === '0' ? {} : { success: variables };
+      case 'shift': {
+        const count = Number(args[0] ?? 1);
+        const remaining = count >= 0 ? variables.get('@')?.slice(count) : undefined;
+        return undecidedOutcome(this.assign(variables, '@', remaining ?? [unknownText]));
+      }
+      case 'unset':
+        return { success: this.#restore(variables, new Map(), args) };
+      case 'let':
+        return this.#forget(listChangedNames(args.join(' ')), variables);
+      case 'read':
+      case 'getopts':
+      case 'mapfile':
+      case 'readarray':
+        return this.#forget(args, variables);
+      default:
+        return undefined;
+    }
+  }
+
+  #forget(names: readonly string[], variables: ShellVariables): Outcome {
+    return undecidedOutcome(
+      names.reduce((result, name) => this.assign(result, name, [unknownText]), variables),
+    );
+  }
+
+  #restore(variables: ShellVariables, previous: ShellVariables, names: readonly string[]): ShellVariables {
+    this.spend(variables.size);
+    const result = new Map(variables);
+    for (const name of names) {
+      const value = previous.get(name);
+      if (value === undefined) result.delete(name);
+      else result.set(name, value);
+    }
+    return result;
   }
 
   /**
    * The input of `xargs` is not known. If the pipeline uses the script's arguments, it usually filters them,
    * as in "create the topics that do not exist yet".
    */
-  #readXargs(words: readonly string[], pipeline: readonly string[], variables: ShellVariables): void {
-    const usesArguments = pipeline.some((word) => /\$\{?[@*]/.test(word));
-    this.commands.push(this.#expand([...words, usesArguments ? '"$@"' : unknownText], variables));
+  #readXargs(words: Statement, variables: ShellVariables, scope: ShellScope): Outcome {
+    const usesArguments = scope.pipedWords.some((word) => /\$\{?[@*]/.test(word));
+    return this.#addCommand(
+      this.expand([...words, usesArguments ? '"$@"' : unknownText], variables),
+      variables,
+      scope,
+    );
   }
 
-  #expand(words: readonly string[], variables: ShellVariables): Command {
-    return words.flatMap((word) => {
-      const fields = expandWord(word, variables);
-      this.#spend(word.length + fields.join(' ').length, 0);
-      return fields;
-    });
-  }
-
-  /** Returns the statements of a mounted script. */
-  #loadScript(path: string): readonly Statement[] | undefined {
-    this.#spend(this.#service.mounts.size, 0);
+  /** Returns a mounted script. An unreadable one consists of an unknown command. */
+  #loadScript(path: string): ShellBlock | undefined {
+    this.spend(this.#service.mounts.size);
     const file = findMountedFile(this.#service, path);
-    return file === undefined ? undefined : this.#split(this.#project.tryRead(file, this.#notes) ?? '');
+    return file === undefined
+      ? undefined
+      : this.#parse(this.#project.tryRead(file, this.#notes) ?? unknownText);
   }
 
-  #split(script: string): readonly Statement[] {
-    this.#spend(script.length, 0);
-    return splitStatements(script);
-  }
-
-  #spend(work: number, depth: number): void {
-    this.#budget.remaining -= work;
-    if (this.#budget.remaining < 0 || depth > maxDepth)
-      throw new ComposeError((l10n) => l10n.t('The script exceeds a limit.'));
+  #parse(script: string): ShellBlock {
+    this.spend(script.length);
+    return parseScript(script);
   }
 }
 
-function findBlockEnd(
-  statements: readonly Statement[],
-  start: number,
-  [opening, closing]: readonly string[],
-): number {
-  let depth = 0;
-  for (let index = start; index < statements.length; index++) {
-    const keyword = statements[index]?.words[0];
-    if (keyword === opening) depth++;
-    else if (keyword === closing && --depth === 0) return index;
-  }
-  return statements.length;
+const toName = (declaration: string): string => declaration.replace(/=.*/s, '');
+
+/** Returns the variables that an arithmetic expression assigns, increments or decrements. */
+function listChangedNames(expression: string): readonly string[] {
+  return expression.match(/\b\w+\b(?= ?(?:\+\+|--|[-+*/%]?=(?!=)))|(?<=\+\+|--)\w+/g) ?? [];
+}
+
+/** `[ -z "$NAME" ]` selects a default, so it treats a variable without a value as `${NAME:-default}` does. */
+function allowUnsetVariable(words: Statement): Statement {
+  if (!/^(?:\[\[?|test) -[zn]$/.test(`${words[0]} ${words[1]}`)) return words;
+  return words.map((word) => word.replace(/^"\$\{?(\w+)\}?"$/, (_, name: string) => `"\${${name}:-}"`));
 }

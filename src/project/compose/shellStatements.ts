@@ -2,26 +2,32 @@
 import { findClosing, interpolate, unknownText } from './variables.ts';
 
 /**
- * The words of a simple command, still with their quotes. A keyword such as `do` is a statement of its own.
- * An array assignment starts with the word `NAME=(`, and a function definition is `function NAME`.
+ * The words of a simple command, still with their quotes. A keyword such as `do` and an operator such as `&&`
+ * are statements of their own. An array assignment starts with the word `NAME=(`, a function definition is
+ * `function NAME`, and `((…))` is `let …`.
  */
-export interface Statement {
-  readonly words: readonly string[];
-  /** True if the output goes to the next statement. */
-  readonly isPiped: boolean;
-}
+export type Statement = readonly string[];
 
 const maxWordLength = 64 * 1024;
-const keywords = new Set('if then elif else fi while until do done ! { }'.split(' '));
+const keywords = new Set('if then elif else fi while until do done esac ! { }'.split(' '));
 
 export function splitStatements(script: string): readonly Statement[] {
   const text = removeHereDocuments(script).replaceAll('\\\n', '');
-  const separator = /[ \t]+|#.*|\d?[<>]+&?[ \t]*[^\s;&|()]*|&>+[ \t]*[^\s;&|()]*|\(\s*\)|\|\||[\n;&|()]/y;
+  const separator =
+    /[ \t]+|#.*|\d?[<>]+&?[ \t]*[^\s;&|()]*|&>+[ \t]*[^\s;&|()]*|\(\s*\)|\(\([^()]*\)\)|\|\||&&|;;|[\n;&|()]/y;
   const statements: Statement[] = [];
   let words: string[] = [];
-  const finish = (isPiped = false) => {
-    if (words.length > 0) statements.push({ words, isPiped });
+  const finish = () => {
+    if (words.length > 0) statements.push(words);
     words = [];
+  };
+  const addOperator = (token: string) => {
+    const isArrayEnd = words[0]?.endsWith('=(');
+    const isDefinition = /^\(\s*\)$/.test(token);
+    if (isDefinition && words.length === 1) words.unshift('function');
+    finish();
+    if (token.startsWith('((')) statements.push(['let', token.slice(2, -2)]);
+    else if (!isArrayEnd && !isDefinition && !/^[\n;]$/.test(token)) statements.push([token]);
   };
   for (let index = 0; index < text.length; ) {
     separator.lastIndex = index;
@@ -29,19 +35,24 @@ export function splitStatements(script: string): readonly Statement[] {
     index += token.length;
     if (/^[ \t#]|^[\d&]?[<>]/.test(token) || (token === '\n' && words[0]?.endsWith('=('))) continue;
     if (token.endsWith('=') && text[index] === '(') {
+      // `local NAME=(…)` becomes a declaration and an assignment.
+      if (words[0] === 'local') statements.push(['local', token]);
       words = [`${token}(`];
       index++;
-    } else if (/^[\n;&|()]/.test(token)) {
-      if (/^\(\s*\)$/.test(token) && words.length === 1) words.unshift('function');
-      finish(token === '|');
-    } else {
+    } else if (/^[\n;&|()]/.test(token)) addOperator(token);
+    else {
       if (token === '{' && words[0] === 'function') finish();
       words.push(token);
-      if (words.length === 1 && keywords.has(token)) finish();
+      if (isComplete(words)) finish();
     }
   }
   finish();
   return statements;
+}
+
+/** Returns true for a keyword and for `case WORD in`, which need no separator. */
+function isComplete(words: Statement): boolean {
+  return words[0] === 'case' ? words.length === 3 : keywords.has(words[0] ?? '');
 }
 
 function removeHereDocuments(script: string): string {
@@ -75,7 +86,7 @@ function findPartEnd(text: string, start: number, isQuoted = false): number {
 }
 
 /** Shell variables. A scalar is an array with one item, and `@` holds the arguments. */
-export type ShellVariables = Map<string, readonly string[]>;
+export type ShellVariables = ReadonlyMap<string, readonly string[]>;
 
 /** Separates fields during expansion. */
 const fieldBreak = '\0';
@@ -83,11 +94,14 @@ const fieldBreak = '\0';
 /** Removes the quotes from a word, replaces its variables, and splits it into fields. */
 export function expandWord(word: string, variables: ShellVariables): readonly string[] {
   const text = expandParts(word, variables, false);
-  return text === '' && /^["']/.test(word) ? [''] : text.split(fieldBreak).filter((field) => field !== '');
+  // An empty array has no field, even in quotes.
+  return text === '' && /^["'][^@]*$/.test(word)
+    ? ['']
+    : text.split(fieldBreak).filter((field) => field !== '');
 }
 
 function expandParts(text: string, variables: ShellVariables, isQuoted: boolean): string {
-  const simpleReference = /\$(?:[A-Za-z_]\w*|[\d@*])/y;
+  const simpleReference = /\$(?:[A-Za-z_]\w*|[\d@*?#])/y;
   let result = '';
   for (let index = 0; index < text.length; ) {
     simpleReference.lastIndex = index;
@@ -108,6 +122,11 @@ function substitute(reference: string, variables: ShellVariables): string {
   if (/^`|^\$\(/.test(reference)) return unknownText;
   const arrayName = /^\$\{(\w+)\[[@*]\]\}$/.exec(reference)?.[1] ?? /^\$\{?(@)\}?$/.exec(reference)?.[1];
   if (arrayName !== undefined) return variables.get(arrayName)?.join(fieldBreak) ?? unknownText;
+  if (reference === '$?' || reference === '$#') return unknownText;
+  const position = /^\$\{?([1-9])\}?$/.exec(reference)?.[1];
+  const args = variables.get('@');
+  // An unknown argument can consist of several.
+  if (position !== undefined && args?.at(-1) !== unknownText) return args?.[Number(position) - 1] ?? '';
   return interpolate(reference, (name) => {
     if (name === '*') return variables.get('@')?.join(' ');
     return /^\d+$/.test(name) ? variables.get('@')?.[Number(name) - 1] : variables.get(name)?.[0];

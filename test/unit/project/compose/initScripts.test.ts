@@ -69,9 +69,89 @@ command: |
       /without --if-not-exists/,
     ],
     ['a missing script', 'sh /s/other.sh', /scripts\/other\.sh does not exist/],
+    ['deep nesting', 'if a; then '.repeat(200), /read only in part/],
     ['endless recursion', 'f() { f; }\nf', /read only in part/],
   ] as const) {
     it(`reports ${title}`, async () => assert.match((await importScript(script)).notImported.join(), note));
+  }
+
+  const importCount = async (script: string) => {
+    const { content, notImported } = await importScript(`N=2\n${script}\n${create} a --partitions $N`);
+    return [content.topics, notImported];
+  };
+
+  for (const [script, partitions] of [
+    ['if [ "$STAGE" = prod ]; then N=9; fi', 2],
+    ['if [ $N -gt 2 ]; then N=9; elif [[ $STAGE == dev ]]; then N=4; else N=8; fi', 4],
+    ['if probe; then N=4; else N=4; fi', 4],
+    ['if [ -z "$M" ]; then M=4; fi; N=$M', 4],
+    ['if ! test -n "$3"; then N=4; fi', 4],
+    ['[ $STAGE != dev ] && N=9', 2],
+    ['[ $STAGE = dev ] || { echo large; N=9; }', 2],
+    ['case $STAGE in\n prod) N=9;;\n test|dev) N=4;;\n *) N=8\nesac', 4],
+    ['case $STAGE in (prod) N=9;; *) N=4;; esac', 4],
+    ['if probe; then N=9; exit 0; fi', 2],
+    ['(N=9; exit 0)', 2],
+    ['N=9 probe', 2],
+    ['f() { local N=9; }; f', 2],
+    ['f() { shift; N=$1; return; N=9; }; f 8 4', 4],
+    ['for n in 4 9; do [ $n = 9 ] && continue; N=$n; done', 4],
+    ['while true; do probe && break; done', 2],
+    [`probe && N=4 && ${create} a --partitions $N; exit`, 4],
+    [`if false; then ${create} b; fi`, 2],
+    [`${create} a --partitions 4`, 4],
+  ] as const) {
+    it(`follows the branch that runs: ${JSON.stringify(script)}`, async () =>
+      assert.deepEqual(await importCount(script), [{ a: { partitions } }, []]));
+  }
+
+  for (const script of [
+    'if [ "$SIZE" = large ]; then N=9; fi',
+    'if [ -f /large ]; then N=9; else N=4; fi',
+    'if [[ $STAGE == d* ]]; then N=9; fi',
+    'probe || N=9',
+    'case $(hostname) in a) N=9;; esac',
+    'while probe; do N=9; done',
+    'until probe; do ((N++)); done',
+    'for f in $(ls); do N=9; done',
+    'for ((i=0; i<M; i++)); do N=9; done',
+    'for n in 4 9; do N=$n; probe && break; done',
+    'f() { probe && return; N=9; }; f',
+    `if probe; then ${create} a --partitions 9; fi`,
+    `f() { probe && return; ${create} a --partitions 9; }; f`,
+  ]) {
+    it(`reports a value that depends on an undecided condition: ${script}`, async () => {
+      const warning = 'init: the partition count of the topic "a", which is unknown or invalid.';
+      assert.deepEqual(await importCount(script), [{ a: {} }, [warning]]);
+    });
+  }
+
+  it('imports the values that all branches share, and reports the others', async () => {
+    const command = `${create} a --partitions 2 --config cleanup.policy=compact`;
+    for (const script of [
+      `if probe; then ${command} --config retention.ms=5; else ${command}; fi`,
+      `C="${command}"; probe && C+=" --config retention.ms=5"; $C`,
+      `C="${command}"; probe && C="/bin/$C --config retention.ms=5"; $C`,
+    ]) {
+      const { content, notImported } = await importScript(script);
+      assert.deepEqual(content.topics, { a: { partitions: 2, configs: { 'cleanup.policy': 'compact' } } });
+      assert.match(notImported.join(), /the config \S+ of the topic "a"/);
+    }
+  });
+
+  for (const [script, isNeeded] of [
+    ['until kafka-topics --list --bootstrap-server $B; do sleep 1; done', false],
+    ['kafka-topics --alter --topic a --partitions 5', true],
+    ['kafka-topics --delete --topic b', true],
+    [`${create} b-$(date)`, true],
+    ['python /opt/seed-kafka-topics.py', true],
+    ['sh /s/missing.sh', true],
+    ['. /opt/more.sh', true],
+    ['if ! result=$(register-schemas); then exit 1; fi', true],
+    ['f() { f; }; f', true],
+  ] as const) {
+    it(`${isNeeded ? 'needs a' : 'needs no'} container for: ${script}`, async () =>
+      assert.equal((await importScript(`${create} a\n${script}`)).needsContainers, isNeeded));
   }
 
   it('lists other tools without a warning, because they still run', async () => {
