@@ -134,7 +134,10 @@ export class KafkaServer {
     });
     persistence?.setListener({
       onDrain: () => this.#sockets.resumeAll(),
-      onError: (error) => this.#fail(error),
+      onError: (error) => {
+        if (this.#closed) this.#host.log(`the last changes were not stored: ${error.message}`);
+        else this.#fail(error);
+      },
     });
     this.#cluster.onNodeStopped = (nodeId) => this.#onNodeDown(nodeId);
   }
