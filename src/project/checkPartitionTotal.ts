@@ -1,7 +1,7 @@
 /** Limits the partitions that a cluster starts with, whether a file or an option declares them. */
 import type { Localizer } from '../base/localizer.ts';
 
-/** With three replicas, a cluster of this size still starts, but needs 4.4 GiB. Node's heap has about 4 GiB. */
+/** With three replicas, this many still start, but need 4.4 GiB. Node's heap has about 4 GiB. */
 const maxTotalPartitions = 1_000_000;
 
 /** Returns an error message if the topics have too many partitions together. */

@@ -15,7 +15,7 @@ const internalTopics = new Set([
   '_schemas',
 ]);
 
-/** Returns undefined if the result is unknown. A stray directory counts as a topic, because it can be restored. */
+/** Returns undefined if the result is unknown. Stray directories count, because they can be restored. */
 export async function findNonEmptyTopics(directory: string): Promise<ReadonlySet<string> | undefined> {
   const topics = new Set<string>();
   try {

@@ -39,8 +39,8 @@ describe('parseClusterFile', () => {
       listProblems(JSON.stringify({ topics: { ...topics, f: {} } })).join(),
       /^1: .* 1000003 .* 1000000/,
     );
-    const defaults = { configs: { 'num.partitions': 30_000 }, topics: { a: {}, b: {} } };
-    assert.match(listProblems(JSON.stringify(defaults)).join(), / 60000 /);
+    const defaults = { configs: { 'num.partitions': 505_000 }, topics: { a: {}, b: {} } };
+    assert.match(listProblems(JSON.stringify(defaults)).join(), / 1010000 /);
   });
 
   it('reports syntax errors, repeated keys and contradictions with their lines', () => {
