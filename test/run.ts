@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { type Job, type Suite, selectJobs, suiteNames } from './runner/suites.ts';
 import { TestRun } from './runner/testRun.ts';
 
-const suitesWithBundles: readonly Suite[] = ['browser', 'clients', 'package', 'protocol', 'soak'];
+const suitesWithBundles: readonly Suite[] = ['browser', 'clients', 'package', 'protocol', 'releases', 'soak'];
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : ['quick'];
 const unknown = names.filter((name) => !suiteNames.includes(name));
@@ -25,7 +25,9 @@ if (!process.env.NODE_V8_COVERAGE)
 const jobs = selectJobs(names);
 const run = new TestRun(jobs);
 const isBuilt = build();
-await runInParallel(jobs.filter(({ suite }) => suite !== 'soak'));
+await runInParallel(jobs.filter(({ suite }) => suite !== 'soak' && suite !== 'releases'));
+// The replay keeps both cores busy by itself.
+await runInParallel(jobs.filter(({ suite }) => suite === 'releases'));
 // The time limits of the soak tests are for a machine that runs nothing else.
 await runInParallel(jobs.filter(({ suite }) => suite === 'soak'));
 await runInBrowser(jobs.filter(({ suite }) => suite === 'e2e' || suite === 'browser'));

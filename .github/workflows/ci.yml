@@ -39,7 +39,11 @@ jobs:
         run: npm test
       - name: Run the slow tests
         if: runner.os == 'Linux'
-        run: npm run test:slow
+        # The replay of earlier releases needs kcat, and user namespaces, which Ubuntu restricts.
+        run: |
+          sudo apt-get update -qq && sudo apt-get install -y -qq kcat
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          npm run test:slow
       - name: Test the extension in the oldest workbench
         if: runner.os == 'Linux'
         run: npm test -- oldest

@@ -29,7 +29,7 @@ const quickSuites = [
   'clients',
   'package',
 ] as const;
-const slowSuites = ['integration', 'histories', 'protocol', 'e2e', 'browser'] as const;
+const slowSuites = ['integration', 'histories', 'protocol', 'releases', 'e2e', 'browser'] as const;
 
 /** The names that select several suites. */
 const suiteGroups: ReadonlyMap<string, readonly Suite[]> = new Map<string, readonly Suite[]>([
@@ -90,6 +90,7 @@ function listJobs(): readonly Job[] {
     mochaJob('protocol', 'waiting', 'conformance/eddy/[a-f]*'),
     mochaJob('protocol', 'waiting', 'conformance/eddy/**/*'),
     mochaJob('protocol', 'waiting', 'conformance/**/*'),
+    mochaJob('releases', 'waiting', 'releases/*'),
     ...[...workbenchFiles].map(
       (file): Job => ({ suite: 'e2e', kind: 'workbench', title: file, files: [file] }),
     ),

@@ -1,0 +1,84 @@
+# The functions that a use can call. Each use runs in its own network namespace, in a copy of files/.
+set -o pipefail
+trap 'kill -KILL $(jobs -p) 2>/dev/null' EXIT
+ip link set lo up || exit
+
+# Writes the project's cluster file.
+cluster_file() { mkdir -p .eddy && echo "$1" > .eddy/cluster.json; }
+
+# Runs "eddy broker" in the background, and prints its first line. Descriptor 3 is its standard input.
+start() {
+  local pipe=$(mktemp -u) line
+  mkfifo "$pipe.in" "$pipe.out"
+  eddy broker "$@" < "$pipe.in" > "$pipe.out" &
+  broker=$!
+  exec 3> "$pipe.in" {output}< "$pipe.out"
+  if read -r line <&$output; then echo "$line"; else wait $broker; fi
+}
+
+# Stops the cluster that was started last, and returns its exit code.
+stop() { echo quit >&3; wait $broker; }
+
+# Starts one broker on port 9092 with the empty topic "loans". The timestamps in files/ are old, so retention is off.
+start_empty() { start --no-file --brokers 1 --topic loans:1 --set num.partitions=1 --set log.retention.ms=-1 "$@" > /dev/null; }
+
+# The same with the messages of loans.jsonl.
+start_filled() { start_empty "$@" && eddy publish loans loans.jsonl; }
+
+# Starts the cluster of project.json, which has a registry and a seed file.
+start_project() { cluster_file "$(< project.json)" && start "$@" > /dev/null; }
+
+# bytes TOPIC [BROKERS] prints the messages with kcat, so that an error of "eddy read" cannot hide one of "eddy publish".
+# The numbers in parentheses are lengths, and -1 is null.
+bytes() {
+  kcat -Cqe -b "${2:-127.0.0.1:9092}" -X fetch.wait.max.ms=5 -m 60 -t "$1" -f '%p:%o %T key(%K)=%k value(%S)=%s headers=%h<end>' |
+    perl -0777 -ne 's/([^ -~]|\\)/sprintf("\\x%02x", ord $1)/ge; print "$_\n" for sort split /<end>/'
+}
+export -f bytes
+
+# Runs a consumer of the group "desk" in the background.
+consume() { kcat -q -b 127.0.0.1:9092 -X auto.offset.reset=earliest -X auto.commit.interval.ms=100 -G desk "$@" > /dev/null & }
+
+# Copies JSON Lines and rounds their numbers to doubles, as JavaScript and jq 1.6 do. Later versions of jq do not.
+round_numbers() { node -e 'readline.createInterface(process.stdin).on("line", (line) => console.log(JSON.stringify(JSON.parse(line))))'; }
+
+# Runs "eddy mcp" in the background, on descriptors 4 and 5.
+mcp() {
+  local pipe=$(mktemp -u)
+  mkfifo "$pipe.in" "$pipe.out"
+  eddy mcp "$@" < "$pipe.in" > "$pipe.out" &
+  exec 4> "$pipe.in" 5< "$pipe.out"
+  request initialize '{"protocolVersion":"2025-06-18","capabilities":{},"clientInfo":{"name":"test","version":"1"}}' > /dev/null &&
+    echo '{"jsonrpc":"2.0","method":"notifications/initialized"}' >&4
+}
+
+# Runs "eddy mcp", lets it start the cluster of project.json, and sets $brokers.
+mcp_project() {
+  cluster_file "$(< project.json)" && mcp && brokers=$(tool cluster '{"action":"start"}' | jq -r '.bootstrapServers[0]')
+}
+
+# request METHOD PARAMETERS prints the response of the MCP server. It runs in a subshell, whose process ID is the request's ID.
+request() (
+  echo "{\"jsonrpc\":\"2.0\",\"id\":$BASHPID,\"method\":\"$1\",\"params\":$2}" >&4
+  grep -m 1 -E "\"id\":$BASHPID[,}]" <&5
+)
+
+# tool NAME ARGUMENTS prints the result of an MCP tool. An error goes to standard error, with exit code 1.
+tool() {
+  request tools/call "{\"name\":\"$1\",\"arguments\":$2}" |
+    jq -r 'if .error or .result.isError then halt_error(1) else .result.content[].text end'
+}
+
+# with_cluster OPTIONS CODE runs JavaScript with the result of startCluster(OPTIONS) as "cluster".
+# sh() runs a command with the brokers' addresses in $BROKERS, and print() prints a value as JSON.
+with_cluster() {
+  node --input-type=module -e "
+    import { execFileSync } from 'node:child_process';
+    import { startCluster } from 'eddy-kafka';
+    const cluster = await startCluster($1);
+    const env = { ...process.env, BROKERS: cluster.bootstrapServers };
+    const sh = (command) => execFileSync('bash', ['-c', command], { env, stdio: 'inherit' });
+    const print = (value) => console.log(JSON.stringify(value));
+    $2;
+    await cluster.stop();"
+}

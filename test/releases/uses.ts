@@ -1,0 +1,29 @@
+/** Reads `uses/*.sh`. A use starts with `## TITLE`. Each line is a command, which indented lines continue. */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+export interface ScriptUse {
+  readonly title: string;
+  /** The first release that supports the use, from `(since VERSION)` after the title. */
+  readonly since: string;
+  readonly commands: readonly string[];
+}
+
+export function readUses(): readonly ScriptUse[] {
+  return globSync('uses/*.sh', { cwd: import.meta.dirname })
+    .sort()
+    .flatMap((file) =>
+      readFileSync(join(import.meta.dirname, file), 'utf8')
+        .split(/^## /m)
+        .slice(1),
+    )
+    .map((section) => {
+      const [heading = '', ...commands] = section.trim().split(/\n+(?! )/);
+      const [title = '', since = '0.0.0'] = heading.split(/ \(since (.+)\)$/);
+      return { title, since, commands };
+    });
+}
+
+export function isInRelease({ since }: ScriptUse, release: string): boolean {
+  return since.localeCompare(release, 'en', { numeric: true }) <= 0;
+}

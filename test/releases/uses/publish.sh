@@ -1,0 +1,54 @@
+## publish JSON Lines
+start_empty
+eddy publish loans loans.jsonl
+bytes loans
+
+## publish lines from standard input
+start_empty
+printf 'first\n{"id": 2.0}\n' | eddy publish loans
+echo '{"timestamp":1,"value":21.5}' | eddy publish loans --format text
+echo '{"key":"","value":{"base64":"AP8K"},"headers":{"desk":"east"}}' | eddy publish loans
+bytes loans
+
+## publish a JSON array and formatted JSON
+start_empty
+echo '[{"id":1},{"id":9007199254740993}]' > array.json; eddy publish loans array.json
+printf '{\n  "id": 3\n}\n' > object.json; eddy publish loans object.json
+bytes loans
+
+## publish CSV and binary formats
+start_empty
+eddy publish loans loans.csv --key-format long
+echo '{"key":1.5,"value":{"id":1}}' | eddy publish loans --key-format double --value-format msgpack
+bytes loans
+
+## publish to several partitions
+start_empty --topic wide:5
+eddy publish wide loans.jsonl
+echo '{"partition":4,"key":"m-1","value":"fixed"}' | eddy publish wide --keep-partition
+bytes wide
+
+## publish invalid input
+start_empty
+printf '1\nmany\n' > numbers.txt; eddy publish loans numbers.txt --value-format integer
+eddy publish loans missing.jsonl
+echo '{"id":"one"}' | eddy publish loans --value-schema loan.avsc
+bytes loans
+
+## copy a topic as JSON and CSV
+start_filled
+eddy read loans --format json | eddy publish copy
+eddy read loans --format csv > export.csv; eddy publish copy export.csv
+bytes copy
+
+## copy a 64-bit key through a tool that rounds it
+start_empty
+echo '{"key":9007199254740993,"value":"due"}' | eddy publish loans --key-format long
+eddy read loans --key-format long --format json | round_numbers | eddy publish copy && bytes copy
+
+## publish an edited export
+start_filled
+eddy read loans --max 1 --format json | jq -c '.value = "returned"' | eddy publish copy && bytes copy
+echo 1 | eddy publish counts --value-format integer
+eddy read counts --value-format integer --format json | jq -c '.value = 2' | eddy publish edited --value-format integer && bytes edited
+eddy read counts --value-format integer --format json | jq -c '.value = 3' | eddy publish unencoded && bytes unencoded

@@ -1,0 +1,52 @@
+## read as text, JSON and CSV
+start_filled
+eddy read loans
+eddy read loans --format json
+eddy read loans --format csv
+
+## read a range of offsets
+start_filled
+eddy read loans --from 1 --to 2 --partition 0
+eddy read loans --from -1
+eddy read loans --follow --max 1
+
+## read a range of times
+start_filled
+eddy read loans --from 2020-09-13T12:27:00Z --to 1600000120000
+eddy read loans --from 1h
+eddy read loans --from 1600000060
+
+## read with filters
+start_filled
+eddy read loans --where 'value.id > 1'
+eddy read loans --search north
+eddy read loans --latest-per-key
+eddy read loans --where 'value.id >'
+
+## read several topics
+start_filled
+echo paid | eddy publish fees
+eddy read 'lo*' fees --from -2
+eddy read loans fees --from -1 --format json
+eddy read missing
+
+## read binary data and control characters
+start_empty
+echo '{"key":{"base64":"AAAA/w=="},"value":"a\tb\nc\u001b[1m"}' | eddy publish loans
+eddy read loans
+eddy read loans --format json
+eddy read loans --key-format integer --format json
+eddy read loans --key-format integer --format csv
+
+## read a transaction
+start_empty
+echo lent | kcat -Pq -m 60 -b 127.0.0.1:9092 -t loans -z gzip -X transactional.id=desk
+eddy read loans --follow --max 1
+eddy topics
+eddy topics --format json
+
+## trace a value
+start_filled
+eddy trace m-1 --key
+eddy trace 2 --field id --format json
+eddy trace nowhere
