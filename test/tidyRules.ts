@@ -22,22 +22,24 @@ const allowedImports: Readonly<Record<string, string>> = {
   messages: 'kafkaFile schema',
   diagnosis: 'protocol messages naming schema',
   naming: 'messages schema',
-  flow: 'diagnosis naming messages',
+  flow: 'workspace/model diagnosis naming messages',
   scan: 'naming messages kafkaFile',
-  lint: 'scan naming messages host',
+  workspace: 'scan naming messages schema',
+  lint: 'workspace scan naming messages host',
   server: 'faults diagnosis broker registry protocol compression naming kafkaFile schema',
   package: 'diagnosis project server client host',
   client: 'diagnosis protocol compression messages kafkaFile schema',
-  connection: 'client',
+  connection: 'workspace/settings client',
   run: 'faults diagnosis connection client messages kafkaFile schema',
-  project: 'flow diagnosis run connection client naming kafkaFile schema',
+  project: 'workspace/model flow diagnosis run connection client naming kafkaFile schema',
   clusters: 'diagnosis project connection client host naming',
-  sidebar: 'diagnosis commands clusters connection client naming schema',
-  dashboard: 'flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',
+  sidebar: 'workspace/model diagnosis commands clusters connection client naming schema',
+  dashboard:
+    'workspace/model flow faults diagnosis sidebar clusters project run client naming messages kafkaFile schema',
   learn: 'diagnosis commands dashboard clusters client messages',
-  mcp: 'faults diagnosis project lint host run connection client naming messages kafkaFile schema',
-  cli: 'mcp dashboard clusters host diagnosis project server lint run connection client naming messages kafkaFile schema',
-  ui: 'flow faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
+  mcp: 'workspace faults diagnosis project lint host run connection client naming messages kafkaFile schema',
+  cli: 'workspace mcp dashboard clusters host diagnosis project server lint run connection client naming messages kafkaFile schema',
+  ui: 'workspace/model flow faults diagnosis commands learn dashboard sidebar clusters project run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
   'extensionLauncher.ts': 'extension.ts',
 };
@@ -84,7 +86,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
     'learn',
     'ui',
   ].map((folder) => `src/${folder}`),
-  'src/lint/control.ts': ['src/host', 'src/mcp', 'src/ui'],
+  'src/workspace/control.ts': ['src/host', 'src/mcp', 'src/ui'],
   'src/dashboard/dashboardProtocol.ts': ['webview'],
   'src/dashboard/host/browserProtocol.ts': ['webview/browser'],
   'src/learn/learnProtocol.ts': ['webview/learn'],
@@ -223,7 +225,8 @@ function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
     return uiLayers.includes(toLayer) && uiLayers.indexOf(toLayer) <= uiLayers.indexOf(fromLayer);
   }
   const allowed = bundleImports[from] ?? allowedImports[fromFolder];
-  return allowed !== undefined && [fromFolder, ...allowed.split(' ')].includes(toFolder);
+  if (allowed === undefined || (isIn(from, 'src/workspace') && isPure(from) && !isPure(to))) return false;
+  return [fromFolder, ...allowed.split(' ')].some((folder) => isIn(to, `src/${folder}`));
 }
 
 function isPure(path: string): boolean {

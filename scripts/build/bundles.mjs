@@ -58,8 +58,8 @@ export const builds = {
     ...node,
     entryPoints: {
       lint: 'src/lint/runLint.ts',
-      lintWorker: 'src/lint/worker.ts',
-      parserWorker: 'src/lint/parserWorker.ts',
+      lintWorker: 'src/workspace/worker.ts',
+      parserWorker: 'src/workspace/analysis/parserWorker.ts',
     },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
     plugins: [lazyBundles('treeSitter'), sharedLibraries()],

@@ -1,7 +1,7 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Severity, Subject } from '../diagnosis/rule.ts';
-import type { ServiceLocation } from '../naming/topicMap.ts';
+import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 
 export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */

@@ -1,5 +1,5 @@
 /** The node to which a group or client belongs, and the rules that groups and clients share to find it. */
-import { containsServiceWords, splitIdWords } from '../naming/idWords.ts';
+import { containsServiceWords, splitIdWords } from '../workspace/model/idWords.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
 import type { ServiceMatch, ServiceNode } from './flowGraph.ts';
 

@@ -15,7 +15,7 @@ import type {
   ScanProgress,
   TextScanResult,
   TopicPayloads,
-} from '../lint/control.ts';
+} from '../workspace/control.ts';
 
 export interface LintThreadOptions extends LintSetup {
   readonly maxHeapMb?: number;

@@ -7,8 +7,8 @@ import { escapeUnprintable } from '../base/textWidth.ts';
 import { findUnusedEntries, mayHideNames, updateBaseline } from '../naming/baseline.ts';
 import { defaultConvention } from '../naming/convention.ts';
 import { formatTeamConfig, teamConfigPath } from '../naming/teamConfig.ts';
-import type { FolderScanResult } from './folderScan.ts';
-import { findWorkTree } from './ignoreRules.ts';
+import { findWorkTree } from '../workspace/files/ignoreRules.ts';
+import type { FolderScanResult } from '../workspace/folderScan.ts';
 import { type LoadedConfig, NamingConfigError, parseConfig } from './namingConfig.ts';
 import type { CheckedName } from './report/lintReport.ts';
 

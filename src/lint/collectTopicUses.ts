@@ -1,11 +1,11 @@
 /** Collects the topic uses of all scanned paths for the report, and assigns each use to a service. */
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
-import { isManifest, ServiceResolver } from '../naming/services.ts';
-import { topicLocations } from '../naming/topicMap.ts';
-import { unresolvedLocations } from '../naming/unresolvedLocations.ts';
-import type { FolderScanResult } from './folderScan.ts';
-import { findWorkTree } from './ignoreRules.ts';
+import { findWorkTree } from '../workspace/files/ignoreRules.ts';
+import type { FolderScanResult } from '../workspace/folderScan.ts';
+import { isManifest, ServiceResolver } from '../workspace/model/services.ts';
+import { topicLocations } from '../workspace/model/topicMap.ts';
+import { unresolvedLocations } from '../workspace/model/unresolvedLocations.ts';
 import type { ReportedUse } from './report/lintReport.ts';
 
 interface ScannedTarget {

@@ -8,18 +8,20 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import { errorCode, errorMessage } from '../base/errors.ts';
 import { parseOptions } from '../base/parseOptions.ts';
 import type { LintThread } from '../host/lintThread.ts';
-import { formatAsyncApi } from '../naming/asyncApiDocument.ts';
 import type { FindingSeverity } from '../naming/convention.ts';
-import { formatMermaidDiagram } from '../naming/mermaidDiagram.ts';
-import { findMismatchedTopics } from '../naming/mismatchedTopics.ts';
 import { NameLinter } from '../naming/nameLinter.ts';
-import { serviceTopics } from '../naming/topicMap.ts';
-import { TopicOrigins } from '../naming/topicOrigins.ts';
-import { oneSidedTopics, type TopicUsage } from '../naming/usage.ts';
+import type { TopicUsage } from '../naming/usage.ts';
+import { findWorkTree } from '../workspace/files/ignoreRules.ts';
+import { describeError, type SkippedFile } from '../workspace/files/walk.ts';
+import { formatAsyncApi } from '../workspace/model/asyncApiDocument.ts';
+import { formatMermaidDiagram } from '../workspace/model/mermaidDiagram.ts';
+import { findMismatchedTopics } from '../workspace/model/mismatchedTopics.ts';
+import { oneSidedTopics } from '../workspace/model/oneSidedTopics.ts';
+import { serviceTopics } from '../workspace/model/topicMap.ts';
+import { TopicOrigins } from '../workspace/model/topicOrigins.ts';
 import { describeUnusedEntries, type LintTarget, withDefaultConfig, writeBaselines } from './baselines.ts';
 import { collectTopicUses } from './collectTopicUses.ts';
 import { formatProposal, withProposal } from './conventionProposal.ts';
-import { findWorkTree } from './ignoreRules.ts';
 import {
   findNearestConfig,
   type LoadedConfig,
@@ -39,7 +41,6 @@ import {
   formatSkippedLines,
   formatTextReport,
 } from './report/textReport.ts';
-import { describeError, type SkippedFile } from './walk.ts';
 
 /** An error in the arguments. The message explains how to fix it. */
 class UsageError extends Error {}

@@ -7,7 +7,7 @@ import {
   suggestConvention,
 } from '../naming/suggestConvention.ts';
 import { teamConfigPath } from '../naming/teamConfig.ts';
-import { TopicOrigins } from '../naming/topicOrigins.ts';
+import { TopicOrigins } from '../workspace/model/topicOrigins.ts';
 import type { LintTarget } from './baselines.ts';
 import { NamingConfigError, parseConfig } from './namingConfig.ts';
 

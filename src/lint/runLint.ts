@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import { getUserCacheFolder } from '../base/userCacheFolder.ts';
 import { LintThread } from '../host/lintThread.ts';
+import type { TopicPayloads } from '../workspace/control.ts';
 import { runLintCommand } from './command.ts';
-import type { TopicPayloads } from './control.ts';
 import type { TerminalInfo } from './report/terminalReport.ts';
 
 /** Returns the exit code. */

@@ -5,11 +5,11 @@
  */
 import { join } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
+import { isTestPath } from '../base/projectPaths.ts';
 import { LintThread } from '../host/lintThread.ts';
 import { type NameEvaluation, NameLinter } from '../naming/nameLinter.ts';
-import { isTestPath } from '../naming/topicMap.ts';
+import type { FolderScanResult, TopicPayloads } from '../workspace/control.ts';
 import { type CollectedUse, collectTopicUses } from './collectTopicUses.ts';
-import type { FolderScanResult, TopicPayloads } from './control.ts';
 import { findNearestConfig, toLintConfig } from './namingConfig.ts';
 
 export interface TopicUses {

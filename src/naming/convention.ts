@@ -3,7 +3,6 @@
  * settings, so settings files and tests define it in the same way.
  */
 import type { Sentence } from './sentence.ts';
-import type { TopicLocation } from './topicMap.ts';
 
 export type FindingSeverity = 'error' | 'warning' | 'information' | 'hint';
 
@@ -129,7 +128,11 @@ export interface NamingFinding {
 }
 
 /** A publisher or listener of a similar topic, which was probably meant to be the same topic. */
-export interface TopicCounterpart extends Pick<TopicLocation, 'name' | 'act' | 'line'> {
+export interface TopicCounterpart {
+  readonly name: string;
+  readonly act: 'writes' | 'reads' | 'named' | 'unknown';
+  /** The zero-based line. */
+  readonly line: number;
   /** The path that is shown to the user. */
   readonly file: string;
 }

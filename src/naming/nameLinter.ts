@@ -3,6 +3,8 @@
  * such as documentation. The command line and the editor both use it. It does not read files or search them
  * for names.
  */
+
+import { isTestPath } from '../base/projectPaths.ts';
 import { evaluateName, type NameVerdict } from './check.ts';
 import type {
   FindingSeverity,
@@ -14,7 +16,6 @@ import type {
 import { isIgnored } from './ignored.ts';
 import { NameIndex } from './nameIndex.ts';
 import { SuggestionIndex } from './suggestionIndex.ts';
-import { isTestPath } from './topicMap.ts';
 import { type TopicUsage, usageFindings } from './usage.ts';
 
 /** An occurrence of a topic name. */

@@ -2,11 +2,13 @@
  * Proposes the convention that most existing topic names already follow. The command line and the editor both
  * use it. Candidates are inferred from the names, and then counted with the same check as the linter uses.
  */
+
+import { isTestPath } from '../base/projectPaths.ts';
 import { getVerdict } from './check.ts';
 import { defaultConvention, type NameContext, type NamingConvention } from './convention.ts';
 import { isIgnored } from './ignored.ts';
 import { inferTemplate, type TemplateKeys } from './inferTemplate.ts';
-import { isTestPath, type NameOccurrence } from './topicMap.ts';
+import type { UsedName } from './nameLinter.ts';
 import { validateTopicName } from './validity.ts';
 
 export interface ConventionProposal {
@@ -50,7 +52,7 @@ const styles = [
  * @param base The current convention. Its `ignore` and `domains` stay in effect.
  */
 export function suggestConvention(
-  occurrences: readonly Omit<NameOccurrence, 'line'>[],
+  occurrences: readonly UsedName[],
   base: NamingConvention,
   contextOf: (name: string) => NameContext = () => ({}),
 ): ConventionSuggestion {

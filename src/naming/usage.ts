@@ -3,10 +3,11 @@
  * name in the code differs from the configuration. Nothing is reported if the scan may be incomplete, because
  * a false finding is worse than a missing one.
  */
+
+import { isConfigPath } from '../base/projectPaths.ts';
 import type { FindingCode, NamingConvention, NamingFinding, TopicCounterpart } from './convention.ts';
 import { isIgnored } from './ignored.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
-import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 
 export type OneSidedUsage = 'never-read' | 'never-written';
 
@@ -16,38 +17,6 @@ export interface TopicUsage {
   readonly oneSided?: OneSidedUsage | TopicCounterpart | undefined;
   /** The name that the configuration sets instead of this default, and the file that sets it. */
   readonly configured?: { readonly name: string; readonly path: string } | undefined;
-}
-
-/** Dead-letter and similar topics are often only read manually. */
-const failureTopicPattern =
-  /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
-
-/**
- * Finds the topics that the application only publishes to or only reads. If this applies to at least half of
- * the topics, the result is empty, because the missing producers or consumers are probably in another
- * repository. A topic is skipped if it has a use that could be either publishing or reading.
- */
-export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSidedUsage> {
-  const roles = new Map<string, Set<UsedTopic['role']>>();
-  for (const { name, role, path } of uses) {
-    if (!isTestPath(path)) roles.set(name, (roles.get(name) ?? new Set()).add(role));
-  }
-  // The roles of the uses whose topic is only known at run time.
-  const unknownTopicRoles = roles.get('') ?? new Set();
-  const knownTopics = [...roles].filter(([name, topicRoles]) => name !== '' && !topicRoles.has(undefined));
-  const oneSided = knownTopics.flatMap(
-    ([name, topicRoles]): readonly (readonly [string, OneSidedUsage])[] => {
-      if (topicRoles.size > 1) return [];
-      return [[name, topicRoles.has('writes') ? 'never-read' : 'never-written']];
-    },
-  );
-  if (oneSided.length * 2 >= knownTopics.length || unknownTopicRoles.has(undefined)) return new Map();
-  return new Map(
-    oneSided.filter(
-      ([name, side]) =>
-        !unknownTopicRoles.has(side === 'never-read' ? 'reads' : 'writes') && !failureTopicPattern.test(name),
-    ),
-  );
 }
 
 /** Returns the usage findings for one occurrence of a topic name. */

@@ -7,8 +7,8 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSmallFile } from '../base/readSmallFile.ts';
 import type { Subject } from '../diagnosis/rule.ts';
-import { containsServiceWords, splitIdWords } from '../naming/idWords.ts';
-import type { ServiceLocation } from '../naming/topicMap.ts';
+import { containsServiceWords, splitIdWords } from '../workspace/model/idWords.ts';
+import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 import { type Declaration, findDeclarations } from './findDeclarations.ts';
 
 export interface CodeReference extends ServiceLocation {

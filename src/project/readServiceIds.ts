@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import { addTo } from '../base/multimap.ts';
+import { isTestPath } from '../base/projectPaths.ts';
 import { readFolder } from '../base/readFolder.ts';
 import { readSmallFile } from '../base/readSmallFile.ts';
 import type { ServiceIds } from '../flow/flowInput.ts';
-import { isManifest } from '../naming/services.ts';
-import { isTestPath } from '../naming/topicMap.ts';
+import { isManifest } from '../workspace/model/services.ts';
 import { findServiceIds } from './findServiceIds.ts';
 import { type CodeReference, getServiceFolder, listConfigFiles } from './locateFinding.ts';
 

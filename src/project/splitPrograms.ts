@@ -5,7 +5,7 @@
 import { readdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { addTo } from '../base/multimap.ts';
-import { isManifest } from '../naming/services.ts';
+import { isManifest } from '../workspace/model/services.ts';
 import { type CodeReference, getServiceFolder } from './locateFinding.ts';
 
 type ListFolder = (folder: string) => Promise<readonly string[]>;

@@ -40,7 +40,7 @@ export interface NameOccurrence {
  */
 export type TentativeReason = 'binding' | 'label' | 'outbox';
 
-/** The grammars of the tree-sitter parsers that `lint/grammars.ts` can load. */
+/** The grammars of the tree-sitter parsers that `workspace/analysis/grammars.ts` can load. */
 export type GrammarName =
   | 'c-sharp'
   | 'go'

@@ -10,7 +10,7 @@ import {
   serviceNamesIn,
   type TopicLocation,
   unknownTopics,
-} from '../naming/topicMap.ts';
+} from '../workspace/model/topicMap.ts';
 import { commaList, joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 

@@ -13,8 +13,8 @@ const root = join(import.meta.dirname, '..', '..');
 export const sharedEntryPoints = [
   'src/cli/cli.ts',
   'src/server/worker.ts',
-  'src/lint/worker.ts',
-  'src/lint/parserWorker.ts',
+  'src/workspace/worker.ts',
+  'src/workspace/analysis/parserWorker.ts',
 ];
 
 /** Asserts that `notices` has a section with licence terms for each bundled package and each grammar. */

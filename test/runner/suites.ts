@@ -74,7 +74,7 @@ function listJobs(): readonly Job[] {
   return [
     mochaJob('histories', 'computing', `simulation/${seeded}`),
     mochaJob('unit', 'computing', 'unit/{broker,protocol,schema}/**/*'),
-    mochaJob('unit', 'computing', 'unit/{lint,scan,naming}/**/*'),
+    mochaJob('unit', 'computing', 'unit/{lint,scan,naming,workspace}/**/*'),
     mochaJob('unit', 'waiting', 'unit/{client,clusters,host,server}/**/*'),
     mochaJob('unit', 'computing', 'unit/**/*'),
     scriptJob('lint', 'check:lint'),

@@ -6,8 +6,8 @@ import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import { Poller } from '../../base/poller.ts';
 import { choicesPath } from '../../client/schemas/topicChoices.ts';
-import { walkFiles } from '../../lint/walk.ts';
 import { configFileNames, excludedFolders } from '../../project/serializerFinder.ts';
+import { walkFiles } from '../../workspace/files/walk.ts';
 
 const maxVisitedFiles = 50_000;
 const maxWalkMs = 2_000;

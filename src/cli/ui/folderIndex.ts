@@ -10,8 +10,8 @@ import { Emitter } from '../../base/emitter.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { FlowCode } from '../../dashboard/flow/flowCode.ts';
 import type { LintThread } from '../../host/lintThread.ts';
-import type { CodeLocation, FolderScanResult, TopicPayloads } from '../../lint/control.ts';
 import { collectFolderUses, type TopicUses } from '../../lint/workspaceCode.ts';
+import type { CodeLocation, FolderScanResult, TopicPayloads } from '../../workspace/control.ts';
 
 export type FolderScanner = Pick<LintThread, 'scan' | 'findPayloads' | 'close'>;
 

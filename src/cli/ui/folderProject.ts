@@ -10,11 +10,11 @@ import { checkNewName, explainRejectedName, summarizeViolations } from '../../na
 import { defaultConvention } from '../../naming/convention.ts';
 import { WorkspaceSuggestions, withQualifier } from '../../naming/suggestionIndex.ts';
 import { conventionFor } from '../../naming/teamConfig.ts';
-import { scannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
 import type { CodeReference } from '../../project/locateFinding.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
 import { SerializerFinder } from '../../project/serializerFinder.ts';
 import { TemplateFunctionLoader } from '../../run/templates.ts';
+import { scannedFolder, TopicOrigins } from '../../workspace/model/topicOrigins.ts';
 import { findConfigFiles, SchemaFileWatcher } from './folderFiles.ts';
 import { FolderIndex, type FolderScanner } from './folderIndex.ts';
 import { FolderSettings } from './folderSettings.ts';

@@ -2,11 +2,11 @@
  * Translates Spring Boot's `spring.kafka.*` settings to Kafka client properties, for each profile and client.
  */
 import { addTo } from '../../base/multimap.ts';
+import { listProfiles, matchesProfiles, profileCombinations } from '../../workspace/settings/profiles.ts';
 import { isRegistryKey, registryUrlKey } from './importRegistry.ts';
 import { writeJaas } from './jaas.ts';
 import { normalizeKeyword } from './oddValues.ts';
 import { lookUpPlaceholder, resolvePlaceholders } from './placeholders.ts';
-import { listProfiles, matchesProfiles, profileCombinations } from './profiles.ts';
 import type { ConfigDocument, SettingValue } from './settings.ts';
 
 /** Spring's clients. Each can override the common settings. */

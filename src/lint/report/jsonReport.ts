@@ -1,6 +1,6 @@
 /** Formats the report as one JSON object, for scripts. */
 import type { NameVerdict } from '../../naming/check.ts';
-import { buildTopicMap, unknownTopics } from '../../naming/topicMap.ts';
+import { buildTopicMap, unknownTopics } from '../../workspace/model/topicMap.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
 
 interface JsonName {

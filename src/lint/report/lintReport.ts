@@ -1,8 +1,8 @@
 /** The data that all report formats share: each topic name with its location and findings. */
 import type { NameEvaluation } from '../../naming/nameLinter.ts';
-import type { TopicLocation } from '../../naming/topicMap.ts';
-import type { LocatedName } from '../locatedName.ts';
-import type { SkippedFile } from '../walk.ts';
+import type { LocatedName } from '../../workspace/analysis/locatedName.ts';
+import type { SkippedFile } from '../../workspace/files/walk.ts';
+import type { TopicLocation } from '../../workspace/model/topicMap.ts';
 
 export interface CheckedName extends NameEvaluation {
   /** The path for the report, with forward slashes. It starts with the user's command-line argument. */

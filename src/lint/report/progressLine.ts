@@ -1,5 +1,5 @@
 /** Shows the progress of a long scan in one line of a terminal. */
-import type { ScanProgress } from '../folderScan.ts';
+import type { ScanProgress } from '../../workspace/folderScan.ts';
 
 /** The time before the line first appears, so that a short scan shows no progress. */
 const delayMs = 1_000;

@@ -6,7 +6,7 @@ import { styleText } from 'node:util';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { FindingCode, FindingLevel, FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import { toEnglish } from '../../naming/sentence.ts';
-import { uniquePathSuffixes } from '../../naming/services.ts';
+import { uniquePathSuffixes } from '../../workspace/model/services.ts';
 import { formatConventionAdvice } from './conventionAdvice.ts';
 import { type CheckedName, isViolation, type LintReport } from './lintReport.ts';
 import { formatNameLines, type ListedName, type TextStyle } from './nameLines.ts';

@@ -1,6 +1,6 @@
 /** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
 import type { FindingSeverity } from '../../naming/convention.ts';
-import type { SkippedFile, SkipReason } from '../walk.ts';
+import type { SkippedFile, SkipReason } from '../../workspace/files/walk.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';
 
 const skipReasonLabels: Readonly<Record<Exclude<SkipReason, 'incomplete'>, string>> = {

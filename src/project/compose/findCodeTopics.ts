@@ -1,7 +1,9 @@
 /** Finds the topics that the project's code uses and its Compose files do not create. */
+
+import { isTestPath } from '../../base/projectPaths.ts';
 import { isHiddenTopic, isStreamsTopic } from '../../flow/derivedTopics.ts';
-import { isTestPath, type ServiceLocation, serviceTopics } from '../../naming/topicMap.ts';
 import { findCollidingName } from '../../naming/validity.ts';
+import { type ServiceLocation, serviceTopics } from '../../workspace/model/topicMap.ts';
 import type { ClusterFile, ClusterFileTopic } from '../clusterFile.ts';
 import type { ComposeImport } from './importCompose.ts';
 

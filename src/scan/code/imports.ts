@@ -3,7 +3,7 @@
  * between languages, but a module is always a file path or a package name, optionally followed by symbol
  * names.
  */
-import { nearestFiles } from '../../naming/services.ts';
+import { nearestFiles } from '../../base/projectPaths.ts';
 import type { LanguageFamily, Outline } from './outline.ts';
 import type { Import } from './program.ts';
 

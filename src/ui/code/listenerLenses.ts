@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import type { LocatedUse } from '../../lint/control.ts';
-import { isTestPath } from '../../naming/topicMap.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
+import type { LocatedUse } from '../../workspace/control.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';

@@ -7,7 +7,6 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { findNotableMessage, needsAttention } from '../../diagnosis/progress/needsAttention.ts';
-import type { LocatedName, LocatedUse } from '../../lint/control.ts';
 import { messagePositionText } from '../../sidebar/groupLinks.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { noteText } from '../../sidebar/lagLabels.ts';
@@ -18,6 +17,7 @@ import {
   readersText,
   type TopicSummary,
 } from '../../sidebar/topicSummary.ts';
+import type { LocatedName, LocatedUse } from '../../workspace/control.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';

@@ -6,10 +6,10 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { formatAsyncApi } from '../../naming/asyncApiDocument.ts';
-import { formatMermaidDiagram } from '../../naming/mermaidDiagram.ts';
-import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
 import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
+import { formatAsyncApi } from '../../workspace/model/asyncApiDocument.ts';
+import { formatMermaidDiagram } from '../../workspace/model/mermaidDiagram.ts';
+import { type ServiceTopic, serviceTopics } from '../../workspace/model/topicMap.ts';
 import type { Handlers } from '../commands/register.ts';
 import { TreePane } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';

@@ -1,11 +1,11 @@
 /** Supplies the Flow view with the services of the workspace. */
 import * as vscode from 'vscode';
+import { isTestPath } from '../../base/projectPaths.ts';
 import { pollUntil } from '../../base/retry.ts';
 import type { ProjectFlowCode } from '../../dashboard/dashboardInputs.ts';
 import type { FlowCode } from '../../dashboard/flow/flowCode.ts';
 import { IndexedFlowCode } from '../../dashboard/flow/indexedFlowCode.ts';
 import type { FileLine } from '../../dashboard/host/dashboardHost.ts';
-import { isTestPath } from '../../naming/topicMap.ts';
 import { locateService, type ServiceSelection } from '../../project/locateService.ts';
 import { readPartitionCounts } from '../../project/readPartitionCounts.ts';
 import { splitPrograms } from '../../project/splitPrograms.ts';

@@ -11,7 +11,7 @@ import type { NameContext, NamingConvention, NamingFinding, TopicOrigin } from '
 import type { NamingPolicy } from '../../naming/policy.ts';
 import { WorkspaceSuggestions } from '../../naming/suggestionIndex.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
-import { scannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
+import { scannedFolder, TopicOrigins } from '../../workspace/model/topicOrigins.ts';
 import { isEnforced, namingSection, readConvention, readService } from './settings.ts';
 import { readWorkspaceText } from './workspaceText.ts';
 

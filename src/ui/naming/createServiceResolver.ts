@@ -1,7 +1,7 @@
 /** Adapts the scans of the workspace folders to the input of `ServiceResolver`. */
 import * as vscode from 'vscode';
-import type { FolderScanResult } from '../../lint/control.ts';
-import { ServiceResolver } from '../../naming/services.ts';
+import type { FolderScanResult } from '../../workspace/control.ts';
+import { ServiceResolver } from '../../workspace/model/services.ts';
 
 interface FolderServices extends Partial<Pick<FolderScanResult, 'projects' | 'programPackages'>> {
   readonly folder: vscode.WorkspaceFolder;

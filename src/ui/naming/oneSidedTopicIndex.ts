@@ -4,9 +4,10 @@
  */
 import * as vscode from 'vscode';
 import type { TopicCounterpart } from '../../naming/convention.ts';
-import { findMismatchedTopics } from '../../naming/mismatchedTopics.ts';
-import type { ServiceLocation, UsedTopic } from '../../naming/topicMap.ts';
-import { type OneSidedUsage, oneSidedTopics } from '../../naming/usage.ts';
+import type { OneSidedUsage } from '../../naming/usage.ts';
+import { findMismatchedTopics } from '../../workspace/model/mismatchedTopics.ts';
+import { oneSidedTopics } from '../../workspace/model/oneSidedTopics.ts';
+import type { ServiceLocation, UsedTopic } from '../../workspace/model/topicMap.ts';
 
 type OneSidedEntry = OneSidedUsage | (TopicCounterpart & { readonly uri: vscode.Uri });
 

@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import type { FolderScanResult } from '../../lint/control.ts';
 import { mayHideNames } from '../../naming/baseline.ts';
+import type { FolderScanResult } from '../../workspace/control.ts';
 
 export class ScanReport {
   /** The files whose analysis reached a limit in the last scan. */

@@ -5,8 +5,8 @@
  */
 import * as vscode from 'vscode';
 import { shiftSpan } from '../../kafkaFile/syntax.ts';
-import type { LocatedName } from '../../lint/control.ts';
 import type { NamingFinding } from '../../naming/convention.ts';
+import type { LocatedName } from '../../workspace/control.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { Conventions } from './conventions.ts';

@@ -1,6 +1,6 @@
 /** Selects the files of a scan, and converts between their folder-relative paths and the editor's URIs. */
 import * as vscode from 'vscode';
-import type { FileNames } from '../../lint/control.ts';
+import type { FileNames } from '../../workspace/control.ts';
 
 /** Matches nearly every text that contains a topic name. */
 export const kafkaHintPattern =

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { LintThread } from '../../../src/host/lintThread.ts';
-import type { ScanProgress } from '../../../src/lint/control.ts';
+import type { ScanProgress } from '../../../src/workspace/control.ts';
 import { useFakeClock } from '../../unit/fakeClock.ts';
 import { TestFolder } from '../../unit/lint/testFolder.ts';
 

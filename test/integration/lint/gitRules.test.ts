@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
-import { walkFiles } from '../../../src/lint/walk.ts';
+import { walkFiles } from '../../../src/workspace/files/walk.ts';
 import { TestFolder } from '../../unit/lint/testFolder.ts';
 
 const env = {

@@ -4,7 +4,7 @@ import { Dirent, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { readFolder } from '../../../src/base/readFolder.ts';
-import { walkFiles } from '../../../src/lint/walk.ts';
+import { walkFiles } from '../../../src/workspace/files/walk.ts';
 import { temporaryDirectory } from '../server/temporaryDirectory.ts';
 
 describe('a folder in OneDrive', () => {

@@ -3,7 +3,7 @@
  * edits update them.
  */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';
 

@@ -1,6 +1,6 @@
 /** A test helper that lists the arrows of the topic map. */
-import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { topicLocations } from '../../../src/naming/topicMap.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { topicLocations } from '../../../src/workspace/model/topicMap.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';
 

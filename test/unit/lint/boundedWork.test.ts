@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';
-import { FolderScan, type FolderScanResult } from '../../../src/lint/folderScan.ts';
+import { defaultLimits, type ScanLimits } from '../../../src/workspace/analysis/folderAnalysis.ts';
+import { FolderScan, type FolderScanResult } from '../../../src/workspace/folderScan.ts';
 import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { producerSource, TestFolder } from './testFolder.ts';

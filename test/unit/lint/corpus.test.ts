@@ -3,7 +3,7 @@
  * and precision for each kind of file. `EDDY_CORPUS=DIR` selects another corpus.
  */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { type Project, projects } from '../../corpus/projects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';

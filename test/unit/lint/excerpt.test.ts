@@ -3,9 +3,9 @@
  * file.
  */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { projects } from '../../corpus/projects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';

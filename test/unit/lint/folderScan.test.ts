@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
-import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
-import { Grammars } from '../../../src/lint/grammars.ts';
-import { locateNames } from '../../../src/lint/locatedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
 import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
+import { Grammars } from '../../../src/workspace/analysis/grammars.ts';
+import { locateNames } from '../../../src/workspace/analysis/locatedName.ts';
+import { FolderScan, type ScanProgress } from '../../../src/workspace/folderScan.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
 import { producerSource, TestFolder, whileUnreadable } from './testFolder.ts';
 

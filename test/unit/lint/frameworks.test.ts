@@ -3,7 +3,7 @@
  * files.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../src/workspace/analysis/findNamesInFile.ts';
 import { projects } from '../../corpus/projects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 

@@ -1,8 +1,8 @@
 /** Loads the grammars from `node_modules`, so that tests do not need a build. */
 import { join } from 'node:path';
 import type { Scanner } from '../../../src/lint/command.ts';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { Grammars } from '../../../src/lint/grammars.ts';
+import { Grammars } from '../../../src/workspace/analysis/grammars.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 
 const modules = join(import.meta.dirname, '..', '..', '..', 'node_modules');
 

@@ -1,6 +1,6 @@
 /** Strings that look like topic names but are not, each next to the similar case in which they are. */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { scanArrows } from './arrows.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { producerSource, TestFolder } from './testFolder.ts';

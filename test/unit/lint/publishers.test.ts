@@ -1,7 +1,7 @@
 /** Arrows on the topic map whose topic reaches the Kafka call through objects, settings or other files. */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { unresolvedLocations } from '../../../src/naming/unresolvedLocations.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { unresolvedLocations } from '../../../src/workspace/model/unresolvedLocations.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';
 

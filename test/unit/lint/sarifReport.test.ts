@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Ajv } from 'ajv';
-import type { LocatedName } from '../../../src/lint/locatedName.ts';
 import type { CheckedName, LintReport } from '../../../src/lint/report/lintReport.ts';
 import { formatSarifReport, maxSarifResults } from '../../../src/lint/report/sarifReport.ts';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention, type FindingCode, type NameContext } from '../../../src/naming/convention.ts';
+import type { LocatedName } from '../../../src/workspace/analysis/locatedName.ts';
 import { sarifSchema } from './sarifSchema.ts';
 
 const ajv = new Ajv({ allErrors: true });

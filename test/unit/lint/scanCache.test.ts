@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
-import { ScanCache } from '../../../src/lint/scanCache.ts';
+import { ScanCache } from '../../../src/workspace/analysis/scanCache.ts';
+import { FolderScan, type ScanProgress } from '../../../src/workspace/folderScan.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { producerSource, TestFolder } from './testFolder.ts';
 

@@ -1,6 +1,6 @@
 /** The map shows a direction only if the code proves it. Creating an object is not always such a proof. */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { installedGrammars } from './installedGrammars.ts';
 import { TestFolder } from './testFolder.ts';
 

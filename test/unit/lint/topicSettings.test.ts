@@ -1,6 +1,6 @@
 /** Topic names in configuration files are assigned to the settings that contain them. */
 import assert from 'node:assert/strict';
-import { findTopicSettings } from '../../../src/lint/topicSettings.ts';
+import { findTopicSettings } from '../../../src/workspace/analysis/findTopicSettings.ts';
 
 describe('the settings that contain topic names', () => {
   const cases = {

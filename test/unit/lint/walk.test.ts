@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { type SkippedFile, walkFiles } from '../../../src/lint/walk.ts';
+import { type SkippedFile, walkFiles } from '../../../src/workspace/files/walk.ts';
 import { TestFolder, whileUnreadable } from './testFolder.ts';
 
 describe('walkFiles', () => {

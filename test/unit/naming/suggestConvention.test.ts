@@ -5,7 +5,7 @@ import { defaultConvention } from '../../../src/naming/convention.ts';
 import { setConvention } from '../../../src/naming/setConvention.ts';
 import { suggestConvention } from '../../../src/naming/suggestConvention.ts';
 import { readTeamConfig } from '../../../src/naming/teamConfig.ts';
-import { TopicOrigins } from '../../../src/naming/topicOrigins.ts';
+import { TopicOrigins } from '../../../src/workspace/model/topicOrigins.ts';
 
 function toOccurrences(names: string, path = 'src/topics.ts', mention = false) {
   return names.split(' ').map((name) => ({ name, path, mention }));

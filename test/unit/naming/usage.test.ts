@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { NameLinter } from '../../../src/naming/nameLinter.ts';
-import type { UsedTopic } from '../../../src/naming/topicMap.ts';
-import { oneSidedTopics } from '../../../src/naming/usage.ts';
+import { oneSidedTopics } from '../../../src/workspace/model/oneSidedTopics.ts';
+import type { UsedTopic } from '../../../src/workspace/model/topicMap.ts';
 
 /** Parses descriptions such as `orders: writes reads` into uses in application code. */
 function uses(...topics: readonly string[]): readonly UsedTopic[] {

@@ -1,8 +1,8 @@
 /** Tests reading partition counts at the declarations that the scanner finds. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { readPartitionCounts } from '../../../src/project/readPartitionCounts.ts';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
 import { installedGrammars } from '../lint/installedGrammars.ts';
 import { TestFolder } from '../lint/testFolder.ts';
 

@@ -4,7 +4,7 @@ import {
   listProfiles,
   matchesProfiles,
   profileCombinations,
-} from '../../../../src/connection/import/profiles.ts';
+} from '../../../../src/workspace/settings/profiles.ts';
 
 describe('profile expressions', () => {
   it('lists the profiles in an expression', () => {

@@ -1,7 +1,7 @@
 /** A workspace for the Flow view, whose code a test can change. */
 import { Emitter } from '../../../../src/base/emitter.ts';
 import type { FlowCode, FlowCodeSource } from '../../../../src/dashboard/flow/flowCode.ts';
-import type { ServiceLocation } from '../../../../src/naming/topicMap.ts';
+import type { ServiceLocation } from '../../../../src/workspace/model/topicMap.ts';
 
 export class FakeFlowCode implements FlowCodeSource {
   readonly partitionCounts = new Map<string, number>();

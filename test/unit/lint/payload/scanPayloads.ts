@@ -1,6 +1,7 @@
 /** Scans a small project, and returns the payloads that its code declares for a topic. */
-import { FolderScan } from '../../../../src/lint/folderScan.ts';
+
 import type { DeclaredPayload } from '../../../../src/messages/shape/declaredPayload.ts';
+import { FolderScan } from '../../../../src/workspace/folderScan.ts';
 import { installedGrammars } from '../installedGrammars.ts';
 import { TestFolder } from '../testFolder.ts';
 

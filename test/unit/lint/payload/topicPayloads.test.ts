@@ -1,6 +1,6 @@
 /** Tests which uses of a topic are examined for their types, and in which order. */
 import assert from 'node:assert/strict';
-import { collectPayloads } from '../../../../src/lint/topicPayloads.ts';
+import { collectPayloads } from '../../../../src/workspace/analysis/topicPayloads.ts';
 import { listener, text } from '../../messages/shape/payloadFixtures.ts';
 
 /** A path that contains "Shop" publishes. */

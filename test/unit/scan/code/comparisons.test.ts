@@ -1,6 +1,6 @@
 /** Tests code that compares the topic of a record with a string, in each language. */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 const programs: Readonly<Record<string, readonly [text: string, names: readonly string[]]>> = {

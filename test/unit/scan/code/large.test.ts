@@ -1,6 +1,6 @@
 /** Tests very large generated programs. An analysis with quadratic time would exceed the test timeout. */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function countNames(path: string, lines: readonly string[]): Promise<number> {

@@ -3,7 +3,7 @@
  * topics.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function findNames(path: string, text: string): Promise<readonly string[]> {

@@ -2,7 +2,7 @@
  * Tests topic names in Scala: each library, each way to express a name, and strings that only resemble one.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function findNames(text: string): Promise<readonly string[]> {

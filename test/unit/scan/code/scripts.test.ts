@@ -1,6 +1,6 @@
 /** Tests edge cases in TypeScript, Python, Ruby and PHP, and that the analysis always terminates. */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
+import { findNamesInFile } from '../../../../src/workspace/analysis/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function findOccurrences(path: string, text: string) {

@@ -1,0 +1,34 @@
+/** Classifies and compares the files of a user's project by their relative paths, with `/` as separator. */
+
+const testPathPatterns: readonly RegExp[] = [
+  // Folders.
+  /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures)\//i,
+  /(?:^|\/)(?:(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i,
+  // File names.
+  /[._-](?:test|spec)s?\.\w+$/,
+  /(?:Tests?|IT|Spec)\.(?:java|kt|cs|php|scala)$/,
+  /(?:^|\/)(?:test_[^/]*|conftest)\.py$/,
+];
+
+/** Returns true for test files. Their use of a topic is not part of the application's behavior. */
+export function isTestPath(path: string): boolean {
+  return testPathPatterns.some((pattern) => pattern.test(path));
+}
+
+export function isConfigPath(path: string): boolean {
+  return /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/.test(path);
+}
+
+/** Returns the files that share the most leading folders with `path`. */
+export function nearestFiles<File extends { readonly path: string }>(
+  path: string,
+  files: readonly File[],
+): readonly File[] {
+  if (files.length < 2) return files;
+  const folders = path.split('/');
+  const depths = files.map((file) =>
+    file.path.split('/').findIndex((part, index) => part !== folders[index]),
+  );
+  const maxDepth = depths.reduce((a, b) => Math.max(a, b));
+  return files.filter((_, index) => depths[index] === maxDepth);
+}

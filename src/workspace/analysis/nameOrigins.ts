@@ -1,0 +1,84 @@
+/**
+ * Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and
+ * connectors.
+ */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { readSmallFileSync } from '../../base/readSmallFile.ts';
+import { findConnectorRules, mayDefineConnector } from '../../naming/derivedNames.ts';
+import { readManifestName, readSpringApplicationName } from '../../scan/declaredNames.ts';
+import { isManifest } from '../model/services.ts';
+import type { NameOrigins } from '../model/topicOrigins.ts';
+
+export type { NameOrigins };
+
+const maxFileBytes = 256 * 1024;
+const springConfigPattern = /^(?:application|bootstrap)\.(?:properties|ya?ml)$/;
+
+/** `projects` and `paths` are relative to `folder`. Files that cannot be read are skipped. */
+export function readNameOrigins(
+  folder: string,
+  { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
+): NameOrigins {
+  const modules = projects.map((project) => [project, readDeclaredNames(join(folder, project))] as const);
+  // If the folder contains several modules, use its name as a project name, even if it has no build manifest
+  // and is not a Git repository.
+  const rootNames = [
+    ...findRootNames(resolve(folder)),
+    ...(projects.length > 1 ? [basename(resolve(folder))] : []),
+  ];
+  return {
+    serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
+    connectorRules: paths
+      .filter(mayDefineConnector)
+      .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),
+  };
+}
+
+/**
+ * Returns the names of the module that contains the folder, followed by the names of its parent modules in
+ * the repository.
+ */
+function findRootNames(folder: string): readonly string[] {
+  const ancestors = [folder];
+  for (let current = folder; !isRepository(current); current = dirname(current)) {
+    if (dirname(current) === current) return readModuleNames(folder);
+    ancestors.push(dirname(current));
+  }
+  return ancestors.flatMap(readModuleNames);
+}
+
+function readModuleNames(folder: string): readonly string[] {
+  const isModule = isRepository(folder) || listFileNames(folder).some(isManifest);
+  return isModule ? [...readDeclaredNames(folder), basename(folder)] : [];
+}
+
+function isRepository(folder: string): boolean {
+  return existsSync(join(folder, '.git'));
+}
+
+function readDeclaredNames(module: string): readonly string[] {
+  const resources = join(module, 'src', 'main', 'resources');
+  return [
+    ...listFileNames(resources)
+      .filter((name) => springConfigPattern.test(name))
+      .map((name) => readSpringApplicationName(name, readText(join(resources, name)))),
+    ...listFileNames(module)
+      .filter(isManifest)
+      .map((name) => readManifestName(name, () => readText(join(module, name)))),
+  ].filter((name) => name !== undefined);
+}
+
+function listFileNames(folder: string): readonly string[] {
+  try {
+    return existsSync(folder) ? readdirSync(folder).sort() : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Returns '' for a file that is too large or cannot be read. */
+export function readText(file: string): string {
+  return readSmallFileSync(file, maxFileBytes);
+}

@@ -1,0 +1,108 @@
+/** Gives the readers of payload types bounded access to the files of a scan. It serves one request. */
+import { LineIndex } from '../../base/lineIndex.ts';
+import type { DeclaredPayload } from '../../messages/shape/declaredPayload.ts';
+import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
+import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
+import { findPayloads } from '../../scan/payload/findPayloads.ts';
+import type { SourceWorkspace, TopicSite } from '../../scan/payload/payloadType.ts';
+import { GrammarNotLoaded, type Grammars } from './grammars.ts';
+import type { SourceFile } from './sourceFile.ts';
+
+/** The limits for one use of a topic. */
+const maxReadFiles = 400;
+const maxParsedFiles = 80;
+const maxParsedLength = 256 * 1024;
+
+export interface ScannedFiles {
+  readonly files: readonly SourceFile[];
+  readonly projects: readonly string[];
+}
+
+/** Loads each grammar when a reader first needs it. */
+export async function readPayloads(
+  site: TopicSite,
+  scanned: ScannedFiles,
+  grammars: Grammars,
+): Promise<readonly DeclaredPayload[]> {
+  const workspace = new PayloadWorkspace(scanned, grammars);
+  for (;;) {
+    try {
+      return findPayloads(site, workspace);
+    } catch (error) {
+      if (!(error instanceof GrammarNotLoaded)) throw error;
+      await grammars.load(error.grammar);
+    }
+  }
+}
+
+class PayloadWorkspace implements SourceWorkspace {
+  readonly projects: readonly string[];
+  isExhausted = false;
+  readonly #files: ReadonlyMap<string, SourceFile>;
+  readonly #grammars: Grammars;
+  readonly #texts = new Map<string, string>();
+  readonly #trees = new Map<string, { readonly root: SyntaxNode; readonly lines: LineIndex }>();
+
+  constructor({ files, projects }: ScannedFiles, grammars: Grammars) {
+    this.projects = projects;
+    this.#files = new Map(files.map((file) => [file.path, file]));
+    this.#grammars = grammars;
+  }
+
+  findFiles(near: string, pathPattern: RegExp): readonly string[] {
+    return sortByDistance(
+      near,
+      [...this.#files.keys()].filter((path) => pathPattern.test(path)),
+    );
+  }
+
+  findMentions(near: string, pathPattern: RegExp, identifier: string): readonly string[] {
+    const hash = hashWord(identifier);
+    const files = [...this.#files.values()].filter(
+      (file) => pathPattern.test(file.path) && file.isProgram() && hasWord(file.index.words, hash),
+    );
+    return sortByDistance(
+      near,
+      files.map(({ path }) => path),
+    );
+  }
+
+  read(path: string): string | undefined {
+    const file = this.#files.get(path);
+    if (file === undefined || this.#texts.has(path)) return this.#texts.get(path);
+    if (this.#texts.size >= maxReadFiles) return this.#reachLimit();
+    this.#texts.set(path, file.readText());
+    return this.#texts.get(path);
+  }
+
+  parse(path: string): SyntaxNode | undefined {
+    const grammar = this.#files.get(path)?.language?.grammar;
+    const text = this.read(path);
+    if (grammar === undefined || text === undefined || this.#trees.has(path))
+      return this.#trees.get(path)?.root;
+    if (this.#trees.size >= maxParsedFiles || text.length > maxParsedLength) return this.#reachLimit();
+    const root = new SyntaxNode(this.#grammars.parseLoaded(grammar, text));
+    this.#trees.set(path, { root, lines: new LineIndex(text) });
+    return root;
+  }
+
+  getLine(path: string, node: SyntaxNode): number {
+    return this.#trees.get(path)?.lines.positionAt(node.startIndex).line ?? 0;
+  }
+
+  #reachLimit(): undefined {
+    this.isExhausted = true;
+    return undefined;
+  }
+}
+
+/** Puts the paths that share the most leading folders with `near` first. */
+function sortByDistance(near: string, paths: readonly string[]): readonly string[] {
+  const folders = near.split('/');
+  const countShared = (path: string): number =>
+    path === near ? folders.length : path.split('/').findIndex((part, index) => part !== folders[index]);
+  return paths
+    .map((path) => ({ path, shared: countShared(path) }))
+    .sort((a, b) => b.shared - a.shared)
+    .map(({ path }) => path);
+}

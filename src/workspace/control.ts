@@ -1,0 +1,70 @@
+/**
+ * The messages between the linter's thread and the thread that starts it. This file contains only types, and
+ * is the only file of `lint/` that `host/` and `ui/` may import.
+ */
+import type { CodeLocation, TopicPayloads } from '../messages/shape/declaredPayload.ts';
+import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
+import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
+
+export type {
+  CodeLocation,
+  FileNames,
+  FolderScanResult,
+  LocatedName,
+  LocatedUse,
+  ScanProgress,
+  TextScanResult,
+  TopicPayloads,
+};
+
+/** The thread's `workerData`. */
+export interface LintSetup {
+  /** The directory of the disk cache. If it is undefined, results are cached only in memory. */
+  readonly cacheDirectory?: string | undefined;
+  /** True if the process runs only the linter. The linter may then start a second thread and set V8 flags. */
+  readonly ownsProcess?: boolean | undefined;
+}
+
+/**
+ * The sender chooses `id`. Every request except `cancel` ends with one response with that ID, other than
+ * `progress`.
+ */
+export type LintRequest =
+  /** Finds the names in the unsaved text of a file in the folder. */
+  | {
+      readonly kind: 'text';
+      readonly id: number;
+      readonly folder: string;
+      readonly path: string;
+      readonly text: string;
+    }
+  /** Scans a folder. See `ScanOptions`. */
+  | {
+      readonly kind: 'scan';
+      readonly id: number;
+      readonly folder: string;
+      readonly paths: readonly string[] | undefined;
+      readonly excluded: readonly string[];
+    }
+  /** Reads the message types at the uses of a topic. See `FolderScan.findTopicPayloads`. */
+  | {
+      readonly kind: 'payloads';
+      readonly id: number;
+      readonly folder: string;
+      readonly topic: string;
+      readonly preferred: CodeLocation | undefined;
+      readonly excluded: readonly string[];
+    }
+  | { readonly kind: 'cancel'; readonly id: number };
+
+export type LintResponse =
+  | { readonly kind: 'found'; readonly id: number; readonly result: TextScanResult }
+  | {
+      readonly kind: 'progress';
+      readonly id: number;
+      readonly folder: string;
+      readonly progress: ScanProgress;
+    }
+  | { readonly kind: 'scanned'; readonly id: number; readonly result: FolderScanResult }
+  | { readonly kind: 'payloads'; readonly id: number; readonly result: TopicPayloads }
+  | { readonly kind: 'failed'; readonly id: number; readonly reason: string };

@@ -1,0 +1,335 @@
+/**
+ * Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change
+ * affects.
+ */
+import { join, posix } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import type { TextEncoding } from '../base/decodeText.ts';
+import type { CodeLocation, DeclaredPayload, TopicPayloads } from '../messages/shape/declaredPayload.ts';
+import type { LanguageFamily } from '../scan/code/outline.ts';
+import { createWordSet } from '../scan/code/wordSet.ts';
+import type { TopicSite } from '../scan/payload/payloadType.ts';
+import { findRecogniser } from '../scan/recognisers.ts';
+import { analyseProgram, toFileAnalysis } from './analysis/fileAnalysis.ts';
+import {
+  type FileFindings,
+  findNamesInFile,
+  getSkipReason,
+  mayNameTopics,
+  type TextSkipReason,
+} from './analysis/findNamesInFile.ts';
+import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
+import { toParsedFile } from './analysis/folderPrograms.ts';
+import type { Grammars, Parser } from './analysis/grammars.ts';
+import { withoutInvalidTestInputs } from './analysis/invalidTestInputs.ts';
+import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
+import { ModuleBinders } from './analysis/moduleBinders.ts';
+import { type NameOrigins, readNameOrigins } from './analysis/nameOrigins.ts';
+import { readPayloads, type ScannedFiles } from './analysis/payloadWorkspace.ts';
+import type { ScanCache } from './analysis/scanCache.ts';
+import {
+  type FileRecord,
+  findLabelledNames,
+  getProjectWideFlags,
+  SourceFile,
+} from './analysis/sourceFile.ts';
+import { collectPayloads } from './analysis/topicPayloads.ts';
+import { type SkippedFile, walkFiles } from './files/walk.ts';
+import { FolderLinker } from './linker/folderLinker.ts';
+import { isManifest } from './model/services.ts';
+import { findProgramPackages, type ProgramPackage } from './modules/goPrograms.ts';
+
+/**
+ * The scan yields to the event loop after this many files, so that other requests can run. This is necessary
+ * because files are read with blocking calls, which are much faster for small files.
+ */
+const filesPerYield = 64;
+/** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
+const minFilesToCache = 200;
+/**
+ * The minimum number of analysis steps for which a scan rewrites the disk cache, unless it had to read at
+ * least `minFilesToCache` files. This many steps take about half a second.
+ */
+const minStepsToSave = 200_000;
+
+export interface FileNames {
+  /** The path relative to the folder, with forward slashes. */
+  readonly path: string;
+  readonly names: readonly LocatedName[];
+  /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
+  readonly encoding?: TextEncoding;
+}
+
+export interface TextScanResult {
+  readonly names: readonly LocatedName[];
+  readonly uses: readonly LocatedUse[];
+  /** The reason why the text was skipped or only partly analysed. */
+  readonly skipReason: TextSkipReason | 'incomplete' | undefined;
+}
+
+export interface FolderScanResult {
+  /** The files that contain names, ordered by folder. */
+  readonly files: readonly FileNames[];
+  /** The skipped and partly analysed files. The names from a partial analysis are in `files`. */
+  readonly skipped: readonly SkippedFile[];
+  /** The uses of topics. The name of a topic may be declared in a different file than its use. */
+  readonly uses: readonly LocatedUse[];
+  /** The folders with a build file, as relative paths with forward slashes. Each one is a service. */
+  readonly projects: readonly string[];
+  /** The packages of the Go programs that are services of their own. */
+  readonly programPackages: readonly ProgramPackage[];
+  readonly origins: NameOrigins;
+  /** The number of files of a supported type. */
+  readonly fileCount: number;
+  /** The number of steps that the scan used. See `ScanLimits`. */
+  readonly steps: number;
+}
+
+export interface ScanOptions {
+  /** Limits the scan to these files, relative to the folder, even if an ignore file excludes them. */
+  readonly paths?: readonly string[] | undefined;
+  /** Files that are reported as incomplete without being read. */
+  readonly excluded?: readonly string[];
+  readonly signal?: AbortSignal;
+  readonly progress?: (progress: ScanProgress) => void;
+}
+
+export interface ScanProgress {
+  /** The number of files that have been analysed at least once, or need no analysis. */
+  readonly finished: number;
+  /** The number of files to scan. It is undefined while the files are being listed. */
+  readonly total?: number;
+  /** The file whose analysis starts now. */
+  readonly path?: string;
+}
+
+export interface FolderScanOptions {
+  readonly cache?: ScanCache | undefined;
+  /** A parser that runs in another thread. */
+  readonly backgroundParser?: Parser | undefined;
+  readonly limits?: ScanLimits;
+}
+
+type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'>;
+
+interface FileListing {
+  readonly files: readonly SourceFile[];
+  readonly paths: readonly string[];
+  readonly projects: readonly string[];
+  readonly skipped: readonly SkippedFile[];
+  /** The number of files that had to be read. */
+  readonly readCount: number;
+}
+
+export class FolderScan {
+  readonly #folder: string;
+  readonly #grammars: Grammars;
+  readonly #options: FolderScanOptions;
+  #records: Map<string, FileRecord> | undefined;
+  /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
+  #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker };
+  #scannedFiles: ScannedUses | undefined;
+  #latestScanPromise: Promise<unknown> | undefined;
+
+  constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
+    this.#folder = folder;
+    this.#grammars = grammars;
+    this.#options = options;
+    this.#lastScan = {
+      analysis: this.#createAnalysis([], [], async () => undefined),
+      linker: new FolderLinker([], [], []),
+    };
+  }
+
+  /** Finds the names in a text that may not be saved yet. */
+  async scanText(path: string, text: string): Promise<TextScanResult> {
+    const { linker } = this.#lastScan;
+    const recogniser = findRecogniser(path);
+    const findings = withoutInvalidTestInputs(path, text, await this.#analyseText(path, text));
+    const analysis = toFileAnalysis(path, text, findings);
+    return {
+      names: linker.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
+      uses: linker.linkUses(analysis.uses),
+      skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
+    };
+  }
+
+  /**
+   * Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were
+   * finished.
+   */
+  scan(options: ScanOptions = {}): Promise<FolderScanResult> {
+    // Scans share the file records, so they run one after the other.
+    const result = Promise.allSettled([this.#latestScanPromise]).then(() => this.#scan(options));
+    this.#latestScanPromise = result;
+    return result;
+  }
+
+  /** Reads the message types at a use of a topic, from the saved files. It scans the folder if necessary. */
+  async findPayloads(site: TopicSite): Promise<readonly DeclaredPayload[]> {
+    return await readPayloads(site, await this.#getScannedFiles({}), this.#grammars);
+  }
+
+  /** Like `findPayloads`, for the uses of a topic that the last scan found. `preferred` is examined first. */
+  async findTopicPayloads(
+    topic: string,
+    preferred?: CodeLocation,
+    options: ScanOptions = {},
+  ): Promise<TopicPayloads> {
+    const scanned = await this.#getScannedFiles(options);
+    return await collectPayloads(topic, scanned.uses, preferred, async (site) => {
+      await setImmediate();
+      options.signal?.throwIfAborted();
+      return await readPayloads(site, scanned, this.#grammars);
+    });
+  }
+
+  /** Waits for a running scan, because it may follow a change of the listener. */
+  async #getScannedFiles(options: ScanOptions): Promise<ScannedUses> {
+    await Promise.allSettled([this.#latestScanPromise]);
+    if (this.#scannedFiles === undefined) await this.scan(options);
+    return this.#scannedFiles as ScannedUses;
+  }
+
+  async #scan(options: ScanOptions): Promise<FolderScanResult> {
+    const { signal, progress } = options;
+    const { files, paths, projects, skipped, readCount } = await this.#listFiles(options);
+    const unfinishedPaths = new Set(
+      files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])),
+    );
+    const analysis = this.#createAnalysis(files, projects, async (path) => {
+      await setImmediate();
+      signal?.throwIfAborted();
+      progress?.({ finished: paths.length - unfinishedPaths.size, total: paths.length, path });
+      unfinishedPaths.delete(path);
+    });
+    await analysis.run();
+    progress?.({ finished: paths.length, total: paths.length });
+    if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
+      this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
+    const origins = readNameOrigins(this.#folder, { projects, paths });
+    const linker = new FolderLinker([...analysis.results.values()], projects, origins.connectorRules);
+    this.#lastScan = { analysis, linker };
+    const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
+    this.#scannedFiles = { files, projects, uses };
+    return {
+      files: files.flatMap((file) => {
+        const { path, record } = file;
+        const names = linker.linkNames(path, analysis.results.get(file)?.names ?? [], record.labelledNames);
+        return names.length === 0
+          ? []
+          : [{ path, names, ...(record.encoding && { encoding: record.encoding }) }];
+      }),
+      uses,
+      projects,
+      programPackages: findProgramPackages(this.#folder, files, projects, uses),
+      origins,
+      skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
+      fileCount: paths.length,
+      steps: analysis.steps,
+    };
+  }
+
+  async #listFiles({
+    paths: selectedPaths,
+    excluded = [],
+    signal,
+    progress,
+  }: ScanOptions): Promise<FileListing> {
+    signal?.throwIfAborted();
+    this.#records ??= new Map(this.#options.cache?.load());
+    const records = this.#records;
+    const listing = {
+      files: [] as SourceFile[],
+      paths: [] as string[],
+      skipped: [] as SkippedFile[],
+      readCount: 0,
+    };
+    const projects = new Set<string>();
+    const indexedFamilies = new Set<LanguageFamily | undefined>();
+    let seenCount = 0;
+    let finished = 0;
+    for await (const path of selectedPaths ??
+      walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
+      seenCount += 1;
+      if (seenCount % filesPerYield === 0) {
+        progress?.({ finished });
+        await setImmediate();
+        signal?.throwIfAborted();
+      }
+      if (isManifest(path)) projects.add(posix.dirname(path));
+      const recogniser = findRecogniser(path);
+      if (recogniser === undefined) continue;
+      listing.paths.push(path);
+      const previous = records.get(path);
+      const file: SourceFile | SkippedFile = excluded.includes(path)
+        ? { path, reason: 'incomplete' }
+        : SourceFile.open(join(this.#folder, path), path, recogniser, previous, indexedFamilies);
+      if (!(file instanceof SourceFile)) {
+        listing.skipped.push(file);
+        continue;
+      }
+      listing.files.push(file);
+      records.set(path, file.record);
+      if (file.record !== previous) listing.readCount += 1;
+      if (file.record.mayNameTopics) indexedFamilies.add(file.family);
+      else finished += 1;
+    }
+    this.#records = new Map(listing.files.map(({ path, record }) => [path, record]));
+    return { ...listing, projects: [...projects] };
+  }
+
+  #createAnalysis(
+    files: readonly SourceFile[],
+    projects: readonly string[],
+    beforeFile: (path: string) => Promise<void>,
+  ): FolderAnalysis {
+    const { backgroundParser, limits = defaultLimits } = this.#options;
+    const binders = new ModuleBinders(this.#folder, projects);
+    return new FolderAnalysis(files, {
+      grammars: this.#grammars,
+      backgroundParser,
+      limits,
+      binders,
+      beforeFile,
+    });
+  }
+
+  async #analyseText(path: string, text: string): Promise<FileFindings> {
+    const { index, programs, topicProperties, binders } = this.#lastScan.analysis;
+    const grammars = this.#grammars;
+    const recogniser = findRecogniser(path);
+    const language = recogniser?.language;
+    if (recogniser === undefined || language === undefined)
+      return findNamesInFile(grammars, {
+        path,
+        text,
+        topicProperties,
+        hasOtherBinder: binders.hasOtherBinder(path),
+      });
+    const context = index.getContext({
+      path,
+      words: () => createWordSet(text),
+      projectWide: getProjectWideFlags(recogniser, text),
+    });
+    if (context.key === '' && !mayNameTopics(recogniser, text)) return { names: [] };
+    const skipReason = getSkipReason(recogniser, text);
+    if (skipReason !== undefined) return { names: [], skipReason };
+    const excerpt = language.excerpt(text, context);
+    const parsed = toParsedFile(
+      path,
+      await grammars.parse(language.grammar, excerpt?.text ?? text),
+      language,
+      excerpt,
+    );
+    // Do not reuse the symbols that the scan resolved, because their offsets may refer to the saved version
+    // of this text.
+    const project = {
+      outlines: programs.outlines,
+      read: (other: string) => programs.read(other),
+      resolutions: new Map(),
+    };
+    const { maxStepsPerFile } = this.#options.limits ?? defaultLimits;
+    return analyseProgram(parsed, language, context, { project, grammars, maxSteps: maxStepsPerFile });
+  }
+}

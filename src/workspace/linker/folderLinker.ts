@@ -1,0 +1,190 @@
+/**
+ * Completes the result of each file with information from the other files of the folder: configuration
+ * settings, Spring Cloud Stream bindings and callers.
+ */
+
+import { addTo } from '../../base/multimap.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
+import { type ConnectorRule, routedValue } from '../../naming/derivedNames.ts';
+import { declaredTopic, unknownPrefix } from '../../scan/code/sections.ts';
+import type { TopicRole } from '../../scan/recogniser.ts';
+import { isCompound } from '../../scan/text/names.ts';
+import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
+import type { TopicSetting } from '../analysis/findTopicSettings.ts';
+import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
+import { SinkDirections } from './sinkDirections.ts';
+import { TopicSettings } from './topicSettings.ts';
+
+export class FolderLinker {
+  readonly #settings: TopicSettings;
+  readonly #directions: SinkDirections;
+  /** The names that are certainly Kafka topics. */
+  readonly #topics = new Set<string>();
+  /** The services with code or configuration that certainly uses Kafka. */
+  readonly #kafkaServices = new Set<string>();
+  /**
+   * The topic names that Debezium's outbox router can produce. `routedValue` is the placeholder for the value
+   * from the outbox row.
+   */
+  readonly #outboxRoutes: readonly string[];
+  /** The uses that create or manage a topic. */
+  readonly #declarations: readonly UnresolvedUse[];
+  /**
+   * The IDs of the sinks that receive a topic from non-test code. A sink is, for example, the topic parameter
+   * of a wrapper function.
+   */
+  readonly #suppliedSinks = new Set<string>();
+  /** The role and name of each use that is not a fallback. */
+  readonly #nonFallbackUses = new Set<string>();
+  /**
+   * The settings that source code reads. For these settings, the code determines whether the topic is
+   * consumed or produced to.
+   */
+  readonly #usedSettings = new Set<string>();
+
+  /**
+   * The topic roles (producer or consumer) for settings that a service defines but only a shared module
+   * reads. Such a use is reported for the service that defines the setting.
+   */
+  readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
+
+  /** @param projects the folders with a build file, as relative paths with forward slashes */
+  constructor(
+    analyses: readonly FileAnalysis[],
+    projects: readonly string[],
+    connectors: readonly ConnectorRule[],
+  ) {
+    const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
+    this.#outboxRoutes = [
+      `outbox.event.${routedValue}`,
+      ...routes.map(({ pattern }) => pattern.replaceAll('\\.', '.')),
+    ];
+    this.#settings = new TopicSettings(
+      analyses.flatMap(({ settings }) => settings),
+      projects,
+    );
+    for (const { name, mention, tentative } of analyses.flatMap(({ names }) => names))
+      if (!mention && tentative === undefined) this.#topics.add(name);
+    this.#directions = new SinkDirections(analyses);
+    const allUses = analyses.flatMap((analysis) => analysis.uses).map(this.#directions.verify);
+    for (const { path, tentative } of allUses)
+      if (tentative === undefined) this.#kafkaServices.add(this.#settings.getService(path));
+    const uses = allUses.filter(({ path }) => !isTestPath(path));
+    this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
+    for (const use of uses) {
+      if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
+      for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
+      if (use.certainty === undefined)
+        for (const name of this.#resolveTopics(use)) this.#nonFallbackUses.add(`${use.role} ${name}`);
+    }
+    for (const { setting: key, role, path, tentative } of uses) {
+      if (key === undefined || role === undefined || tentative !== undefined) continue;
+      for (const setting of this.#settings.lookUpInOtherServices(key, path))
+        if (!this.#usedSettings.has(locationKey(setting)))
+          addTo(this.#sharedModuleRoles, locationKey(setting), role);
+    }
+  }
+
+  /**
+   * Merges the names from a file's analysis with the literals that a label marks as topics. Drops a tentative
+   * name (a possible topic) unless it is a certain topic elsewhere in the folder.
+   */
+  linkNames(
+    path: string,
+    analysedNames: readonly LocatedName[],
+    labelledNames: readonly LocatedName[],
+  ): readonly LocatedName[] {
+    if (analysedNames.length + labelledNames.length === 0) return [];
+    const confirmedNames = [...labelledNames, ...analysedNames].filter((name) => this.#isTopic(name, path));
+    const byPosition = new Map(
+      confirmedNames.map(({ tentative: _, ...name }) => [`${name.line} ${name.start} ${name.name}`, name]),
+    );
+    const names = [...byPosition.values()].sort((a, b) => a.line - b.line || a.start - b.start);
+    return this.#settings.compareDefaults(path, names);
+  }
+
+  /** Resolves the topic of each use. The name is empty if it is known only at run time. */
+  linkUses(uses: readonly UnresolvedUse[]): readonly LocatedUse[] {
+    const resolvedUses = uses
+      .map(this.#directions.verify)
+      .flatMap(
+        (use) => this.#sharedModuleRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use],
+      )
+      .map((use) => ({ use, topics: this.#resolveTopics(use) }));
+    const linesWithTopic = new Set(
+      resolvedUses.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
+    );
+    const locatedUses = resolvedUses.flatMap(({ use, topics }) => {
+      const { role, path, line, isAdministrative } = use;
+      const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
+      const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
+      return names.map((name) => ({ name, role, path, line, ...(isAdministrative && { isAdministrative }) }));
+    });
+    return [...new Map(locatedUses.map((use) => [`${use.role} ${locationKey(use)}`, use])).values()];
+  }
+
+  #resolveTopics(use: UnresolvedUse): readonly string[] {
+    if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.path);
+    const configuredNames = this.#findSettings(use).map(({ name }) => name);
+    if (configuredNames.length > 0 || use.name === '') return [...new Set(configuredNames)];
+    if (use.tentative === undefined) return [use.name];
+    const routedNames =
+      use.tentative === 'outbox'
+        ? this.#outboxRoutes.map((route) => route.replace(routedValue, use.name))
+        : [];
+    return [use.name, ...routedNames].filter((name) => this.#topics.has(name));
+  }
+
+  /** Resolves an injected `NewTopic`. This is possible only if its service declares exactly one topic. */
+  #resolveDeclaredTopic(path: string): readonly string[] {
+    const serviceDeclarations = this.#declarations.filter(
+      (use) => !isDeclaredTopic(use) && this.#settings.isSameService(use.path, path),
+    );
+    const names = new Set(serviceDeclarations.flatMap((use) => this.#resolveTopics(use)));
+    return names.size === 1 ? [...names] : [];
+  }
+
+  #findSettings({ setting, tentative, name, path }: UnresolvedUse): readonly TopicSetting[] {
+    const key = setting ?? (tentative === 'binding' && name !== '' ? destinationKey(name) : undefined);
+    return key === undefined ? [] : this.#settings.lookUp(key, path);
+  }
+
+  #isTopic({ name, tentative }: LocatedName, path: string): boolean {
+    if (tentative === undefined) return true;
+    // In a service without Kafka, a word such as "billing" equals a topic name only by chance.
+    if (
+      tentative === 'label' &&
+      !isCompound(name) &&
+      !this.#kafkaServices.has(this.#settings.getService(path))
+    )
+      return false;
+    const isBinding = tentative === 'binding' && this.#settings.lookUp(destinationKey(name), path).length > 0;
+    return this.#topics.has(name) && !isBinding;
+  }
+
+  #isUnknown({ tentative, certainty, setting, suppliedBy = [] }: UnresolvedUse): boolean {
+    // Do not report these as unknown topics. A tentative use may belong to another messaging system. If the
+    // setting key was guessed, a separate use already reports the unknown topic.
+    if (tentative !== undefined || certainty !== undefined || setting?.startsWith(unknownPrefix) === true)
+      return false;
+    // If a caller passes the topic to this code as an argument, the use is reported at that call instead.
+    return !suppliedBy.some((sink) => this.#suppliedSinks.has(sink));
+  }
+
+  #isRedundant(use: UnresolvedUse, name: string): boolean {
+    if (use.certainty === 'fallback') return this.#nonFallbackUses.has(`${use.role} ${name}`);
+    return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(locationKey(use));
+  }
+}
+
+function isDeclaredTopic({ setting }: UnresolvedUse): boolean {
+  return setting?.startsWith(`${declaredTopic}.`) === true;
+}
+
+function destinationKey(binding: string): string {
+  return `spring.cloud.stream.bindings.${binding}.destination`;
+}
+
+function locationKey({ path, line, name }: Pick<LocatedUse, 'path' | 'line' | 'name'>): string {
+  return `${path}:${line} ${name}`;
+}
