@@ -36,8 +36,10 @@ import {
 import { collectPayloads } from './analysis/topicPayloads.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
+import type { Service } from './model/service.ts';
 import { isManifest } from './model/services.ts';
 import { findProgramPackages, type ProgramPackage } from './modules/goPrograms.ts';
+import { ModuleGraph } from './modules/moduleGraph.ts';
 
 /**
  * The scan yields to the event loop after this many files, so that other requests can run. This is necessary
@@ -78,6 +80,8 @@ export interface FolderScanResult {
   readonly projects: readonly string[];
   /** The packages of the Go programs that are services of their own. */
   readonly programPackages: readonly ProgramPackage[];
+  /** The services that use or name a topic. */
+  readonly services: readonly Service[];
   readonly origins: NameOrigins;
   /** The number of files of a supported type. */
   readonly fileCount: number;
@@ -137,7 +141,7 @@ export class FolderScan {
     this.#options = options;
     this.#lastScan = {
       analysis: this.#createAnalysis([], [], async () => undefined),
-      linker: new FolderLinker([], [], []),
+      linker: new FolderLinker([], new ModuleGraph(), []),
     };
   }
 
@@ -208,7 +212,10 @@ export class FolderScan {
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     const origins = readNameOrigins(this.#folder, { projects, paths });
-    const linker = new FolderLinker([...analysis.results.values()], projects, origins.connectorRules);
+    const modules = new ModuleGraph(
+      projects.map((folder) => ({ folder, dependencies: [], isApplication: () => true })),
+    );
+    const linker = new FolderLinker([...analysis.results.values()], modules, origins.connectorRules);
     this.#lastScan = { analysis, linker };
     const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
     this.#scannedFiles = { files, projects, uses };
@@ -223,6 +230,10 @@ export class FolderScan {
       uses,
       projects,
       programPackages: findProgramPackages(this.#folder, files, projects, uses),
+      services: [...new Set(uses.map(({ serviceFolder }) => serviceFolder))].map((folder) => ({
+        folder,
+        libraries: modules.listLibraries(folder),
+      })),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
       fileCount: paths.length,

@@ -49,6 +49,10 @@ export interface LocatedUse {
   /** The topic name. It is empty if it is known only at run time. */
   readonly name: string;
   readonly role: TopicRole | undefined;
+  /** The service that runs this code. Code in a library has one use for each service. */
+  readonly serviceFolder: string;
+  /** True if the service contains this library code, but Eddy could not decide whether it runs the code. */
+  readonly isServiceInferred?: true;
   /** True if the call creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
   /** The path relative to the folder, with forward slashes. */

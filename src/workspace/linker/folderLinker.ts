@@ -12,10 +12,12 @@ import { isCompound } from '../../scan/text/names.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';
 import type { TopicSetting } from '../analysis/findTopicSettings.ts';
 import type { LocatedName, LocatedUse } from '../analysis/locatedName.ts';
+import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { SinkDirections } from './sinkDirections.ts';
 import { TopicSettings } from './topicSettings.ts';
 
 export class FolderLinker {
+  readonly #modules: ModuleGraph;
   readonly #settings: TopicSettings;
   readonly #directions: SinkDirections;
   /** The names that are certainly Kafka topics. */
@@ -48,12 +50,8 @@ export class FolderLinker {
    */
   readonly #sharedModuleRoles = new Map<string, TopicRole[]>();
 
-  /** @param projects the folders with a build file, as relative paths with forward slashes */
-  constructor(
-    analyses: readonly FileAnalysis[],
-    projects: readonly string[],
-    connectors: readonly ConnectorRule[],
-  ) {
+  constructor(analyses: readonly FileAnalysis[], modules: ModuleGraph, connectors: readonly ConnectorRule[]) {
+    this.#modules = modules;
     const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
     this.#outboxRoutes = [
       `outbox.event.${routedValue}`,
@@ -61,7 +59,7 @@ export class FolderLinker {
     ];
     this.#settings = new TopicSettings(
       analyses.flatMap(({ settings }) => settings),
-      projects,
+      modules.folders,
     );
     for (const { name, mention, tentative } of analyses.flatMap(({ names }) => names))
       if (!mention && tentative === undefined) this.#topics.add(name);
@@ -118,7 +116,15 @@ export class FolderLinker {
       const { role, path, line, isAdministrative } = use;
       const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
-      return names.map((name) => ({ name, role, path, line, ...(isAdministrative && { isAdministrative }) }));
+      const serviceFolder = this.#modules.findModule(path);
+      return names.map((name) => ({
+        name,
+        role,
+        serviceFolder,
+        path,
+        line,
+        ...(isAdministrative && { isAdministrative }),
+      }));
     });
     return [...new Map(locatedUses.map((use) => [`${use.role} ${locationKey(use)}`, use])).values()];
   }
