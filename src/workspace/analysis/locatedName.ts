@@ -5,6 +5,7 @@
 
 import { LineIndex } from '../../base/lineIndex.ts';
 import type { NameOccurrence, TentativeReason, TopicRole } from '../../scan/recogniser.ts';
+import type { UseIds } from '../model/ids.ts';
 
 export interface LocatedName {
   readonly name: string;
@@ -45,7 +46,7 @@ export function locateNames(text: string, names: readonly NameOccurrence[]): rea
 }
 
 /** A use of a topic, with its file and line. */
-export interface LocatedUse {
+export interface LocatedUse extends UseIds {
   /** The topic name. It is empty if it is known only at run time. */
   readonly name: string;
   readonly role: TopicRole | undefined;

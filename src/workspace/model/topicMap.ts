@@ -4,6 +4,7 @@
  */
 import { isTestPath } from '../../base/projectPaths.ts';
 import { validateTopicName } from '../../naming/validity.ts';
+import type { UseIds } from './ids.ts';
 
 /** An occurrence of a topic name in a file. */
 export interface NameOccurrence {
@@ -19,7 +20,7 @@ export interface NameOccurrence {
 /**
  * A use of a topic in a file. The name may be defined elsewhere, and is '' if it is only known at run time.
  */
-export interface UsedTopic extends Omit<NameOccurrence, 'mention'> {
+export interface UsedTopic extends Omit<NameOccurrence, 'mention'>, UseIds {
   /** Undefined if the direction could not be determined. */
   readonly role: 'writes' | 'reads' | undefined;
   /** The use creates, describes or deletes the topic. */
