@@ -35,7 +35,7 @@ export function declareAssignment(scopeFinder: ScopeFinder): DeclarationReader {
     if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? ''))
       collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), value });
     else if (target.kind === 'member') collector.assignMember(target, value);
-    else if (target.kind === 'reference' && value.kind !== 'unknown')
+    else if (target.kind === 'reference')
       collector.declare({
         name: target.name,
         ...scopeFinder.enclosingFunction(node),

@@ -28,6 +28,8 @@ import {
   type MemberAccess,
   type Reference,
   type StringLiteral,
+  spreadKey,
+  unknownValue,
 } from './program.ts';
 import type { LanguageSyntax, ReadExpression } from './readProgram.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
@@ -168,7 +170,7 @@ export function toEntry(key: SyntaxNode, value: Expression, read: ReadExpression
 /** Reads `...defaults`, which copies the entries of another mapping. */
 export const spread: EntriesReader = (node, read) => {
   const source = read(childAt(node, 0));
-  return source.kind === 'mapping' ? source.entries : [];
+  return source.kind === 'mapping' ? source.entries : [{ key: spreadKey, value: unknownValue }];
 };
 
 // Calls
@@ -272,7 +274,7 @@ export function arms(selector: ChildSelector | undefined, types: string): Expres
 
 /** Reads a binary expression. An operator that is not in the table has an unknown value. */
 export function binary(operators: NodeTable<BinaryOperator>): ExpressionReader {
-  const byOperator = byType(operators);
+  const byOperator = byType({ '*': multiplyOperator, ...operators });
   return (node, read) => {
     const operator = byOperator.get(textAt(node, 'operator'));
     return operator?.([read(field(node, 'left')), read(field(node, 'right'))], node.startIndex);
@@ -283,6 +285,8 @@ export type BinaryOperator = (
   operands: readonly [left: Expression, right: Expression],
   offset: number,
 ) => Expression;
+
+const multiplyOperator: BinaryOperator = (factors) => ({ kind: 'unknown', factors });
 
 /** Concatenates strings or lists: `"orders." + region`, `topics + ["orders"]`. */
 export const concatOperator: BinaryOperator = (operands) =>

@@ -142,7 +142,7 @@ function declareVariables(node: SyntaxNode, collector: DeclarationCollector, rea
       name: textAt(declarator, 'name'),
       ...scopeFinder.enclosingScope(node),
       type: readType(node),
-      value: readOptional(declarator, 'value', read) ?? readInjectedValue(node, read),
+      value: readInjectedValue(node, read) ?? readOptional(declarator, 'value', read),
     });
 }
 

@@ -3,7 +3,6 @@
 import { createPairAccess, findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
 import { annotationLookupCall, mockCall } from './callPatterns.ts';
 import {
-  createOptionalChoice,
   declareAssignment,
   declareEnumEntry,
   getArgumentCountRange,
@@ -60,7 +59,7 @@ export const kotlinSyntax = createSyntax({
     call_expression: readCall,
     constructor_invocation: construction(0, readArguments),
     annotation: (node, read) => {
-      const invocation = childAt(node, 0);
+      const invocation = childAt(node, -1);
       const type = invocation?.type === 'constructor_invocation' ? childAt(invocation, 0) : invocation;
       return createCall(
         read(type),
@@ -288,7 +287,7 @@ function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read
     name: readName(variable),
     ...scopeFinder.enclosingScope(node),
     type: readType(variable),
-    value: initializer === undefined ? readInjectedValue(node, read) : readPropertyValue(initializer, read),
+    value: readInjectedValue(node, read) ?? (initializer && readPropertyValue(initializer, read)),
     isAbstract: /\babstract\b/.test(findChild(node, 'modifiers')?.text ?? ''),
   });
 }
@@ -314,7 +313,7 @@ function declareClassParameters(
       name: children[nameIndex]?.text ?? '',
       ...scope,
       type: readType(child),
-      value: createOptionalChoice(readInjectedValue(child, read), defaultValue && read(defaultValue)),
+      value: readInjectedValue(child, read) ?? (defaultValue && read(defaultValue)),
       parameter: { functionName: scope.owner ?? '', index },
     });
   }
@@ -338,12 +337,14 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
   for (const [position, child] of namedChildren(node).entries()) {
     if (child.type !== 'parameter') continue;
     const next = childAt(node, position + 1);
+    const previous = namedChildren(node)[position - 1];
+    const injected = previous && readInjectedValue(previous, read);
     const hasDefault = next !== undefined && !/^parameter/.test(next.type);
     collector.declare({
       name: textAt(child, 0),
       ...toScopeRange(functionNode),
       type: readType(child),
-      value: hasDefault ? read(next) : undefined,
+      value: injected ?? (hasDefault ? read(next) : undefined),
       parameter: { functionName: textAt(functionNode, 'name'), index, argumentCount },
     });
     index += 1;

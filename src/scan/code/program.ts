@@ -97,6 +97,9 @@ export interface Mapping {
   readonly offset: number;
 }
 
+/** The key of an entry that represents the unknown entries of `...defaults`. */
+export const spreadKey = '...';
+
 export interface MappingEntry {
   readonly key: string;
   /** The key, if it is written as a string literal. */
@@ -114,6 +117,8 @@ export interface Concatenation {
 export interface Choice {
   readonly kind: 'choice';
   readonly options: readonly Expression[];
+  /** True if the options are a default value and the placeholder that overrides it, in that order. */
+  readonly isDefaulted?: true;
 }
 
 /** Represents the arguments that callers in any file pass to a parameter. */
@@ -167,6 +172,10 @@ export interface ConfigSection {
 /** A value that cannot contain a topic name. */
 export interface UnknownValue {
   readonly kind: 'unknown';
+  /** The value of an integer literal. Only `ExactEvaluator` reads numbers, so they never become names. */
+  readonly integer?: string;
+  /** The operands of a multiplication. */
+  readonly factors?: readonly Expression[];
 }
 
 export const unknownValue: UnknownValue = { kind: 'unknown' };

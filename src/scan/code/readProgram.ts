@@ -57,7 +57,7 @@ export function readProgram(
     if (node === undefined || depth > maxExpressionDepth) return unknownValue;
     if (node.expression !== undefined) return node.expression;
     depth += 1;
-    node.expression = expression(node, read) ?? unknownValue;
+    node.expression = readInteger(node) ?? expression(node, read) ?? unknownValue;
     depth -= 1;
     return node.expression;
   };
@@ -86,7 +86,7 @@ export function readProgram(
       else existing.push(declaration);
     },
     assignMember: ({ object, name, offset }, value) => {
-      if (value.kind !== 'unknown') calls.push(createMethodCall(object, `${name}=`, [value], offset));
+      if (value !== unknownValue) calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
     import: (imported) => imports.push(imported),
     package: (name) => {
@@ -112,6 +112,18 @@ export function readProgram(
     structs: [...new Set(structs)],
     sqlTopicNames: findSqlTopicNames(file),
   };
+}
+
+/** The node types of all grammars that can be an integer with an optional sign. */
+const integerTypes = new Set([
+  ...['decimal_integer_literal', 'number_literal', 'integer_literal', 'int_literal', 'integer', 'number'],
+  ...['unary_expression', 'unary_operator', 'prefix_unary_expression'],
+]);
+
+function readInteger(node: SyntaxNode): Expression | undefined {
+  if (!integerTypes.has(node.type)) return undefined;
+  const digits = /^(0|-?[1-9][\d_]*)[lL]?$/.exec(node.text)?.[1];
+  return digits === undefined ? undefined : { kind: 'unknown', integer: digits.replaceAll('_', '') };
 }
 
 function findBlockEnd({ parent }: SyntaxNode): number | undefined {

@@ -51,7 +51,7 @@ function hasKeyArgument(args: readonly Argument[], resolve: Resolve): boolean {
 }
 
 /** Returns true if the call's first argument is the key of a setting or an environment variable. */
-function isLookup({ callee }: Call): boolean {
+export function isLookup({ callee }: Call): boolean {
   const name = simpleName(callee) ?? '';
   if (callee.kind !== 'member') return environmentCall.test(name);
   return (

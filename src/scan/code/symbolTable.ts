@@ -229,13 +229,23 @@ export class SymbolTable {
     const cached = this.#argumentsByParameter.get(declaration);
     if (cached !== undefined) return cached;
     this.#argumentsByParameter.set(declaration, []);
-    const owner = this.getParameterOwner(declaration);
-    const calls = (this.#callsByName.get(parameter.functionName) ?? []).filter(({ callee }) =>
-      this.#isMethodOf(callee, owner),
+    const args = this.getCallers(declaration).flatMap(
+      (call) => findArgument(declaration, call.arguments) ?? [],
     );
-    const args = calls.flatMap((call) => findArgument(declaration, call.arguments) ?? []);
     this.#argumentsByParameter.set(declaration, args);
     return args;
+  }
+
+  /** Returns the calls in this file of the function that has the parameter, and of its overloads. */
+  getCallers(declaration: Declaration): readonly Call[] {
+    const owner = this.getParameterOwner(declaration);
+    return this.getCalls(declaration.parameter?.functionName ?? '').filter(({ callee }) =>
+      this.#isMethodOf(callee, owner),
+    );
+  }
+
+  getCalls(name: string): readonly Call[] {
+    return this.#callsByName.get(name) ?? [];
   }
 
   /** Returns the calls that insert a value into a declared collection: `topics.add("orders")`. */

@@ -194,7 +194,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
     collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), type, value });
   } else if (target.kind === 'member') {
     collector.assignMember(target, value);
-  } else if (target.kind === 'reference' && value.kind !== 'unknown') {
+  } else if (target.kind === 'reference') {
     collector.declare({
       name: target.name,
       ...scopeFinder.enclosingFunction(node),

@@ -47,9 +47,9 @@ const maxInlinedCalls = 1_000;
 
 /** Resolves each expression and each declaration of a file once. */
 export class ValueResolver {
-  readonly #scopes: SymbolTable;
+  readonly scopes: SymbolTable;
   readonly #budget: WorkBudget;
-  readonly #externalSymbols: ExternalSymbols | undefined;
+  readonly externalSymbols: ExternalSymbols | undefined;
   readonly #members: MemberResolver;
   readonly #byExpression = new Map<Expression, ResolvedValues>();
   /** Keyed by array identity, because thousands of references may resolve to the same declarations. */
@@ -61,9 +61,9 @@ export class ValueResolver {
   #storedValues: Map<string, Expression[]> | undefined;
 
   constructor(scopes: SymbolTable, budget: WorkBudget, externalSymbols?: ExternalSymbols) {
-    this.#scopes = scopes;
+    this.scopes = scopes;
     this.#budget = budget;
-    this.#externalSymbols = externalSymbols;
+    this.externalSymbols = externalSymbols;
     this.#members = new MemberResolver(this, externalSymbols);
   }
 
@@ -130,7 +130,7 @@ export class ValueResolver {
   resolveStored(key: string): ResolvedValues {
     if (this.#storedValues === undefined) {
       this.#storedValues = new Map();
-      for (const call of this.#scopes.insertions) {
+      for (const call of this.scopes.insertions) {
         const [name] = this.resolveArgument(call, 0);
         const value = call.arguments[1]?.value;
         if (name?.kind === 'text' && value !== undefined) addTo(this.#storedValues, name.value, value);
@@ -141,7 +141,7 @@ export class ValueResolver {
 
   /** Returns the members of an enum or of a class of constants. */
   getConstants(type: string): Mapping {
-    const members = this.#scopes.getMembers(type);
+    const members = this.scopes.getMembers(type);
     const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
       const isConstant = value?.kind === 'text' || value?.kind === 'concatenation' || declaredType === type;
       return value !== undefined && isConstant && isFunction !== true && parameter === undefined
@@ -182,7 +182,7 @@ export class ValueResolver {
       case 'call':
         return this.#resolveCall(expression);
       case 'external':
-        return this.#externalSymbols?.resolveIn(expression.path, expression.expression) ?? [];
+        return this.externalSymbols?.resolveIn(expression.path, expression.expression) ?? [];
       case 'unknown':
         return [];
       default:
@@ -191,12 +191,12 @@ export class ValueResolver {
   }
 
   #resolveReference(reference: Reference): ResolvedValues {
-    const declarations = this.#scopes.resolveReference(reference);
-    const local = this.#resolveDeclarations(this.#scopes.getImplementations(declarations));
+    const declarations = this.scopes.resolveReference(reference);
+    const local = this.#resolveDeclarations(this.scopes.getImplementations(declarations));
     if (local.some(isConcrete)) return local;
     const external = this.#resolveExternal(reference);
     const isType =
-      /^[A-Z].*[a-z]/.test(reference.name) && this.#externalSymbols?.isImported(reference.name) === true;
+      /^[A-Z].*[a-z]/.test(reference.name) && this.externalSymbols?.isImported(reference.name) === true;
     const inherited =
       external.length > 0 || isType
         ? []
@@ -210,26 +210,26 @@ export class ValueResolver {
   }
 
   #resolveExternal(expression: Expression): ResolvedValues {
-    return this.#externalSymbols?.resolve(expression, this.resolveStrings) ?? [];
+    return this.externalSymbols?.resolve(expression, this.resolveStrings) ?? [];
   }
 
   /** Resolves a member that is abstract in the enclosing class, or inherited from a class in another file. */
   #resolveOwnClassMember(member: MemberAccess, call?: Call): ResolvedValues {
-    const owner = this.#scopes.classAt(member.offset);
-    const path = this.#externalSymbols?.path;
+    const owner = this.scopes.classAt(member.offset);
+    const path = this.externalSymbols?.path;
     if (owner === undefined || path === undefined) return [];
-    const declared = this.#scopes.resolveReference(member);
+    const declared = this.scopes.resolveReference(member);
     const access = [{ name: member.name, isCall: call !== undefined }];
     if (declared.length > 0)
       return declared.every(isOverridable) ? [{ kind: 'instance', path, owner, access }] : [];
-    const supertypes = this.#scopes.getSupertypes(owner).flatMap((type) => this.#resolveType(type));
+    const supertypes = this.scopes.getSupertypes(owner).flatMap((type) => this.#resolveType(type));
     return supertypes.flatMap((supertype) =>
       this.#members.read(supertype, call ? { member, call } : { member }),
     );
   }
 
   #resolveType(type: string | undefined): ResolvedValues {
-    return type === undefined ? [] : (this.#externalSymbols?.resolveType(type) ?? []);
+    return type === undefined ? [] : (this.externalSymbols?.resolveType(type) ?? []);
   }
 
   #resolveDeclarations(declarations: readonly Declaration[]): ResolvedValues {
@@ -243,20 +243,20 @@ export class ValueResolver {
 
   #resolveDeclaration(declaration: Declaration): ResolvedValues {
     const { value, type, parameter } = declaration;
-    const assigned = [...(value === undefined ? [] : [value]), ...this.#scopes.getArguments(declaration)];
-    const inserted = this.#scopes
+    const assigned = [...(value === undefined ? [] : [value]), ...this.scopes.getArguments(declaration)];
+    const inserted = this.scopes
       .getInsertions(declaration)
       .flatMap((call) => getInsertedValues(call, this.resolve));
     const knownValues = [...assigned.flatMap(this.resolve), ...inserted];
     const entries =
-      knownValues.length > 0 || type === undefined ? [] : this.#scopes.getEnumEntries(simpleTypeName(type));
+      knownValues.length > 0 || type === undefined ? [] : this.scopes.getEnumEntries(simpleTypeName(type));
     return [
       ...knownValues,
       // An enum value of unknown origin may be any entry of the enum.
       ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
       ...(parameter === undefined ? [] : [{ kind: 'parameter', declaration, access: [] } as const]),
       ...(entries.length > 0 || knownValues.some(isConcrete) ? [] : this.#resolveType(type)),
-      ...sectionFromDeclaration(declaration, this.#scopes, knownValues),
+      ...sectionFromDeclaration(declaration, this.scopes, knownValues),
     ];
   }
 
@@ -268,11 +268,11 @@ export class ValueResolver {
       receiver.kind === 'call' ? this.#resolveConstructedProperty(receiver, member.name) : [],
     );
     if (constructed.length > 0) return constructed;
-    const declared = this.#scopes.resolveMember(member);
+    const declared = this.scopes.resolveMember(member);
     const isAbstract = declared.every(
       ({ value, parameter }) => value === undefined && parameter === undefined,
     );
-    const overrides = declared.length > 0 && isAbstract ? this.#scopes.findOverrides(member) : [];
+    const overrides = declared.length > 0 && isAbstract ? this.scopes.findOverrides(member) : [];
     const local = this.#resolveDeclarations(overrides.length > 0 ? overrides : declared);
     const key = getSettingKey(member);
     return [
@@ -309,7 +309,7 @@ export class ValueResolver {
   }
 
   #resolveConstructedProperty(call: Call, name: string): ResolvedValues {
-    return this.resolve(findPropertyArgument(call, name, this.#scopes) ?? unknownValue);
+    return this.resolve(findPropertyArgument(call, name, this.scopes) ?? unknownValue);
   }
 
   #resolveCall(call: Call): ResolvedValues {
@@ -344,7 +344,7 @@ export class ValueResolver {
 
   /** Resolves a getter on a mapping, or on an object that this file creates. */
   #resolveGetter({ callee }: Call, receivers: ResolvedValues): ResolvedValues {
-    const returned = this.#scopes.getFunctions(callee).flatMap(({ value }) => {
+    const returned = this.scopes.getFunctions(callee).flatMap(({ value }) => {
       const result = value?.kind === 'choice' ? value.options[0] : value;
       return (result && simpleName(result)) ?? [];
     });
@@ -358,14 +358,14 @@ export class ValueResolver {
   /** Resolves the result of a function in this file for the arguments of one call. */
   #resolveFunctionResult(call: Call): ResolvedValues {
     const { callee } = call;
-    const functions = this.#scopes.getFunctions(callee);
+    const functions = this.scopes.getFunctions(callee);
     // A getter that Lombok, a record or Kotlin generates has no declaration.
     if (functions.length === 0 && callee.kind === 'member' && call.arguments.length === 0)
       return this.#resolveDeclarations(
-        this.#scopes.resolveMember({ ...callee, name: toPropertyName(callee.name) }),
+        this.scopes.resolveMember({ ...callee, name: toPropertyName(callee.name) }),
       );
     if (this.#inlining.size === 0) this.#inlinedCalls = 0;
-    const values = this.#scopes
+    const values = this.scopes
       .getImplementations(functions)
       .flatMap((declaration) => this.#inlineCall(declaration, call));
     const isText = values.some(({ kind }) => kind === 'text');
@@ -375,7 +375,7 @@ export class ValueResolver {
   #inlineCall(declaration: Declaration, call: Call): ResolvedValues {
     const { name, value } = declaration;
     if (value === undefined || this.#inlining.has(declaration)) return [];
-    if (call.arguments.length === 0 && this.#scopes.getParameters(name).length === 0)
+    if (call.arguments.length === 0 && this.scopes.getParameters(name).length === 0)
       return this.resolve(value);
     if (this.#inlinedCalls === maxInlinedCalls) {
       this.#budget.recordCutoff();
@@ -395,14 +395,14 @@ export class ValueResolver {
   #substitute(expression: Expression, functionName: string, call: Call, depth: number): Expression {
     return substituteArguments(expression, (reference) => {
       if (!this.#budget.spend()) return unknownValue;
-      const declared = this.#scopes.resolveReference(reference);
+      const declared = this.scopes.resolveReference(reference);
       if (declared.some(({ parameter }) => parameter?.functionName === functionName)) {
         const options = declared.map(
           (declaration) => findArgument(declaration, call.arguments) ?? declaration.value ?? unknownValue,
         );
         return { kind: 'choice', options };
       }
-      if (depth > 4 || !declared.some((declaration) => this.#scopes.isInFunction(functionName, declaration)))
+      if (depth > 4 || !declared.some((declaration) => this.scopes.isInFunction(functionName, declaration)))
         return undefined;
       const options = declared.map(({ value = unknownValue }) =>
         this.#substitute(value, functionName, call, depth + 1),

@@ -1,0 +1,24 @@
+/** Reads a string or an integer from the code, as plain data that the scan cache can store. */
+import { ExactEvaluator } from './exact/exactEvaluator.ts';
+import { toText } from './exact/exactValue.ts';
+import type { Expression } from './program.ts';
+import type { ValueResolver } from './valueResolver.ts';
+
+/** The possible texts of a value. A setting is a placeholder, with its default in code: `${key:default}`. */
+export type CodeValue =
+  | { readonly kind: 'texts'; readonly texts: readonly string[] }
+  | { readonly kind: 'unknown' };
+
+/** The result is unknown if any alternative is. */
+export function readCodeValue(expression: Expression, values: ValueResolver): CodeValue {
+  const evaluator = new ExactEvaluator(values);
+  return toCodeValue(
+    evaluator.enumerate(() => toText(evaluator.evaluate(expression, { file: values }))) ?? [undefined],
+  );
+}
+
+export function toCodeValue(texts: readonly (string | undefined)[]): CodeValue {
+  return texts.every((text) => text !== undefined)
+    ? { kind: 'texts', texts: [...new Set(texts)] }
+    : { kind: 'unknown' };
+}

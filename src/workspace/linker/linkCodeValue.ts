@@ -1,0 +1,16 @@
+/** Resolves a value from the code with the settings of one service. */
+import type { CodeValue } from '../../scan/code/codeValue.ts';
+import type { Fact, SourceLine } from '../model/fact.ts';
+
+/** The result is unknown if the alternatives differ, or if one is a Spring expression (`#{…}`). */
+export function linkCodeValue(
+  value: CodeValue,
+  settings: { expand(text: string, source: SourceLine): Fact<string> },
+  source: SourceLine,
+): Fact<string> {
+  const unknown = { kind: 'unknown', source } as const;
+  const facts = value.kind === 'texts' ? value.texts.map((text) => settings.expand(text, source)) : [];
+  const [first = unknown] = facts;
+  if (first.kind === 'unknown' || first.value.includes('#{')) return unknown;
+  return facts.every((fact) => fact.kind !== 'unknown' && fact.value === first.value) ? first : unknown;
+}

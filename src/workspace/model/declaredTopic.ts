@@ -1,0 +1,13 @@
+/** The topics that the project's code creates. */
+import type { Fact, SourceLine } from './fact.ts';
+
+/** One declaration in one service. An absent count is the broker's default. Tests declare no topics. */
+export interface DeclaredTopic extends SourceLine {
+  /** Empty if the name is known only at run time. */
+  readonly name: string;
+  readonly serviceFolder: string;
+  readonly partitions?: Fact<number> | undefined;
+  readonly replicas?: Fact<number> | undefined;
+  /** Unknown if any key or value is. */
+  readonly configs?: Fact<Readonly<Record<string, string>>> | undefined;
+}
