@@ -1,7 +1,9 @@
 /** Joins the code of the workspace with the cluster's traffic into one graph of services and topics. */
+
 import { addTo } from '../base/multimap.ts';
 import { CodeIndex, type Direction } from './codeIndex.ts';
 import { type DerivedTopic, findDerivedTopics, isDeadLetterName, isHiddenTopic } from './derivedTopics.ts';
+import { findMismatches } from './findMismatches.ts';
 import type { FlowEdge, FlowGraph, FlowProblem, FlowReading, FoldedTopic, TopicNode } from './flowGraph.ts';
 import { compareIds, toEdgeId, toTopicNodeId } from './flowIds.ts';
 import type { FlowCluster, FlowInput, FlowPublisher, FlowTopic } from './flowInput.ts';
@@ -10,7 +12,7 @@ import { PublisherMatcher } from './matchPublishers.ts';
 import { findOnly, type Owner, toOwner } from './owner.ts';
 import { placeFindings } from './placeFindings.ts';
 import { ServiceNodes } from './serviceNodes.ts';
-import { listSubscriptions, type Subscription } from './subscriptions.ts';
+import { listGroupTopics, listSubscriptions, type Subscription } from './subscriptions.ts';
 import { compareReadings, toReading, withProblem } from './toReading.ts';
 
 /** The result does not depend on the order of the input's lists. */
@@ -20,6 +22,7 @@ export function buildFlowGraph(input: FlowInput): FlowGraph {
 
 class GraphBuilder {
   readonly #cluster: FlowCluster | undefined;
+  readonly #locations: FlowInput['locations'];
   readonly #code: CodeIndex;
   readonly #clusterTopics: ReadonlyMap<string, FlowTopic>;
   readonly #topicNames: Set<string>;
@@ -30,6 +33,7 @@ class GraphBuilder {
 
   constructor(input: FlowInput) {
     this.#cluster = input.cluster;
+    this.#locations = input.locations;
     this.#code = new CodeIndex(input);
     const topics = (input.cluster?.topics ?? []).filter(({ name }) => !isHiddenTopic(name));
     this.#clusterTopics = new Map(topics.map((topic) => [topic.name, topic]));
@@ -39,7 +43,8 @@ class GraphBuilder {
       this.#topicNames,
       new Set([...groupIds, ...this.#code.byGroupId.keys()]),
     );
-    this.#services = new ServiceNodes(this.#code, input.cluster);
+    this.#unfoldStreamsTopics();
+    this.#services = new ServiceNodes(this.#code, input);
   }
 
   build(): FlowGraph {
@@ -62,13 +67,29 @@ class GraphBuilder {
     const topics = this.#createTopicNodes(groups, problems.byTopic);
     const troubled = readings.filter(({ needsAttention }) => needsAttention);
     const services = this.#services.list(new Set(troubled.map(({ service }) => service)));
+    const mismatches = findMismatches(this.#locations, edges, services);
+    const markedTopics = topics.map((topic) => {
+      const mismatchedWith = mismatches.get(topic.name);
+      return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
+    });
     return {
-      nodes: [...services, ...topics].sort((a, b) => compareIds(a.id, b.id)),
+      nodes: [...services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
       edges: edges.sort((a, b) => compareIds(a.id, b.id)),
       readings,
       otherProblems: problems.others,
       publishersFrom: this.#cluster?.publishers === undefined ? 'code' : 'traffic',
     };
+  }
+
+  /** A topic that the code uses, or that another group reads, is not internal to a Streams application. */
+  #unfoldStreamsTopics(): void {
+    const unfold = (topic: string, groupId?: string): void => {
+      const derived = this.#derived.get(topic);
+      if (derived?.kind === 'streams' && derived.owner !== groupId) this.#derived.delete(topic);
+    };
+    for (const topic of this.#code.topics) unfold(topic);
+    for (const group of this.#cluster?.groups ?? [])
+      for (const topic of listGroupTopics(group)) unfold(topic, group.groupId);
   }
 
   #matchGroups(): ReadonlyMap<Subscription, Owner> {

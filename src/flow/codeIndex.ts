@@ -1,5 +1,7 @@
 /** Indexes how the services of the workspace use topics, and which IDs they declare. */
+
 import { addTo } from '../base/multimap.ts';
+import { type Assignment, type AssignmentTarget, findAssignment } from '../workspace/model/assignment.ts';
 import { splitIdWords } from '../workspace/model/idWords.ts';
 import { serviceTopics } from '../workspace/model/topicMap.ts';
 import { isHiddenTopic } from './derivedTopics.ts';
@@ -21,13 +23,14 @@ export interface CodeService {
 const replySuffix = '.reply';
 
 export class CodeIndex {
-  /** Only a service that publishes or reads is included. */
+  /** Only a service that publishes, reads or has an assignment is included. */
   readonly services = new Map<string, CodeService>();
   readonly topics = new Set<string>();
   readonly byGroupId = new Map<string, CodeService[]>();
   readonly byClientId = new Map<string, CodeService[]>();
   /** The keys are the words of the name, joined by spaces. */
   readonly byWords = new Map<string, CodeService[]>();
+  readonly #assignments: readonly Assignment[];
   /** Unresolved topics have the name ''. */
   readonly #users: Record<Direction, Map<string, CodeService[]>> = {
     publishes: new Map(),
@@ -36,7 +39,7 @@ export class CodeIndex {
   };
   readonly #ids: ReadonlyMap<string, ServiceIds>;
 
-  constructor({ locations, serviceIds }: FlowInput) {
+  constructor({ locations, serviceIds, assignments = [] }: FlowInput) {
     this.#ids = new Map(serviceIds.map((ids) => [ids.service, ids]));
     const uses = locations.filter(({ act, name }) => act !== 'named' && !isHiddenTopic(name));
     for (const { name, writers, readers, unknownDirection } of serviceTopics(uses)) {
@@ -44,6 +47,13 @@ export class CodeIndex {
       for (const service of readers) this.#addUse(service, name, 'reads');
       for (const service of unknownDirection) this.#addUse(service, name, 'unknown');
     }
+    this.#assignments = assignments;
+    for (const { service } of assignments) if (!this.services.has(service)) this.#addService(service);
+  }
+
+  findAssigned(target: AssignmentTarget): CodeService | undefined {
+    const assignment = findAssignment(this.#assignments, target);
+    return assignment && this.services.get(assignment.service);
   }
 
   /** Returns true for the reply topic of a request. The code does not name such a topic. */

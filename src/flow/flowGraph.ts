@@ -1,10 +1,16 @@
 /**
  * The services and topics of an application, joined from its code and the cluster's traffic, as JSON data.
  */
+
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
+import type { InferenceReason } from '../workspace/model/fact.ts';
 
 /** The reason why a group or client is shown as part of a service. */
 export type ServiceMatch =
+  /** The user has assigned it in `.eddy/services.json`. */
+  | 'assigned'
+  /** The ID is the service's, but the model has only inferred it. */
+  | InferenceReason
   /** The service's code or configuration declares the ID. */
   | 'declaredId'
   /** The ID resembles the service's name. This is an inference, and views label it as one. */
@@ -28,10 +34,18 @@ export interface ServiceNode {
   /** The changelog and repartition topics of a Streams application. */
   readonly foldedTopics: readonly FoldedTopic[];
   readonly needsAttention: boolean;
-  /** True if the code also uses a pattern or a name that is only known at run time. Arrows may be missing. */
-  readonly hasUnknownTopics?: boolean;
+  /** The uses of a pattern, or of a name that is only known at run time. Their arrows may be missing. */
+  readonly unresolvedUses?: readonly UnresolvedUse[];
   /** True for Eddy's own publisher, and for a group in which only Eddy reads. */
   readonly isEddy?: boolean;
+}
+
+export interface UnresolvedUse {
+  readonly direction: 'publishes' | 'reads';
+  /** The path relative to the scanned folder. */
+  readonly path: string;
+  /** The zero-based line. */
+  readonly line: number;
 }
 
 export interface TopicNode {
@@ -48,6 +62,8 @@ export interface TopicNode {
   readonly needsAttention: boolean;
   /** True for a dead-letter topic that is not folded: it has no single owner, or another service reads it. */
   readonly isDeadLetter?: boolean;
+  /** A similar topic. One of the two has only publishers, and the other has only listeners. */
+  readonly mismatchedWith?: string | undefined;
   /** The worst of the graph's `otherProblems` that concern this topic. */
   readonly problem?: FlowProblem | undefined;
 }

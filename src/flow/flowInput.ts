@@ -1,6 +1,8 @@
 /** The facts about the code and the cluster from which `buildFlowGraph` builds the graph. */
+
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { Explanation, Severity, Subject } from '../diagnosis/rule.ts';
+import type { Assignment } from '../workspace/model/assignment.ts';
 import type { ServiceLocation } from '../workspace/model/topicMap.ts';
 
 export interface FlowInput {
@@ -8,6 +10,7 @@ export interface FlowInput {
   readonly locations: readonly ServiceLocation[];
   /** The result of `readServiceIds`. */
   readonly serviceIds: readonly ServiceIds[];
+  readonly assignments?: readonly Assignment[];
   /** Undefined if no cluster is running. */
   readonly cluster: FlowCluster | undefined;
 }

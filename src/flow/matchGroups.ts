@@ -19,6 +19,11 @@ export function matchGroups(
   /** The groups that no ID assigns, by the only service that reads their topics. */
   const candidates = new Map<CodeService, Subscription[][]>();
   for (const [group, own] of byGroup) {
+    const assigned = code.findAssigned({ kind: 'group', id: group.groupId });
+    if (assigned !== undefined) {
+      for (const subscription of own) owners.set(subscription, toOwner(assigned, 'assigned'));
+      continue;
+    }
     const declaring = findDeclaringServices(code, group);
     const mayInfer = declaring.length === 0 && !isEddyGroup(group) && !isToolId(group.groupId);
     const users = own.flatMap(({ topic = '' }) => code.findPossibleUsers(topic, 'reads'));

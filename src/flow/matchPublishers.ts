@@ -71,6 +71,8 @@ export class PublisherMatcher {
   }
 
   #matchById({ clientId, topic = '', transactionalId }: FlowPublisher): Owner | undefined {
+    const assigned = this.#code.findAssigned({ kind: 'client', id: clientId, topic });
+    if (assigned !== undefined) return toOwner(assigned, 'assigned');
     const users = this.#code.findUsers(topic, 'publishes');
     const declaring = findDeclaringClient(this.#code, clientId);
     if (declaring.length === 0 && isEddyClientId(clientId)) return eddyOwner;
@@ -120,7 +122,7 @@ export class PublisherMatcher {
   }
 }
 
-function isSharedId(clientId: string): boolean {
+export function isSharedId(clientId: string): boolean {
   return isDefaultClientId(clientId) && !streamsSuffix.test(clientId);
 }
 

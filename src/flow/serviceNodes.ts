@@ -1,8 +1,9 @@
 /** Collects the groups and clients of each service, and decides whether it is running. */
+import { addTo } from '../base/multimap.ts';
 import type { CodeIndex, CodeService } from './codeIndex.ts';
-import type { FoldedTopic, ServiceMatch, ServiceNode } from './flowGraph.ts';
+import type { FoldedTopic, ServiceMatch, ServiceNode, UnresolvedUse } from './flowGraph.ts';
 import { compareIds } from './flowIds.ts';
-import type { FlowCluster, FlowPublisher } from './flowInput.ts';
+import type { FlowCluster, FlowInput, FlowPublisher } from './flowInput.ts';
 import { isToolId, type Owner, toOwner } from './owner.ts';
 import { type FlowMember, isActive, listApplicationMembers, type Subscription } from './subscriptions.ts';
 
@@ -26,12 +27,18 @@ export class ServiceNodes {
   readonly #possibleReaders = new Set<CodeService>();
   /** The services for which a connected publisher under its own name may stand. */
   readonly #possibleWriters = new Set<CodeService>();
+  /** By the name of the service. */
+  readonly #unresolvedUses = new Map<string | undefined, UnresolvedUse[]>();
   #hasUnassignedClient = false;
 
-  constructor(code: CodeIndex, cluster: FlowCluster | undefined) {
+  constructor(code: CodeIndex, { cluster, locations }: FlowInput) {
     this.#code = code;
     this.#cluster = cluster;
     for (const service of code.services.values()) this.#get(toOwner(service));
+    for (const { name, act, service, path, line } of locations) {
+      if (name !== '' || (act !== 'reads' && act !== 'writes')) continue;
+      addTo(this.#unresolvedUses, service, { direction: act === 'reads' ? act : 'publishes', path, line });
+    }
   }
 
   addSubscription(subscription: Subscription, owner: Owner): void {
@@ -85,7 +92,7 @@ export class ServiceNodes {
         clients: listMatches(draft.clients),
         foldedTopics: draft.foldedTopics,
         needsAttention: troubledIds.has(id),
-        hasUnknownTopics: (service?.unresolved.size ?? 0) > 0,
+        unresolvedUses: (this.#unresolvedUses.get(service?.name) ?? []).sort(compareUses),
         isEddy,
       };
     });
@@ -122,4 +129,8 @@ export class ServiceNodes {
 
 function listMatches(matches: Draft['groups']): ServiceNode['groups'] {
   return [...matches].map(([id, match]) => ({ id, match })).sort((a, b) => compareIds(a.id, b.id));
+}
+
+function compareUses(a: UnresolvedUse, b: UnresolvedUse): number {
+  return compareIds(a.path, b.path) || a.line - b.line || compareIds(a.direction, b.direction);
 }

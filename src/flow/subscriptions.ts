@@ -28,7 +28,7 @@ export function listSubscriptions(
     const subscriptions = splitGroup(group, derived);
     const main = byGroup.get(removeFailureSuffix(group.groupId)) ?? [];
     const targets = subscriptions.map(({ topic }) => main.find((target) => target.topic === topic));
-    const readsOnlyDerived = () => listTopics(group).every((topic) => derived.has(topic));
+    const readsOnlyDerived = () => listGroupTopics(group).every((topic) => derived.has(topic));
     if (targets.includes(undefined) || !readsOnlyDerived()) {
       byGroup.set(group.groupId, subscriptions);
       continue;
@@ -60,7 +60,7 @@ export function isActive(subscription: Subscription): boolean {
   return members.size > 0 && group.progress.status !== 'stopped';
 }
 
-function listTopics({ members, progress }: FlowGroup): readonly string[] {
+export function listGroupTopics({ members, progress }: FlowGroup): readonly string[] {
   return [...members.flatMap(listMemberTopics), ...(progress?.partitions ?? []).map(({ topic }) => topic)];
 }
 

@@ -123,6 +123,8 @@ function listWarnings(graph: FlowGraph, { staleGroups }: FlowCluster, numbers: N
   if (problem !== undefined) warnings.push(`${problem.name}: ${problem.label}.`);
   if (moreProblems.length > 0)
     warnings.push(l10n.t('Other problems: {0}.', numbers.count(moreProblems.length)));
+  for (const { name, mismatchedWith = '' } of listTopics(graph))
+    if (name < mismatchedWith) warnings.push(l10n.t('Mismatched topics: {0} and {1}.', name, mismatchedWith));
   const deadLetters = listTopics(graph)
     .flatMap((topic): readonly Pick<TopicNode, 'messageCount'>[] =>
       topic.isDeadLetter ? [topic] : listDeadLetters(topic),

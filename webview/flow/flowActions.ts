@@ -56,6 +56,11 @@ export function openCode(service: string, topic?: string, group?: string): void 
   post({ type: 'flowOpenCode', service, topic, group });
 }
 
+/** `index` selects one of the service's unresolved uses. */
+export function openUnresolved(service: string, index?: number): void {
+  post({ type: 'flowOpenUnresolved', service, index });
+}
+
 /** Creates the first 1,000 topics. Any others remain missing, and the toolbar offers them again. */
 export function createTopics(topics: readonly string[]): void {
   post({ type: 'flowCreateTopics', topics: topics.slice(0, maxCreatedTopics) });

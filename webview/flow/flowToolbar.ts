@@ -43,7 +43,7 @@ function renderButton({ graph, canCreateTopics }: state.FlowSnapshot): TemplateR
     return start === undefined ? nothing : button({ ...start, appearance: 'primary' });
   }
   const missing = listTopics(graph)
-    .filter((topic) => topic.state === 'missing')
+    .filter((topic) => topic.state === 'missing' && topic.mismatchedWith === undefined)
     .map(({ name }) => name);
   if (missing.length === 0) return nothing;
   return button({

@@ -10,7 +10,7 @@ import * as frame from '../state.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
 import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderInference, renderProblem, renderWarning } from './tableCells.ts';
+import { renderFoldedTopic, renderMatch, renderProblem, renderWarning } from './tableCells.ts';
 
 export const groupTable = new FlowTable<GroupRow>({
   id: 'groups',
@@ -43,10 +43,10 @@ function renderCells(row: GroupRow): TemplateResult {
 
 function renderService({ service, reading }: GroupRow): TemplateResult {
   if (service?.origin !== 'code') {
-    return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('unknown')}</span>`;
+    return html`<span class="muted cut" title=${l10n.t('No service in the workspace matches this group.')}>${l10n.t('not matched')}</span>`;
   }
   const match = service.groups.find(({ id }) => id === reading.groupId)?.match;
-  return html`<span class="cut" title=${service.name}>${service.name}</span>${renderInference(match)}`;
+  return html`<span class="cut" title=${service.name}>${service.name}</span>${renderMatch(match)}`;
 }
 
 function renderStatus({ reading, topic }: GroupRow): TemplateResult {

@@ -1,16 +1,25 @@
 /**
  * The Flow view's tables of services and topics. Together with the groups, they contain the whole picture.
  */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ServiceNode, TopicNode } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import { describeService } from './describeService.ts';
-import { canOpenCode, createTopics, openCode, openMessages, openPublish } from './flowActions.ts';
+import { describeUnresolvedUse, explainMismatch, formatUseLocation } from './describeUncertainty.ts';
+import {
+  canOpenCode,
+  createTopics,
+  openCode,
+  openMessages,
+  openPublish,
+  openUnresolved,
+} from './flowActions.ts';
 import type { Neighbour, NodeRow } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { FlowTable, renderCellLabel, renderLink } from './flowTable.ts';
-import { renderFoldedTopic, renderInference, renderProblem, renderWarning } from './tableCells.ts';
+import { renderFoldedTopic, renderMatch, renderProblem, renderWarning } from './tableCells.ts';
 
 const maxListedNames = 8;
 
@@ -46,7 +55,7 @@ function renderService(row: NodeRow<ServiceNode>): TemplateResult {
   const inferred = [...groups, ...clients]
     .filter(({ match }) => match !== undefined && match !== 'declaredId')
     .slice(0, maxListedNames)
-    .map((member) => html` · ${member.id} ${renderInference(member.match)}`);
+    .map((member) => html` · ${member.id} ${renderMatch(member.match)}`);
   const goToCode = l10n.t('Go to code');
   const codeLink = canOpenCode(node)
     ? renderLink(goToCode, () => openCode(id), `${goToCode}: ${name}`)
@@ -65,9 +74,15 @@ function renderTopic(row: NodeRow<TopicNode>): TemplateResult {
       ? renderLink(name, () => openMessages(name))
       : html`<span class="cut" title=${name}>${name}</span>`;
   return html`<span role="rowheader" class="names">${renderWarning(node.needsAttention)}${title}</span>
-    <span role="cell" class="sentence">${renderProblem(node.problem)}${describeTopic(node)}${renderFoldedTopics(node)}</span>
+    <span role="cell" class="sentence">${renderMismatch(node)}${renderProblem(node.problem)}${describeTopic(node)}${renderFoldedTopics(node)}</span>
     ${renderNeighbours(row, l10n.t('Published by'), l10n.t('Read by'))}
     <span role="cell" class="actions">${renderTopicAction(node)}</span>`;
+}
+
+function renderMismatch({ name, mismatchedWith }: TopicNode): TemplateResult | typeof nothing {
+  if (mismatchedWith === undefined) return nothing;
+  const label = l10n.t('mismatched with {0}', mismatchedWith);
+  return renderProblem({ name, label, message: explainMismatch(name, mismatchedWith) });
 }
 
 function describeTopic({ state: topicState, messageCount, isDeadLetter, rate = 0 }: TopicNode): string {
@@ -79,10 +94,15 @@ function describeTopic({ state: topicState, messageCount, isDeadLetter, rate = 0
   return rate > 0 ? `${count} · ${numbers.rate(rate)}/s` : count;
 }
 
-function renderTopicAction({ name, state: topicState }: TopicNode): TemplateResult | typeof nothing {
+function renderTopicAction({
+  name,
+  state: topicState,
+  mismatchedWith,
+}: TopicNode): TemplateResult | typeof nothing {
   const link = (text: string, onPress: () => void): TemplateResult =>
     renderLink(text, onPress, `${text}: ${name}`);
   if (topicState !== 'missing') return link(l10n.t('Publish'), () => openPublish(name));
+  if (mismatchedWith !== undefined) return nothing;
   return state.flow.value?.canCreateTopics ? link(l10n.t('Create'), () => createTopics([name])) : nothing;
 }
 
@@ -102,19 +122,41 @@ function renderNeighbours(
 ): TemplateResult {
   // The status of any other node already shows that it has no traffic.
   const marksUnseen = node.state === 'running' || node.state === 'exists';
-  const renderCell = (label: string, listed: readonly Neighbour[]): TemplateResult => {
+  const renderCell = (
+    label: string,
+    named: readonly Neighbour[],
+    direction: UnresolvedUse['direction'],
+  ): TemplateResult => {
+    const listed = [
+      ...renderUnresolvedUses(node, direction),
+      ...named.map((neighbour) => renderNeighbour(neighbour, marksUnseen)),
+    ];
     const hiddenCount = listed.length - maxListedNames;
-    return html`<span role="cell" class="neighbours">${renderCellLabel(label)}${listed.length === 0 ? '–' : listed.slice(0, maxListedNames).map((neighbour) => renderNeighbour(neighbour, marksUnseen))}${
+    return html`<span role="cell" class="neighbours">${renderCellLabel(label)}${listed.length === 0 ? '–' : listed.slice(0, maxListedNames)}${
       hiddenCount > 0 ? html`<span class="muted">${l10n.t('and {0} more', hiddenCount)}</span>` : nothing
     }</span>`;
   };
   const publishing = neighbours.filter(({ direction }) => direction === 'publishes');
   const others = neighbours.filter(({ direction }) => direction !== 'publishes');
-  return html`${renderCell(publishesLabel, publishing)}${renderCell(readsLabel, others)}`;
+  return html`${renderCell(publishesLabel, publishing, 'publishes')}${renderCell(readsLabel, others, 'reads')}`;
 }
 
 function renderNeighbour({ name, direction, isSeen }: Neighbour, marksUnseen: boolean): TemplateResult {
   if (direction !== 'unknown' && (isSeen || !marksUnseen)) return html`<span>${name} </span>`;
   const note = direction === 'unknown' ? l10n.t('may publish or read') : l10n.t('not seen');
   return html`<span>${name} <span class="muted">(${note})</span> </span>`;
+}
+
+function renderUnresolvedUses(
+  node: ServiceNode | TopicNode,
+  direction: UnresolvedUse['direction'],
+): readonly TemplateResult[] {
+  if (node.type === 'topic') return [];
+  return (node.unresolvedUses ?? []).flatMap((use, index) => {
+    if (use.direction !== direction) return [];
+    const location = canOpenCode(node)
+      ? renderLink(formatUseLocation(use), () => openUnresolved(node.id, index), describeUnresolvedUse(use))
+      : formatUseLocation(use);
+    return html`<span title=${use.path}><span class="muted">${l10n.t('unresolved topic')}</span> ${location} </span>`;
+  });
 }

@@ -1,9 +1,11 @@
 /** Renders the parts of a cell that several tables of the Flow view share. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FlowProblem, FoldedTopic, ServiceMatch } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
+import { explainInference } from './describeUncertainty.ts';
 import { openMessages } from './flowActions.ts';
 import { renderLink } from './flowTable.ts';
 
@@ -18,13 +20,12 @@ export function renderProblem(problem: FlowProblem | undefined): TemplateResult 
   return html`<span class="warn" title=${problem.message}>${problem.label}</span> · `;
 }
 
-/** Labels a group or client that belongs to its service only by inference. */
-export function renderInference(match: ServiceMatch | undefined): TemplateResult | typeof nothing {
-  if (match === undefined || match === 'declaredId') return nothing;
-  const reason =
-    match === 'similarName'
-      ? l10n.t('The ID resembles the name of the service.')
-      : l10n.t('No other service in the code uses these topics in this way.');
+/** Labels a group or client whose service does not declare its ID. */
+export function renderMatch(match: ServiceMatch | undefined): TemplateResult | typeof nothing {
+  if (match === 'assigned')
+    return html`<span class="tag" title=".eddy/services.json">${l10n.t('assigned')}</span>`;
+  const reason = explainInference(match);
+  if (reason === undefined) return nothing;
   return html`<span class="tag" title=${reason}>${l10n.t('inferred')}<span class="vh">: ${reason}</span></span>`;
 }
 

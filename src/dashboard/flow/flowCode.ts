@@ -1,6 +1,8 @@
 /** The interface through which the Flow view reads and opens the application's code. */
+
 import type { Disposable } from '../../base/disposable.ts';
 import type { FlowInput } from '../../flow/flowInput.ts';
+import type { SourceLine } from '../../workspace/model/fact.ts';
 
 export interface FlowCode extends Pick<FlowInput, 'locations' | 'serviceIds'> {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
@@ -20,6 +22,10 @@ export interface FlowCodeSource {
   /** Opens a listener or publisher of the service. Prompts for one if several match. */
   open(
     service: string,
-    selection: { readonly topic?: string | undefined; readonly group?: string | undefined },
+    selection: {
+      readonly topic?: string | undefined;
+      readonly group?: string | undefined;
+      readonly source?: SourceLine | undefined;
+    },
   ): Promise<void>;
 }

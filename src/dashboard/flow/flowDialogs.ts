@@ -41,6 +41,11 @@ export function createFlowCodeSource(host: DashboardHost, code: ProjectFlowCode)
     async open(service, selection) {
       const opener = requireMember(host, 'code').code;
       const lines = (await code.locate?.(service, selection)) ?? [];
+      const { source } = selection;
+      const selected = lines.find(
+        ({ file, line }) => line === source?.line && file.replaceAll('\\', '/').endsWith(`/${source.path}`),
+      );
+      if (selected !== undefined) return await opener.openOneOf(service, [selected]);
       if (lines.length > 0) return await opener.openOneOf(service, lines);
       void host.notify('info', host.l10n.t('No code of {0} was found in this workspace.', service));
     },

@@ -13,5 +13,7 @@ export const flowRequest = z.discriminatedUnion('type', [
     topic: z.optional(resourceName),
     group: z.optional(resourceName),
   }),
+  // `index` selects one of the node's `unresolvedUses`. Without it, the user selects one.
+  request('flowOpenUnresolved', { service: resourceName, index: z.optional(z.int()) }),
   request('flowClearPath', {}),
 ]);

@@ -13,7 +13,7 @@ import type { DashboardUpdate, DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { createFlowTopics, type TopicCreationDependencies } from './createFlowTopics.ts';
 import type { FlowCodeSource } from './flowCode.ts';
-import type { FlowGraph } from './flowProtocol.ts';
+import type { FlowGraph, ServiceNode } from './flowProtocol.ts';
 import { type FlowRequest, flowRequest } from './flowRequests.ts';
 import { PathTracker } from './pathTracker.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
@@ -177,15 +177,24 @@ export class FlowSession implements ViewSession {
       case 'flowCreateTopics':
         return await this.#createTopics(new Set(request.topics));
       case 'flowOpenCode': {
-        const nodes = this.#graph?.nodes ?? [];
-        const service = nodes.find(({ type, id }) => type === 'service' && id === request.service);
+        const service = this.#findService(request.service);
         if (service !== undefined) await this.#deps.flowCode.open(service.name, request);
+        return;
+      }
+      case 'flowOpenUnresolved': {
+        const service = this.#findService(request.service);
+        const source = service?.unresolvedUses?.[request.index ?? -1];
+        if (service !== undefined) await this.#deps.flowCode.open(service.name, { topic: '', source });
         return;
       }
       case 'flowClearPath':
         this.#path.clear();
         return this.#postPath();
     }
+  }
+
+  #findService(id: string): ServiceNode | undefined {
+    return this.#graph?.nodes.filter((node) => node.type === 'service').find((node) => node.id === id);
   }
 
   /** Creates only topics that the graph shows as missing. */

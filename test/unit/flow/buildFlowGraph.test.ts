@@ -53,7 +53,7 @@ describe('buildFlowGraph: code', () => {
   it('draws no arrow for an unresolved topic, and reports that arrows may be missing', () => {
     const graph = build({ audit: { reads: [''] } }, { topics, groups: [createGroup('x', ['orders'])] });
     assert.deepEqual(listEdges(graph), ['x reads orders']);
-    assert.equal(findService(graph, 'audit')?.hasUnknownTopics, true);
+    assert.equal(findService(graph, 'audit')?.unresolvedUses?.length, 1);
     assert.equal(findService(graph, 'audit')?.state, 'unknown');
   });
 });

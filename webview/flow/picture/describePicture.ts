@@ -1,4 +1,5 @@
 /** The texts of the nodes and arrows. The picture shows a short text, and the tooltip has all facts. */
+
 import * as l10n from '@vscode/l10n';
 import type {
   FlowEdge,
@@ -11,6 +12,7 @@ import type {
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { describeNotableStatus, describeStatus } from '../../../src/diagnosis/progress/describeProgress.ts';
 import { numbers } from '../../state.ts';
+import { describeUnresolvedUse, explainInference, explainMismatch } from '../describeUncertainty.ts';
 
 const maxListedItems = 8;
 
@@ -69,6 +71,7 @@ function describeTopic(topic: TopicNode): string[] {
       ? l10n.t('The code uses this topic, but the cluster does not have it.')
       : summarizeTopic(topic, formatCount);
   const lines = [l10n.t('Topic {0}', topic.name), state];
+  if (topic.mismatchedWith !== undefined) lines.push(explainMismatch(topic.name, topic.mismatchedWith));
   return topic.problem === undefined ? lines : [...lines, topic.problem.message];
 }
 
@@ -93,6 +96,7 @@ function describeService(service: ServiceNode): string[] {
     titles[service.origin],
     listServiceFacts(service).join(', '),
     ...limitList(describeInferences(service)),
+    ...limitList((service.unresolvedUses ?? []).map(describeUnresolvedUse)),
   ];
 }
 
@@ -105,7 +109,7 @@ function listServiceFacts({ origin, state, consumerCount, publishRate = 0, isEdd
   if (isEddy && origin === 'client') return [l10n.t('your messages')];
   const facts: string[] = [];
   if (state === 'notRunning') facts.push(l10n.t('not running'));
-  if (origin !== 'code') facts.push(l10n.t('not in the workspace'));
+  if (origin !== 'code') facts.push(l10n.t('not matched'));
   if (consumerCount === 1) facts.push(l10n.t('1 consumer'));
   if (consumerCount > 1) facts.push(l10n.t('{0} consumers', formatCount(consumerCount)));
   if (publishRate > 0) facts.push(l10n.t('publishes {0}/s', formatRate(publishRate)));
@@ -118,9 +122,8 @@ function describeInferences({ groups, clients }: ServiceNode): string[] {
 }
 
 function describeInference(id: string, match: ServiceMatch | undefined): string | undefined {
-  if (match === 'similarName') return l10n.t('Inferred: {0} resembles the name of this service.', id);
-  if (match === 'sameTopics') return l10n.t('Inferred: only this service uses the same topics as {0}.', id);
-  return undefined;
+  const reason = explainInference(match);
+  return reason && l10n.t('Inferred for {0}: {1}', id, reason);
 }
 
 function describeFoldedTopic({ name, kind, messageCount }: FoldedTopic): string {

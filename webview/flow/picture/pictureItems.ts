@@ -2,11 +2,19 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { classMap } from 'lit-html/directives/class-map.js';
-import type { FlowEdge, FlowNode } from '../../../src/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { numbers } from '../../state.ts';
-import { canOpenCode, createTopics, openCode, openGroup, openMessages, openPublish } from '../flowActions.ts';
+import {
+  canOpenCode,
+  createTopics,
+  openCode,
+  openGroup,
+  openMessages,
+  openPublish,
+  openUnresolved,
+} from '../flowActions.ts';
 import {
   describeEdge,
   describeNode,
@@ -95,7 +103,7 @@ function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAc
   }
   if (node.state === 'exists')
     return { hint: l10n.t('Open in Messages'), run: () => openMessages(node.name) };
-  if (!canCreateTopics || node.state === 'unknown') return undefined;
+  if (!canCreateTopics || node.state === 'unknown' || node.mismatchedWith !== undefined) return undefined;
   return { hint: l10n.t('Create the topic'), run: () => createTopics([node.name]) };
 }
 
@@ -113,14 +121,25 @@ function renderPublishButton(topic: string): TemplateResult {
 /** The tags overlap the lower border, so they do not change the size of the node. */
 function renderTags(node: FlowNode, context: PictureContext): TemplateResult | typeof nothing {
   const foldedCount = node.foldedTopics.length;
-  if (foldedCount === 0 && !isInferred(node)) return nothing;
+  const isUnresolved = node.type === 'service' && (node.unresolvedUses?.length ?? 0) > 0;
+  const isMismatched = node.type === 'topic' && node.mismatchedWith !== undefined;
+  if (foldedCount === 0 && !isInferred(node) && !isUnresolved && !isMismatched) return nothing;
   const hasDeadLetters = countDeadLetters(node) > 0;
   const folded = foldedCount === 1 ? l10n.t('+1 topic') : l10n.t('+{0} topics', foldedCount);
   return html`<div class="flow-tags">
     ${isInferred(node) ? html`<span aria-hidden="true">${l10n.t('inferred')}</span>` : nothing}
+    ${isUnresolved ? renderUnresolvedTag(node) : nothing}
+    ${isMismatched ? html`<span aria-hidden="true">${l10n.t('mismatched')}</span>` : nothing}
     ${hasDeadLetters ? renderDeadLetters(node, context) : nothing}
     ${foldedCount > 0 && !hasDeadLetters ? html`<span aria-hidden="true">${folded}</span>` : nothing}
   </div>`;
+}
+
+/** The keyboard reaches the same lines through the table of services. */
+function renderUnresolvedTag(service: ServiceNode): TemplateResult {
+  const text = l10n.t('unresolved topic');
+  if (!canOpenCode(service)) return html`<span aria-hidden="true">${text}</span>`;
+  return html`<span aria-hidden="true" class="link" @click=${() => openUnresolved(service.id)}>${text}</span>`;
 }
 
 /** If a node has several dead-letter topics, the button opens the one with the most messages. */

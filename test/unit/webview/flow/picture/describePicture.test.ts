@@ -35,7 +35,7 @@ describe('the texts of the Flow picture', () => {
   it('marks an inferred match, and gives its reason', () => {
     const inferred = { ...service('A'), groups: [{ id: 'a', match: 'similarName' }] } as const;
     assert.ok(isInferred(inferred));
-    assert.equal(describeNode(inferred).at(-1), 'Inferred: a resembles the name of this service.');
+    assert.equal(describeNode(inferred).at(-1), 'Inferred for a: The ID resembles the name of the service.');
     assert.ok(!isInferred({ ...inferred, groups: [{ id: 'a', match: 'declaredId' }] }));
   });
 });

@@ -1,0 +1,91 @@
+/** Tests how the graph shows the limits of the analysis, and applies the user's corrections. */
+import assert from 'node:assert/strict';
+import { buildFlowGraph } from '../../../src/flow/buildFlowGraph.ts';
+import type { Assignment } from '../../../src/workspace/model/assignment.ts';
+import {
+  createGroup,
+  createInput,
+  createPublisher,
+  findService,
+  findTopic,
+  listEdges,
+  type SampleCluster,
+} from './flowSamples.ts';
+
+const build = (...sample: Parameters<typeof createInput>) => buildFlowGraph(createInput(...sample));
+
+describe('buildFlowGraph: uncertain code', () => {
+  it('lists the lines whose topic is unresolved', () => {
+    assert.deepEqual(findService(build({ audit: { reads: [''], writes: [''] } }), 'audit')?.unresolvedUses, [
+      { direction: 'publishes', path: 'audit/App.java', line: 0 },
+      { direction: 'reads', path: 'audit/App.java', line: 0 },
+    ]);
+  });
+
+  const misspelled = { shop: { writes: ['order-created'] }, mail: { reads: ['order.created'] } };
+
+  it('marks both topics of a mismatched pair', () => {
+    const graph = build(misspelled);
+    assert.equal(findTopic(graph, 'order-created')?.mismatchedWith, 'order.created');
+    assert.equal(findTopic(graph, 'order.created')?.mismatchedWith, 'order-created');
+  });
+
+  it('marks no pair if the traffic shows a missing side', () => {
+    const publishers = [createPublisher('bridge', 'order.created')];
+    const graph = build(misspelled, { topics: { 'order.created': 1 }, publishers });
+    assert.deepEqual(
+      graph.nodes.filter(({ needsAttention }) => needsAttention),
+      [],
+    );
+  });
+
+  it('draws a changelog topic that the code uses', () => {
+    const graph = build({
+      shop: { writes: ['shop-price-changelog'], groupIds: ['shop'] },
+      mail: { reads: ['shop-price-changelog'] },
+    });
+    assert.deepEqual(listEdges(graph), [
+      'mail reads shop-price-changelog (code)',
+      'shop publishes shop-price-changelog (code)',
+    ]);
+  });
+
+  it('draws a changelog topic that another group reads', () => {
+    const groups = [createGroup('shop', []), createGroup('mail', ['shop-price-changelog'])];
+    const graph = build({}, { topics: { 'shop-price-changelog': 1 }, groups });
+    assert.deepEqual(listEdges(graph), ['mail reads shop-price-changelog']);
+  });
+});
+
+describe('buildFlowGraph: assignments', () => {
+  const code = { billing: { reads: ['orders'], writes: ['bills'], groupIds: ['invoices'] } };
+  const buildWith = (assignment: Assignment, cluster: Partial<SampleCluster>) =>
+    buildFlowGraph({
+      ...createInput(code, { topics: { orders: 1, bills: 1 }, ...cluster }),
+      assignments: [assignment],
+    });
+
+  for (const id of ['invoices', 'billing', 'other']) {
+    it(`moves the group ${id} to its service, even one without topics in its code`, () => {
+      const graph = buildWith(
+        { kind: 'group', id, service: 'mail' },
+        { groups: [createGroup(id, ['orders'])] },
+      );
+      assert.deepEqual(findService(graph, 'mail')?.groups, [{ id, match: 'assigned' }]);
+      assert.deepEqual(findService(graph, 'billing')?.groups, []);
+    });
+  }
+
+  it('moves a default client ID only for the assigned topic', () => {
+    const publishers = [createPublisher('rdkafka', 'orders'), createPublisher('rdkafka', 'bills')];
+    const graph = buildWith(
+      { kind: 'client', id: 'rdkafka', topic: 'orders', service: 'mail' },
+      { publishers },
+    );
+    assert.deepEqual(listEdges(graph), [
+      'billing publishes bills',
+      'billing reads orders (code)',
+      'mail publishes orders',
+    ]);
+  });
+});

@@ -1,0 +1,36 @@
+/** The texts for inferred matches, unresolved topics and mismatched topics, in the picture and the tables. */
+import * as l10n from '@vscode/l10n';
+import type { ServiceMatch, UnresolvedUse } from '../../src/dashboard/dashboardProtocol.ts';
+
+/** Returns the reason for a match, or undefined if it is not an inference. */
+export function explainInference(match: ServiceMatch | undefined): string | undefined {
+  const reasons: Record<ServiceMatch, string | undefined> = {
+    assigned: undefined,
+    declaredId: undefined,
+    similarName: l10n.t('The ID resembles the name of the service.'),
+    sameTopics: l10n.t('No other service in the code uses these topics in this way.'),
+    'application-name': l10n.t('The framework derives the ID from the name of the application.'),
+    'framework-default': l10n.t('The service sets no ID, and this is the default of its framework.'),
+    'inactive-profile': l10n.t('The service sets the ID only in a profile that may not be active.'),
+    'only-value-in-service': l10n.t('This is the only ID that the service configures.'),
+  };
+  return match && reasons[match];
+}
+
+export function formatUseLocation({ path, line }: UnresolvedUse): string {
+  return `${path.slice(path.lastIndexOf('/') + 1)}:${line + 1}`;
+}
+
+export function describeUnresolvedUse(use: UnresolvedUse): string {
+  if (use.direction === 'reads')
+    return l10n.t('Listener with an unresolved topic: {0}', formatUseLocation(use));
+  return l10n.t('Publisher with an unresolved topic: {0}', formatUseLocation(use));
+}
+
+export function explainMismatch(topic: string, other: string): string {
+  return l10n.t(
+    'Of {0} and {1}, one has only publishers and the other only listeners. If they are the same topic, use one name in the code.',
+    topic,
+    other,
+  );
+}
