@@ -15,34 +15,48 @@ const maxDepth = 60;
  */
 const maxAliasLength = 300;
 
-export function parseYamlTrees(text: string): readonly ConfigNode[] {
+/**
+ * @param isComplete also resolves all aliases and merge keys, and reads null as ''. Nodes are then shared, so
+ * the caller must limit its traversal.
+ */
+export function parseYamlTrees(text: string, { isComplete = false } = {}): readonly ConfigNode[] {
   const source = maskTemplates(text);
   const documents = parseAllDocuments(source, { logLevel: 'silent', uniqueKeys: false, strict: false });
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document) => {
-    const scalarsByAnchor = new Map<string, ConfigNode>();
+    const anchors = new Map<string, ConfigNode>();
     const read = (node: Node | null | undefined, depth: number): ConfigNode | undefined => {
       if (node === null || node === undefined || depth > maxDepth) return undefined;
-      if (isAlias(node)) return scalarsByAnchor.get(node.source);
-      if (isScalar(node)) {
-        const value = readScalar(node, source);
-        if (node.anchor !== undefined && value?.kind === 'text' && value.value.length <= maxAliasLength)
-          scalarsByAnchor.set(node.anchor, value);
-        return value;
-      }
+      if (isAlias(node)) return anchors.get(node.source);
+      const value = readValue(node, depth);
+      const isShort = value?.kind === 'text' && value.value.length <= maxAliasLength;
+      if (node.anchor !== undefined && value && (isComplete || isShort)) anchors.set(node.anchor, value);
+      return value;
+    };
+    const readValue = (node: Node, depth: number): ConfigNode | undefined => {
+      if (isComplete && isScalar(node) && node.value === null)
+        return { kind: 'text', value: '', start: getContentStart(node) };
+      if (isScalar(node)) return readScalar(node, source);
       if (isSeq(node)) {
         const items = node.items.map((item) => read(item as Node, depth + 1));
         return { kind: 'list', items: items.filter((item) => item !== undefined) };
       }
       if (!isMap(node)) return undefined;
-      return {
-        kind: 'map',
-        entries: node.items.flatMap((pair) => readEntry(pair, (value) => read(value, depth + 1))),
-      };
+      const entries = node.items.flatMap((pair) => readEntry(pair, (value) => read(value, depth + 1)));
+      return { kind: 'map', entries: isComplete ? applyMergeKeys(entries) : entries };
     };
     const root = read(document.contents as Node | null, 0);
     return root === undefined ? [] : [root];
   });
+}
+
+/** The map's own keys have precedence, followed by the first merged map. */
+function applyMergeKeys(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
+  const merged = entries.find(({ key }) => key === '<<')?.value;
+  if (merged === undefined) return entries;
+  const maps = merged.kind === 'list' ? merged.items.toReversed() : [merged];
+  const all = [...maps.flatMap((map) => (map.kind === 'map' ? map.entries : [])), ...entries];
+  return [...new Map(all.map((entry) => [entry.key, entry])).values()].filter(({ key }) => key !== '<<');
 }
 
 function readEntry(

@@ -1,0 +1,43 @@
+/** Orders the documents of a Quarkus or MicroProfile application. Its development mode uses the profile `dev`. */
+import { relaxKey } from '../../base/clientConfig.ts';
+import type { Setting, SettingsDocument } from './serviceSettings.ts';
+import { joinPath } from './settingsFiles.ts';
+import { extensions, type JvmApplication, type ProfiledSources, splitList } from './springSources.ts';
+
+export function readQuarkusSources(
+  { files, folder, classpath, getBuildProperty }: JvmApplication,
+  variables: readonly SettingsDocument[],
+  selectedProfile?: string,
+): ProfiledSources {
+  const read = (...parts: string[]) => files.read(joinPath(...parts)) ?? [];
+  const roots = [...classpath.toReversed(), joinPath(folder, 'config')];
+  // Unlike Spring, Quarkus merges the files of all libraries, and YAML overrides properties.
+  const readAll = (names: readonly string[]) => [
+    ...roots.flatMap((root) => read(root, 'META-INF/microprofile-config.properties')),
+    ...roots.flatMap((root) =>
+      extensions.toReversed().flatMap((extension) => names.flatMap((name) => read(root, name + extension))),
+    ),
+  ];
+  const configured = readAll(['application']).flatMap((document) => document.get('quarkus.profile') ?? []);
+  const profiles = splitList(selectedProfile ?? configured.at(-1)?.text ?? 'dev');
+  const declaredProfiles = new Set(['prod']);
+  const documents = readAll(['application', ...profiles.map((name) => `application-${name}`)]).map(
+    (document) => {
+      const selected = new Map<string, Setting>([...document].filter(([key]) => !key.startsWith('%')));
+      for (const setting of document.values()) {
+        const [, names, key = ''] = /^%([^.]+)\.(.*)/.exec(setting.key) ?? [];
+        for (const name of splitList(names)) {
+          declaredProfiles.add(name);
+          if (profiles.includes(name)) selected.set(relaxKey(key), { ...setting, key });
+        }
+      }
+      return selected;
+    },
+  );
+  return {
+    documents,
+    environment: [...read(folder, '.env'), ...variables],
+    declaredProfiles,
+    getBuildProperty,
+  };
+}

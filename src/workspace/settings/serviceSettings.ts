@@ -1,0 +1,191 @@
+/**
+ * The settings of one service, as it runs on a developer's machine with the profiles that its files activate.
+ * Other ways to start it (a further profile, Compose, `.env.example`) are variants. A variant only fills in
+ * a missing value, and the result is then inferred.
+ */
+import { relaxKey } from '../../base/clientConfig.ts';
+import type { Fact, SourceLine } from '../model/fact.ts';
+
+export interface Setting {
+  /** The key as written, with dots instead of brackets. */
+  readonly key: string;
+  /** Undefined for a secret. */
+  readonly text: string | undefined;
+  readonly source: SourceLine;
+}
+
+/** Settings by relaxed key. */
+export type SettingsDocument = ReadonlyMap<string, Setting>;
+
+export interface SettingsSources {
+  /** The last document has the highest precedence. */
+  readonly documents: readonly SettingsDocument[];
+  /** Variables, which override the documents. `APP_GROUP_ID` sets `app.group-id`. */
+  readonly environment?: readonly SettingsDocument[];
+  /** The reference to a source that Eddy cannot read, such as a remote config server. */
+  readonly unreadable?: SourceLine | undefined;
+  /** The selected profiles. They are unknown if the build or the environment must select them. */
+  readonly profiles?: readonly string[] | 'unknown';
+  readonly listVariants?: () => readonly ServiceSettings[];
+  /** Returns the value of Maven's `@name@`. */
+  readonly getBuildProperty?: (name: string) => string | undefined;
+  /** True if `${NAME:-default}` has the meaning that it has in a shell. */
+  readonly hasShellDefaults?: boolean;
+}
+
+/** The limits for one value. They also end circular references. */
+const maxPlaceholders = 200;
+const maxValueLength = 20_000;
+const variableName = /^[A-Z][A-Z\d_]*$/;
+const developmentProfile = /^(?:dev|development|local)$/;
+
+export class ServiceSettings {
+  readonly #sources: SettingsSources;
+  #variants: readonly ServiceSettings[] | undefined;
+
+  constructor(sources: SettingsSources = { documents: [] }) {
+    this.#sources = sources;
+  }
+
+  get variants(): readonly ServiceSettings[] {
+    this.#variants ??= this.#sources.listVariants?.() ?? [];
+    return this.#variants;
+  }
+
+  /** False if a source that Eddy cannot read may set further keys. */
+  get isComplete(): boolean {
+    return this.#sources.unreadable === undefined;
+  }
+
+  /** Returns undefined if the key is certainly not set. The items of a list are separated by commas. */
+  get(key: string): Fact<string> | undefined {
+    return this.#combine((settings) => settings.#getOwn(key));
+  }
+
+  /** Replaces the placeholders in a text, such as `${a:${b:c}}-x`. */
+  expand(text: string, source: SourceLine): Fact<string> {
+    const fact = this.#combine((settings) => settings.#expandOwn(text, source)) ?? {
+      kind: 'unknown',
+      source,
+    };
+    const key = /\$\{([^{}:]+):/.exec(text)?.[1];
+    if (fact.kind !== 'known' || key === undefined || this.#hasProfile() || this.find(key)) return fact;
+    // Developers select such a profile in their IDE, so its value is more likely than the default.
+    const overrides = this.variants.filter(
+      (other) => other.#hasProfile(developmentProfile) && other.find(key),
+    );
+    return agree(overrides.map((other) => other.#expandOwn(text, source))) ?? fact;
+  }
+
+  /** Returns the settings below a prefix, by the rest of their keys as written. '' selects all settings. */
+  getBelow(prefix: string): ReadonlyMap<string, Fact<string>> {
+    const start = prefix === '' ? '' : `${relaxKey(prefix).replace(/\.$/, '')}.`;
+    const keys = new Map<string, string>();
+    for (const settings of [...this.variants, this])
+      for (const { key } of settings.list(start)) keys.set(relaxKey(key), key);
+    const depth = start.split('.').length - 1;
+    const facts = new Map<string, Fact<string>>();
+    for (const key of keys.values()) {
+      const fact = this.get(key);
+      if (fact !== undefined) facts.set(key.split('.').slice(depth).join('.'), fact);
+    }
+    return facts;
+  }
+
+  /** Lists the unexpanded settings whose relaxed keys begin with `start`, including overridden ones. */
+  list(start = ''): readonly Setting[] {
+    const { documents, environment = [] } = this.#sources;
+    const found: Setting[] = [];
+    for (const document of [...documents, ...environment])
+      for (const [key, setting] of document) if (key.startsWith(start)) found.push(setting);
+    return found;
+  }
+
+  /** Returns the unexpanded setting with the highest precedence. It ignores the variants. */
+  find(key: string): Setting | undefined {
+    const { documents, environment = [] } = this.#sources;
+    const relaxed = relaxKey(key.replaceAll(':', '.'));
+    const variable = relaxed.replaceAll('.', '');
+    const candidates = [
+      ...documents.map((document) => document.get(relaxed)),
+      ...environment.map((document) => document.get(variable) ?? document.get(relaxed)),
+    ];
+    // `port: ${PORT}` does not refer to itself.
+    return candidates.findLast((setting) => setting && (setting.key === key || !variableName.test(key)));
+  }
+
+  #hasProfile(pattern = /./): boolean {
+    const { profiles = [] } = this.#sources;
+    return profiles !== 'unknown' && profiles.some((name) => pattern.test(name));
+  }
+
+  #combine(read: (settings: ServiceSettings) => Fact<string> | undefined): Fact<string> | undefined {
+    const own = read(this);
+    if (own === undefined && this.#hasProfile()) return undefined;
+    if (own?.kind === 'known' && this.#sources.profiles !== 'unknown') return own;
+    const others = this.variants.flatMap((variant) => read(variant) ?? []);
+    if (own?.kind === 'unknown') return agree(others.filter(({ kind }) => kind !== 'unknown')) ?? own;
+    if (own && others.every((other) => getValue(other) === own.value)) return own;
+    return agree(others);
+  }
+
+  #getOwn(key: string): Fact<string> | undefined {
+    const setting = this.find(key);
+    if (setting !== undefined) return this.#expandOwn(setting.text, setting.source);
+    return this.isComplete ? undefined : { kind: 'unknown', source: this.#sources.unreadable };
+  }
+
+  #expandOwn(text: string | undefined, source: SourceLine): Fact<string> {
+    const value = this.#substitute(text, { remaining: maxPlaceholders });
+    return value === undefined ? { kind: 'unknown', source } : { kind: 'known', value, source };
+  }
+
+  #substitute(text: string | undefined, budget: { remaining: number }): string | undefined {
+    if (text === undefined || text.length > maxValueLength) return undefined;
+    const match = /\$\{|@([\w.-]+)@/.exec(text);
+    if (match === null) return text;
+    if (--budget.remaining < 0) return undefined;
+    const { 0: opening, 1: property, index } = match;
+    const end = property ? index + opening.length - 1 : findOutsideBraces(text, '}', index + 2);
+    if (end === text.length) return undefined;
+    const replacement = property
+      ? this.#sources.getBuildProperty?.(property)
+      : this.#lookUpPlaceholder(text.slice(index + 2, end), budget);
+    const parts = [replacement, text.slice(end + 1)].map((part) => this.#substitute(part, budget));
+    return parts.includes(undefined) ? undefined : text.slice(0, index) + parts.join('');
+  }
+
+  #lookUpPlaceholder(content: string, budget: { remaining: number }): string | undefined {
+    const colon = findOutsideBraces(content, ':', 0);
+    const key = this.#substitute(content.slice(0, colon), budget);
+    if (key === undefined || /^random\.|^HOSTNAME$|^user\.name$/.test(key)) return undefined;
+    const setting = this.find(key);
+    if (setting !== undefined) return setting.text;
+    if (colon === content.length || !(this.isComplete || variableName.test(key))) return undefined;
+    const fallback = content.slice(colon + 1);
+    return this.#sources.hasShellDefaults ? fallback.replace(/^-/, '') : fallback;
+  }
+}
+
+/** Returns undefined for a missing or unknown fact. */
+export function getValue(fact: Fact<string> | undefined): string | undefined {
+  return fact?.kind === 'unknown' ? undefined : fact?.value;
+}
+
+function agree(facts: readonly Fact<string>[]): Fact<string> | undefined {
+  if (facts.length === 0) return undefined;
+  const [value, ...others] = new Set(facts.map(getValue));
+  if (value !== undefined && others.length === 0)
+    return { kind: 'inferred', value, reason: 'inactive-profile' };
+  return { kind: 'unknown', source: facts.find((fact) => fact.kind !== 'inferred')?.source };
+}
+
+/** Returns the length of the text if the character is not found. */
+function findOutsideBraces(text: string, character: string, start: number): number {
+  for (let index = start, depth = 0; index < text.length; index++) {
+    if (depth === 0 && text[index] === character) return index;
+    if (text[index] === '{') depth++;
+    if (text[index] === '}') depth--;
+  }
+  return text.length;
+}

@@ -1,0 +1,83 @@
+/**
+ * Parses a configuration file into flat documents. Secrets are dropped here, so that no placeholder can copy
+ * one into a fact.
+ */
+import { relaxKey } from '../../base/clientConfig.ts';
+import { LineIndex } from '../../base/lineIndex.ts';
+import { addTo } from '../../base/multimap.ts';
+import { parseProperties } from '../../base/properties.ts';
+import type { ConfigEntry, ConfigNode } from '../../scan/text/configTree.ts';
+import { parseJsonTree } from '../../scan/text/jsonTree.ts';
+import { parseEnvironmentTree, parseIniTree } from '../../scan/text/properties.ts';
+import { parseYamlTrees } from '../../scan/text/yamlTree.ts';
+import type { Setting, SettingsDocument } from './serviceSettings.ts';
+
+/** Aliases can make a YAML tree much larger than its text. */
+const maxNodes = 50_000;
+const maxKeyLength = 1_000;
+const secretKey =
+  /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas.config|user.info|(?:api|access|private|secret|store).?key|(?:\b|_)(?:pass|pwd))$/i;
+const secretValue = /:\/\/[^\s/@:]*:[^\s/@]+@|password\s*=|^\{cipher\}|^ENC\(|PRIVATE KEY/i;
+
+/** Returns undefined if the file exceeds a limit. */
+export function parseSettingsFile(path: string, text: string): readonly SettingsDocument[] | undefined {
+  const lines = new LineIndex(text);
+  let remainingNodes = maxNodes;
+  const documents = parseTrees(path, text).map((tree) => {
+    const document = new Map<string, Setting>();
+    const add = (key: string, value: string, start: number): void => {
+      const source = { path, line: lines.lineAt(start) };
+      document.set(toLookupKey(key), { key, text: hideSecret(key, value.trim()), source });
+    };
+    const visit = (node: ConfigNode, key: string): void => {
+      if (key.length > maxKeyLength) remainingNodes = 0;
+      if (--remainingNodes < 0) return;
+      if (node.kind === 'text') add(key, node.value, node.start);
+      else for (const [name, child] of listChildren(node)) visit(child, key === '' ? name : `${key}.${name}`);
+    };
+    visit(tree, '');
+    return joinLists(document);
+  });
+  return remainingNodes < 0 ? undefined : documents;
+}
+
+export function hideSecret(key: string, text: string): string | undefined {
+  const isSecret = secretKey.test(key) && !/(?:topics?|groups?)[._-]/i.test(key);
+  return isSecret || secretValue.test(text) ? undefined : text;
+}
+
+/** Retains the profile prefix of Quarkus, as in `%dev.key`. */
+function toLookupKey(key: string): string {
+  return (/^%[^.]*\./.exec(key)?.[0] ?? '') + relaxKey(key);
+}
+
+function listChildren(
+  node: Exclude<ConfigNode, { kind: 'text' }>,
+): readonly (readonly [string, ConfigNode])[] {
+  if (node.kind === 'list') return node.items.map((item, index) => [String(index), item]);
+  return node.entries.map(({ key, value }) => [key.replace(/^\[|\]/g, '').replace(/\.?\[/g, '.'), value]);
+}
+
+/** Adds each list of scalars under its own key, separated by commas. */
+function joinLists(document: Map<string, Setting>): SettingsDocument {
+  const lists = new Map<string, Setting[]>();
+  for (const item of document.values())
+    if (/\.\d+$/.test(item.key)) addTo(lists, item.key.replace(/\.\d+$/, ''), item);
+  for (const [key, items] of lists) {
+    const texts = items.map(({ text }) => text);
+    const text = texts.includes(undefined) ? undefined : hideSecret(key, texts.join(','));
+    if (items[0]?.key === `${key}.0`) document.set(toLookupKey(key), { ...items[0], key, text });
+  }
+  return document;
+}
+
+function parseTrees(path: string, text: string): readonly ConfigNode[] {
+  if (/\.ya?ml$/.test(path)) return parseYamlTrees(text, { isComplete: true });
+  if (path.endsWith('.json')) return [parseJsonTree(text) ?? []].flat();
+  if (path.endsWith('.ini')) return [parseIniTree(text)];
+  if (!path.endsWith('.properties')) return [parseEnvironmentTree(text)];
+  const documents = new Map<number, ConfigEntry[]>();
+  for (const { document, key, keyStart, value, valueStart } of parseProperties(text))
+    addTo(documents, document, { key, keyStart, value: { kind: 'text', value, start: valueStart } });
+  return [...documents.values()].map((entries) => ({ kind: 'map', entries }));
+}

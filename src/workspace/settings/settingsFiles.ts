@@ -1,0 +1,66 @@
+/** The configuration files of a folder. Each is parsed on first use, and is never cached on disk. */
+import { addTo } from '../../base/multimap.ts';
+import type { SettingsDocument } from './serviceSettings.ts';
+import { parseSettingsFile } from './settingsFile.ts';
+
+/** Parsed files by path. The next scan reuses an entry if its text is unchanged. */
+export type ParsedSettings = Map<
+  string,
+  { text: string; documents: readonly SettingsDocument[] | undefined }
+>;
+
+const settingsPath = /\.(?:ya?ml|properties|json|ini|env)$|(?:^|\/)\.env[\w.-]*$/;
+
+export class SettingsFiles {
+  readonly paths: readonly string[];
+  /** Returns '' for a missing file. */
+  readonly readText: (path: string) => string;
+  readonly #byFolder = new Map<string, string[]>();
+  readonly #parsed: ParsedSettings;
+  readonly #currentPaths = new Set<string>();
+
+  constructor(
+    paths: readonly string[],
+    readText: (path: string) => string,
+    parsed: ParsedSettings = new Map(),
+  ) {
+    this.paths = paths.filter((path) => settingsPath.test(path));
+    this.readText = readText;
+    this.#parsed = parsed;
+    for (const path of this.paths) addTo(this.#byFolder, joinPath(path, '..'), path);
+  }
+
+  listFolder(folder: string): readonly string[] {
+    return this.#byFolder.get(folder) ?? [];
+  }
+
+  has(path: string): boolean {
+    return this.listFolder(joinPath(path, '..')).includes(path);
+  }
+
+  /** Returns undefined if the file exceeds a limit. */
+  read(path: string): readonly SettingsDocument[] | undefined {
+    if (!this.has(path)) return [];
+    if (!this.#currentPaths.has(path)) {
+      this.#currentPaths.add(path);
+      const text = this.readText(path);
+      if (this.#parsed.get(path)?.text !== text)
+        this.#parsed.set(path, { text, documents: parseSettingsFile(path, text) });
+    }
+    return this.#parsed.get(path)?.documents;
+  }
+}
+
+/** Joins and normalises relative paths. The root is `.`. */
+export function joinPath(...paths: readonly string[]): string {
+  const parts: string[] = [];
+  for (const part of paths.join('/').split('/')) {
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (part !== '.' && part !== '') parts.push(part);
+  }
+  return parts.join('/') || '.';
+}
+
+export function getBaseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}

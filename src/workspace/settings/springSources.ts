@@ -1,0 +1,232 @@
+/**
+ * Orders the documents of a Spring Boot application. From the lowest precedence: `@PropertySource`,
+ * `bootstrap` files, the classpath, the working directory. A profile's file overrides the plain files of its
+ * group, and an import overrides the importing document. The first resource on the classpath hides the others
+ * of that name.
+ */
+import { isTestPath, nearestFiles } from '../../base/projectPaths.ts';
+import type { SourceLine } from '../model/fact.ts';
+import { listProfiles, matchesProfiles } from './profiles.ts';
+import { getValue, ServiceSettings, type SettingsDocument, type SettingsSources } from './serviceSettings.ts';
+import { getBaseName, joinPath, type SettingsFiles } from './settingsFiles.ts';
+
+export interface JvmApplication {
+  readonly files: SettingsFiles;
+  readonly folder: string;
+  /** The resource folders, in the order of the classpath. */
+  readonly classpath: readonly string[];
+  readonly propertySources: readonly PropertySource[];
+  readonly getBuildProperty: (name: string) => string | undefined;
+}
+
+export interface PropertySource extends SourceLine {
+  /** Undefined if the annotation's value cannot be resolved. */
+  readonly location: string | undefined;
+}
+
+export interface ProfiledSources extends SettingsSources {
+  /** All profiles for which the application has settings. */
+  readonly declaredProfiles: ReadonlySet<string>;
+}
+
+/** The last extension has the highest precedence. */
+export const extensions = ['.yaml', '.yml', '.properties'];
+const maxFiles = 200;
+
+/** @param profile replaces the profiles that the files activate */
+export function readSpringSources(
+  application: JvmApplication,
+  environment: readonly SettingsDocument[],
+  profile?: string,
+): ProfiledSources {
+  const { documents, declaredProfiles, getBuildProperty } = new SpringLoader(application, environment);
+  const initial = new ServiceSettings({ documents, environment, getBuildProperty });
+  const getList = (key: string) => splitList(getValue(initial.get(`spring.profiles.${key}`)));
+  const [selected = []] = [splitList(profile), getList('active'), getList('default')].filter(
+    (list) => list[0],
+  );
+  const included = documents.flatMap((document) => {
+    const setting = document.get('spring.profiles.include');
+    return splitList(setting && getValue(initial.expand(setting.text ?? '', setting.source)));
+  });
+  const active = new Set<string>();
+  const activate = (name: string): void => {
+    if (active.has(name) || active.size >= maxFiles) return;
+    active.add(name);
+    getList(`group.${name}`).forEach(activate);
+  };
+  [...included, ...selected].forEach(activate);
+  if (active.size === 0) activate('default');
+  const loader = new SpringLoader(application, environment, [...active]);
+  const isUnknown = profile === undefined && initial.get('spring.profiles.active')?.kind === 'unknown';
+  const groups = [...initial.getBelow('spring.profiles.group').keys()].filter((key) => !key.includes('.'));
+  return {
+    ...loader,
+    profiles: isUnknown ? 'unknown' : selected,
+    declaredProfiles: new Set([...declaredProfiles, ...loader.declaredProfiles, ...groups]),
+  };
+}
+
+export function splitList(text: string | undefined): readonly string[] {
+  return (text ?? '').split(/[,;]/).flatMap((item) => item.trim() || []);
+}
+
+class SpringLoader {
+  readonly documents: SettingsDocument[] = [];
+  readonly declaredProfiles = new Set<string>();
+  readonly environment: readonly SettingsDocument[];
+  readonly getBuildProperty: JvmApplication['getBuildProperty'];
+  unreadable: SourceLine | undefined;
+  readonly #application: JvmApplication;
+  /** Undefined in the first pass, which reads only the documents that can activate profiles. */
+  readonly #profiles: readonly string[] | undefined;
+  readonly #loadedPaths = new Set<string>();
+  #serverImport: { readonly position: number; readonly source: SourceLine } | undefined;
+
+  constructor(
+    application: JvmApplication,
+    environment: readonly SettingsDocument[],
+    profiles?: readonly string[],
+  ) {
+    this.#application = application;
+    this.#profiles = profiles;
+    this.environment = environment;
+    this.getBuildProperty = application.getBuildProperty;
+    this.#addGroup(application.classpath, ['bootstrap', 'config/bootstrap']);
+    for (const roots of [application.classpath, [application.folder]])
+      this.#addGroup(roots, ['application', 'config/application']);
+    this.#addConfigServer();
+    if (profiles === undefined) return;
+    this.#insertAt(0, () => {
+      for (const { location, ...source } of application.propertySources) {
+        const name = location && getValue(this.#current.expand(location, source));
+        const path = name && this.#locate(...this.#parseLocation(name, application.classpath));
+        if (path) this.#addFile(path);
+        else this.unreadable ??= source;
+      }
+    });
+  }
+
+  get #current(): ServiceSettings {
+    return new ServiceSettings({ ...this, unreadable: undefined });
+  }
+
+  #insertAt(position: number, add: () => void): void {
+    const { length } = this.documents;
+    add();
+    this.documents.splice(position, 0, ...this.documents.splice(length));
+  }
+
+  #locate(roots: readonly string[], name: string): string | undefined {
+    return roots.map((root) => joinPath(root, name)).find((path) => this.#application.files.has(path));
+  }
+
+  /** Adds the plain files and then those of the profiles. Returns false if there are none. */
+  #addGroup(roots: readonly string[], names: readonly string[], endings = extensions): boolean {
+    const siblings = roots.flatMap((root) =>
+      names.flatMap((name) => {
+        const stem = joinPath(root, name);
+        const paths = this.#application.files.listFolder(joinPath(stem, '..'));
+        return paths.flatMap((path) => (path.startsWith(stem) ? path.slice(stem.length) : []));
+      }),
+    );
+    for (const rest of siblings)
+      if (rest.startsWith('-')) this.declaredProfiles.add(rest.slice(1).replace(/\.\w+$/, ''));
+    const paths = ['', ...(this.#profiles ?? []).map((profile) => `-${profile}`)].flatMap((suffix) => {
+      const rests = endings.map((ending) => suffix + ending).filter((rest) => siblings.includes(rest));
+      return names.flatMap((name) => rests.flatMap((rest) => this.#locate(roots, name + rest) ?? []));
+    });
+    for (const path of paths) this.#addFile(path);
+    return paths.length > 0;
+  }
+
+  #addFile(path: string): void {
+    if (this.#loadedPaths.has(path)) return;
+    this.#loadedPaths.add(path);
+    const documents = this.#loadedPaths.size > maxFiles ? undefined : this.#application.files.read(path);
+    if (documents === undefined) this.unreadable ??= { path, line: 0 };
+    for (const document of (documents ?? []).filter((candidate) => this.#isActive(candidate))) {
+      this.documents.push(document);
+      const imports = document.get('spring.config.import');
+      if (imports === undefined) continue;
+      // The text is hidden if it contains the login of a config server.
+      for (const location of splitList(imports.text ?? 'configserver:'))
+        this.#addImport(location, imports.source);
+    }
+  }
+
+  #isActive(document: SettingsDocument): boolean {
+    if (!/^(?:none)?$/i.test(document.get('spring.config.activate.oncloudplatform')?.text ?? ''))
+      return false;
+    const condition = (document.get('spring.config.activate.onprofile') ?? document.get('spring.profiles'))
+      ?.text;
+    if (!condition) return true;
+    for (const profile of listProfiles(condition)) this.declaredProfiles.add(profile);
+    return this.#profiles !== undefined && matchesProfiles(condition, new Set(this.#profiles));
+  }
+
+  #addImport(text: string, source: SourceLine): void {
+    const location = getValue(this.#current.expand(text, source)) ?? text;
+    if (location === '') return;
+    if (location.includes('configserver:')) {
+      this.#serverImport = { position: this.documents.length, source };
+      return;
+    }
+    const { classpath, folder } = this.#application;
+    const [roots, name] = this.#parseLocation(location, [joinPath(source.path, '..'), ...classpath, folder]);
+    const [, stem = name, extension = ''] = /^(.*[^/])(\.\w+)$/.exec(name) ?? [];
+    const isFound = name.endsWith('/')
+      ? this.#addGroup(roots, [`${name}application`])
+      : this.#addGroup(roots, [stem], [extension]);
+    const isOptionalFile = location.startsWith('optional:') && !name.includes(':');
+    if (!isFound && !isOptionalFile) this.unreadable ??= source;
+  }
+
+  #parseLocation(
+    location: string,
+    defaultRoots: readonly string[],
+  ): [roots: readonly string[], name: string] {
+    const { classpath, folder } = this.#application;
+    const [, scheme, name = ''] = /^(?:optional:)?(?:(classpath\*?|file):)?([^[]*)/.exec(location) ?? [];
+    if (scheme === undefined) return [defaultRoots, name];
+    // An IDE starts the application in the root of the project.
+    return [scheme === 'file' ? [folder, '.'] : classpath, name];
+  }
+
+  /** The server's folder is the one that has a file with the application's name. */
+  #addConfigServer(): void {
+    const { files, folder } = this.#application;
+    const settings = this.#current;
+    const source = this.#serverImport?.source ?? settings.list('spring.cloud.config.')[0]?.source;
+    const hasBootstrap = [...this.#loadedPaths].some((path) => getBaseName(path).startsWith('bootstrap'));
+    if (source === undefined && !hasBootstrap) return;
+    if (getValue(settings.get('spring.cloud.config.enabled')) === 'false') return;
+    if (settings.list('spring.cloud.config.server.').length > 0) return;
+    const names = splitList(
+      getValue(settings.get('spring.cloud.config.name') ?? settings.get('spring.application.name')),
+    );
+    const matches = files.paths.filter((path) => {
+      const stem = /([^/]+)\.(?:ya?ml|properties)$/.exec(path)?.[1];
+      if (!names.some((name) => `${stem}-`.startsWith(`${name}-`)) || isTestPath(path)) return false;
+      // Kubernetes manifests, workflows, API descriptions and Compose files are also named after services.
+      const keys = [...(files.read(path)?.[0]?.keys() ?? [])];
+      return !keys.some((key) =>
+        /^(?:apiversion|openapi|asyncapi|image\..*|.*\.(?:runson|image))$/.test(key),
+      );
+    });
+    const nearest = nearestFiles(
+      `${folder}/`,
+      matches.map((path) => ({ path })),
+    );
+    const [root, ...others] = new Set(nearest.map(({ path }) => joinPath(path, '..')));
+    if (root === undefined || others.length > 0) {
+      this.unreadable ??= source;
+      return;
+    }
+    // The server's own application file is not served.
+    const shared = root.endsWith('src/main/resources') ? [] : ['application'];
+    if (names.includes(getBaseName(root))) shared.unshift('../application');
+    const position = this.#serverImport?.position ?? this.documents.length;
+    this.#insertAt(position, () => this.#addGroup([root], [...shared, ...names]));
+  }
+}
