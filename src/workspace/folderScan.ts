@@ -20,6 +20,7 @@ import {
 } from './analysis/findNamesInFile.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './analysis/folderAnalysis.ts';
 import { toParsedFile } from './analysis/folderPrograms.ts';
+import { FolderSettings, readPropertySources } from './analysis/folderSettings.ts';
 import type { Grammars, Parser } from './analysis/grammars.ts';
 import { withoutInvalidTestInputs } from './analysis/invalidTestInputs.ts';
 import type { LocatedName, LocatedUse } from './analysis/locatedName.ts';
@@ -40,6 +41,7 @@ import type { Service } from './model/service.ts';
 import { isManifest } from './model/services.ts';
 import { findProgramPackages, type ProgramPackage } from './modules/goPrograms.ts';
 import { ModuleGraph } from './modules/moduleGraph.ts';
+import type { ParsedSettings } from './settings/settingsFiles.ts';
 
 /**
  * The scan yields to the event loop after this many files, so that other requests can run. This is necessary
@@ -129,6 +131,7 @@ export class FolderScan {
   readonly #folder: string;
   readonly #grammars: Grammars;
   readonly #options: FolderScanOptions;
+  readonly #parsedSettings: ParsedSettings = new Map();
   #records: Map<string, FileRecord> | undefined;
   /** The last completed scan. The analysis of an unsaved text uses its information about the other files. */
   #lastScan: { readonly analysis: FolderAnalysis; readonly linker: FolderLinker };
@@ -208,6 +211,7 @@ export class FolderScan {
       unfinishedPaths.delete(path);
     });
     await analysis.run();
+    await readPropertySources(files, this.#grammars);
     progress?.({ finished: paths.length, total: paths.length });
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
@@ -215,10 +219,11 @@ export class FolderScan {
     const modules = new ModuleGraph(
       projects.map((folder) => ({ folder, dependencies: [], isApplication: () => true })),
     );
+    const settings = new FolderSettings(this.#folder, files, modules, this.#parsedSettings);
     const linker = new FolderLinker([...analysis.results.values()], modules, origins.connectorRules);
     this.#lastScan = { analysis, linker };
     const uses = files.flatMap((file) => linker.linkUses(analysis.results.get(file)?.uses ?? []));
-    this.#scannedFiles = { files, projects, uses };
+    this.#scannedFiles = { files, projects, uses, settings };
     return {
       files: files.flatMap((file) => {
         const { path, record } = file;

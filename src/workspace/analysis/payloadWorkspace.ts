@@ -5,6 +5,7 @@ import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import { findPayloads } from '../../scan/payload/findPayloads.ts';
 import type { SourceWorkspace, TopicSite } from '../../scan/payload/payloadType.ts';
+import type { FolderSettings } from './folderSettings.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import type { SourceFile } from './sourceFile.ts';
 
@@ -16,18 +17,27 @@ const maxParsedLength = 256 * 1024;
 export interface ScannedFiles {
   readonly files: readonly SourceFile[];
   readonly projects: readonly string[];
+  readonly settings?: Pick<FolderSettings, 'getSettings' | 'modules'>;
 }
 
-/** Loads each grammar when a reader first needs it. */
-export async function readPayloads(
+export function readPayloads(
   site: TopicSite,
   scanned: ScannedFiles,
   grammars: Grammars,
 ): Promise<readonly DeclaredPayload[]> {
+  return readSources(scanned, grammars, (workspace) => findPayloads(site, workspace));
+}
+
+/** Loads each grammar when the reader first needs it. */
+export async function readSources<Result>(
+  scanned: ScannedFiles,
+  grammars: Grammars,
+  read: (workspace: SourceWorkspace) => Result,
+): Promise<Result> {
   const workspace = new PayloadWorkspace(scanned, grammars);
   for (;;) {
     try {
-      return findPayloads(site, workspace);
+      return read(workspace);
     } catch (error) {
       if (!(error instanceof GrammarNotLoaded)) throw error;
       await grammars.load(error.grammar);

@@ -18,6 +18,7 @@ import { createWordSet, type WordSet } from '../../scan/code/wordSet.ts';
 import { isGenerated } from '../../scan/generated.ts';
 import type { Recogniser } from '../../scan/recogniser.ts';
 import { describeError, type SkippedFile } from '../files/walk.ts';
+import type { PropertySource } from '../settings/springSources.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
 import { mayNameTopics } from './findNamesInFile.ts';
 import { type LocatedName, locateNames } from './locatedName.ts';
@@ -54,6 +55,9 @@ export interface FileRecord {
    */
   index?: FileIndex;
   analyses: readonly CachedAnalysis[];
+  /** True if the text passes the prefilter for `propertySources`. */
+  readonly hasPropertySource?: boolean;
+  propertySources?: readonly PropertySource[];
 }
 
 interface FileIndex {
@@ -189,6 +193,7 @@ function createRecord(
     labelledNames: findLabelledNames(recogniser, text),
     encoding: isGuessed ? encoding : undefined,
     analyses: [],
+    hasPropertySource: recogniser.language !== undefined && /@PropertySources?\(/.test(text),
   };
 }
 

@@ -3,8 +3,9 @@ import { relaxKey } from '../../../base/clientConfig.ts';
 import { type ConfigSetting, listSettings } from '../../text/configTree.ts';
 import { parsePropertiesTree } from '../../text/properties.ts';
 import { parseYamlTrees } from '../../text/yamlTree.ts';
+import type { SourceWorkspace } from '../payloadType.ts';
 import { listValues } from './annotations.ts';
-import type { ClassIndex } from './classIndex.ts';
+import { ClassIndex } from './classIndex.ts';
 import { evaluateText } from './evaluateText.ts';
 import { type JvmClass, listClasses } from './jvmClass.ts';
 
@@ -115,6 +116,20 @@ export class ServiceConfig {
       name !== undefined && /^[\w-]+$/.test(name) && name !== 'application' ? name : [],
     );
   }
+}
+
+/** Returns the locations in a file's `@PropertySource` annotations. An unresolved one is undefined. */
+export function findPropertySources(path: string, workspace: SourceWorkspace) {
+  const index = new ClassIndex(workspace, path);
+  return [index.readFile(path) ?? []]
+    .flat()
+    .flatMap(listClasses)
+    .flatMap((owner) =>
+      owner.annotations
+        .filter(({ name }) => /^PropertySources?$/.test(name))
+        .flatMap((annotation) => listValues(annotation, 'value'))
+        .map((node) => ({ ...index.locate(owner, node), location: evaluateText(node, owner, index) })),
+    );
 }
 
 export function isTestFile(path: string): boolean {

@@ -1,0 +1,49 @@
+/** Reads the settings of a scan's services on demand. */
+import { join } from 'node:path';
+import { isTestPath } from '../../base/projectPaths.ts';
+import { readSmallFileSync } from '../../base/readSmallFile.ts';
+import { findPropertySources } from '../../scan/payload/jvm/serviceConfig.ts';
+import type { ModuleGraph } from '../modules/moduleGraph.ts';
+import { readServiceSettings } from '../settings/readServiceSettings.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
+import { type ParsedSettings, SettingsFiles } from '../settings/settingsFiles.ts';
+import type { Grammars } from './grammars.ts';
+import { readSources } from './payloadWorkspace.ts';
+import type { SourceFile } from './sourceFile.ts';
+
+export class FolderSettings {
+  readonly files: SettingsFiles;
+  readonly modules: ModuleGraph;
+  readonly #sources: readonly SourceFile[];
+  readonly #services = new Map<string, ServiceSettings>();
+
+  constructor(folder: string, files: readonly SourceFile[], modules: ModuleGraph, parsed: ParsedSettings) {
+    const paths = files.flatMap((file) => (file.language ? [] : file.path));
+    this.files = new SettingsFiles(paths, (path) => readSmallFileSync(join(folder, path)), parsed);
+    this.modules = modules;
+    this.#sources = files.filter(({ record }) => record.propertySources?.length);
+  }
+
+  readonly getSettings = (serviceFolder: string): ServiceSettings => {
+    const settings = this.#services.get(serviceFolder) ?? this.#read(serviceFolder);
+    this.#services.set(serviceFolder, settings);
+    return settings;
+  };
+
+  #read(folder: string): ServiceSettings {
+    const libraries = this.modules.listLibraries(folder);
+    const propertySources = this.#sources
+      .filter(({ path }) => [folder, ...libraries].includes(this.modules.findModule(path)))
+      .flatMap(({ record }) => record.propertySources ?? []);
+    return readServiceSettings(this.files, folder, libraries, propertySources);
+  }
+}
+
+/** Fills in `FileRecord.propertySources`. It may have to load a grammar, so it cannot be done on demand. */
+export async function readPropertySources(files: readonly SourceFile[], grammars: Grammars): Promise<void> {
+  for (const { path, record } of files)
+    if (record.hasPropertySource && !isTestPath(path))
+      record.propertySources ??= await readSources({ files, projects: [] }, grammars, (workspace) =>
+        findPropertySources(path, workspace),
+      );
+}
