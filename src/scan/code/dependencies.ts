@@ -15,6 +15,8 @@ export const fileKeyPrefix = '/';
  * more than `maxKeys`.
  */
 export const wholeProjectKey = '*';
+/** The prefix of a key that has the arguments of `OutlineIndex.expandAlias`, on separate lines. */
+export const aliasKeyPrefix = '@';
 const maxKeys = 1_000;
 
 /**
@@ -56,6 +58,10 @@ export class Dependencies {
       findDeclaring: (name, family) => {
         this.#add(outlineKey(family, name));
         return outlines.findDeclaring(name, family);
+      },
+      expandAlias: (specifier, importer) => {
+        this.#add(`${aliasKeyPrefix}${specifier}\n${importer}`);
+        return outlines.expandAlias(specifier, importer);
       },
       findReExporting: (family) => {
         this.#add(outlineKey(family, ''));

@@ -5,7 +5,7 @@
 import { selfReference } from './callPatterns.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
 import { Dependencies } from './dependencies.ts';
-import { type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
+import { findStaticImports, type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
 import {
   type Argument,
   type Call,
@@ -56,7 +56,9 @@ export class ExternalSymbols {
   resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
     const root = findChainRoot(expression);
     if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
-    return this.locateSymbol(root.name, findFirstMember(expression)).flatMap(({ path, names }) => {
+    const symbols = this.locateSymbol(root.name, findFirstMember(expression));
+    const locations = symbols.length > 0 ? symbols : this.#locateStaticMember(root.name);
+    return locations.flatMap(({ path, names }) => {
       const translated = translateChain(expression, names, (call) =>
         this.exportArguments(path, call, resolveStrings),
       );
@@ -137,6 +139,12 @@ export class ExternalSymbols {
   isImported(name: string): boolean {
     this.#importedNames ??= new Set(this.#file.importContext.imports.map(({ local }) => local));
     return this.#importedNames.has(name);
+  }
+
+  #locateStaticMember(name: string): readonly SymbolLocation[] {
+    return findStaticImports(name, this.#file.importContext, this.#outlines).filter(({ path, names: [owner = ''] }) =>
+      this.inspect(path, ({ scopes }) => scopes.getMembers(owner, name).length > 0),
+    );
   }
 
   #isExternal(root: Reference): boolean {

@@ -4,6 +4,7 @@
  * properties that other files use as topics). Then it resolves each site to string literals, which may be in
  * other files.
  */
+import { isDeadLetterTopic } from './isDeadLetterTopic.ts';
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { formatAccessPath } from './accessPath.ts';
 import { messageWord } from './callPatterns.ts';
@@ -129,7 +130,8 @@ export function findNames(
     const recordOffsets = values
       .resolve(value)
       .flatMap((resolved) => (resolved.kind === 'call' ? [resolved.offset] : []));
-    findings.addUnknownUse(use, siteSinks.map(sinkId), recordOffsets);
+    const isDeadLetter = use.role === 'writes' && texts.length === 0 && isDeadLetterTopic(value, scopes, values);
+    findings.addUnknownUse(isDeadLetter ? { ...use, isDeadLetter } : use, siteSinks.map(sinkId), recordOffsets);
   }
   for (const text of findSiblingConstants(program, (start) => findings.hasNameAt(start)))
     if (!findings.hasNameAt(text.start)) findings.add(text, {});

@@ -56,9 +56,6 @@ export class FindingsCollector {
   }
 
   add(text: StringLiteral, { through, use, tentative = use?.tentative }: Omit<TopicSite, 'value'>): void {
-    // If the prefix of a setting key is unknown, the key is only a guess and may not match any setting.
-    if (use !== undefined && tentative === undefined && text.setting?.startsWith(unknownPrefix) !== true)
-      this.#resolvedOffsets.add(use.offset);
     const expanded =
       text.setting === undefined ? this.#expand(text) : { names: [], topicProperties: [text.setting] };
     for (const setting of expanded.topicProperties ?? []) {
@@ -116,6 +113,9 @@ export class FindingsCollector {
 
   #addUse(use: TopicCallSite | undefined, topic: Pick<TopicUse, 'name' | 'setting'>): void {
     if (use === undefined || use.certainty === 'nameOnly') return;
+    // If the prefix of a setting key is unknown, the key is only a guess and may not match any setting.
+    if (use.tentative === undefined && topic.setting?.startsWith(unknownPrefix) !== true)
+      this.#resolvedOffsets.add(use.offset);
     this.#uses.set(`${use.offset} ${use.role} ${use.tentative} ${topic.name} ${topic.setting}`, {
       ...use,
       ...topic,

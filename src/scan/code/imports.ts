@@ -4,7 +4,7 @@
  * names.
  */
 import { nearestFiles } from '../../base/projectPaths.ts';
-import type { LanguageFamily, Outline } from './outline.ts';
+import { type LanguageFamily, type Outline, toModuleParts } from './outline.ts';
 import type { Import } from './program.ts';
 
 /** The properties of a file that determine which symbols it can see. */
@@ -21,6 +21,8 @@ export interface OutlineIndex {
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
   /** Returns the files of the language family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
+  /** Returns the paths that a JavaScript module specifier may stand for, according to `tsconfig.json`. */
+  expandAlias(specifier: string, importer: string): readonly string[];
 }
 
 /** The file that declares a symbol, and the symbol's qualified name there: `ORDERS` or `Topics.ORDERS`. */
@@ -35,6 +37,7 @@ export interface SymbolLocation {
 
 /** The name of a JavaScript default export. */
 const defaultExport = 'default';
+const maxBarrelDepth = 4;
 const familiesWithPackageScope: ReadonlySet<LanguageFamily> = new Set(['jvm', 'go', 'csharp', 'php']);
 
 /**
@@ -63,6 +66,18 @@ export function resolveSymbol(
     importer.path,
     candidates.filter(({ path }) => !seen.has(path) && seen.add(path)),
   );
+}
+
+/**
+ * Returns the classes that may have a member because of `import static Topics.*` or `using static Topics`.
+ * Outlines do not list members, so the caller must check each class.
+ */
+export function findStaticImports(name: string, importer: ImportContext, outlines: OutlineIndex): readonly SymbolLocation[] {
+  if (importer.family !== 'jvm' && importer.family !== 'csharp') return [];
+  return importer.imports
+    .filter(({ module, local }) => local === undefined && /\.[A-Z]\w*$/.test(module))
+    .flatMap(({ module }) => nearestFiles(importer.path, resolveImport(`${module}.${name}`, undefined, importer, outlines)))
+    .filter(({ path }) => path !== importer.path);
 }
 
 /** Django's `settings` object has the variables of `settings.py`, or of the files in a `settings` folder. */
@@ -131,13 +146,27 @@ function findInModule(
   if (moduleParts.length === 0) return [];
   const declaring = outlines.findDeclaring(name, importer.family);
   if (declaring.length === 0) return [];
-  const barrels = outlines
-    .findReExporting(importer.family)
-    .filter((barrel) => matchesModule(moduleParts, barrel));
-  const modules = [moduleParts, ...barrels.flatMap(getReExportedModules)];
-  return declaring
-    .filter((file) => modules.some((candidate) => matchesModule(candidate, file)))
-    .map(({ path }) => ({ path, names }));
+  const mayBeAlias = importer.family === 'javascript' && moduleParts[0] !== '';
+  const targets = mayBeAlias ? outlines.expandAlias(moduleParts.join('/'), importer.path) : [];
+  const barrels = outlines.findReExporting(importer.family);
+  for (const parts of [...targets.map((target) => ['', ...toModuleParts(target.replace(/(?:\.[cm]?[jt]sx?)?$/, '.ts'))]), moduleParts]) {
+    const files = filterExported(parts, declaring, barrels);
+    if (files.length > 0) return files.map(({ path }) => ({ path, names }));
+  }
+  return [];
+}
+
+/** Returns the files that belong to a module, or that it re-exports through barrel files. */
+function filterExported(moduleParts: readonly string[], files: readonly Outline[], barrels: readonly Outline[]): readonly Outline[] {
+  let modules = [moduleParts];
+  const isIncluded = (file: Outline): boolean => modules.some((parts) => matchesModule(parts, file));
+  for (let depth = 0; depth < maxBarrelDepth; depth++) {
+    const previousCount = modules.length;
+    modules = [moduleParts, ...barrels.filter(isIncluded).flatMap(getReExportedModules)];
+    const matches = files.filter(isIncluded);
+    if (matches.length > 0 || modules.length === previousCount) return matches;
+  }
+  return [];
 }
 
 /**
@@ -166,7 +195,7 @@ function splitModule(
     case 'javascript': {
       const parts = module.replace(/\.[cm]?[jt]sx?(?=$|\/)/, '').split('/');
       if (parts[0] === '.' || parts[0] === '..') return resolveRelative(folder, parts);
-      return /^[@~#]$/.test(parts[0] ?? '') ? parts.slice(1) : parts;
+      return parts;
     }
     case 'python': {
       const dots = /^\.*/.exec(module)?.[0].length ?? 0;
@@ -176,7 +205,7 @@ function splitModule(
     case 'rust':
       return module.split('::').filter((part) => !/^(?:crate|self|super)$/.test(part));
     default:
-      return module.split(/[.\\:]+/).filter((part) => part !== '');
+      return module.split(/[.\\:]+/).filter((part) => part !== '' && part !== 'Companion');
   }
 }
 
@@ -205,6 +234,8 @@ function matchesModule(
     // A nested class is imported through the top-level class, which is named like the file.
     return requested === declared || (family === 'jvm' && requested === `${declared}.${file.at(-1)}`);
   }
+  // A bundler may define these aliases for the source root.
+  if (/^[@~#]$/.test(parts[0] ?? '')) return parts.length > 1 && isSuffixOf(parts.slice(1), file);
   return isSuffixOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
 }
 

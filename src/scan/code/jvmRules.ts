@@ -2,6 +2,7 @@
  * Rules for Java and Kotlin libraries: Kafka's own clients, Kafka Streams, and the frameworks that are built
  * on them.
  */
+import { unknownValue } from './program.ts';
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 import {
@@ -34,6 +35,8 @@ const builder = /builder|topology|^streams?$|^sb$/i;
 
 const annotations: readonly LibraryRule[] = [
   { form: 'annotation', name: /^(?:KafkaListener|KafkaListeners|BatchKafkaListener)$/, topicAt: ['topics'] },
+  // The topics that match a pattern are known only at run time.
+  { form: 'annotation', name: /^KafkaListener$/, topicAt: ['topicPattern'], extract: (patterns) => patterns.map(() => unknownValue) },
   { form: 'annotation', name: /^(?:TopicPartition)$/, topicAt: ['topic'], role: 'reads' },
   { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, topicAt: ['topics', 'value', '0'] },
   { form: 'annotation', name: /^Consumer$/, topicAt: ['topics'], library: kafkaCdi },

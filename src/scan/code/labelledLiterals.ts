@@ -34,13 +34,27 @@ export function findLabelledLiterals(text: string): readonly NameOccurrence[] {
     const before = text.slice(Math.max(0, index - 200), index);
     // A quoted key in lower case usually belongs to the body of a message or a response.
     if (/^topic["']/.test(match) || otherLabel.test(match.slice(0, -name.length))) continue;
-    if (commentStart.test(before.slice(before.lastIndexOf('\n') + 1))) continue;
+    const lineStart = before.slice(before.lastIndexOf('\n') + 1);
+    if (commentStart.test(lineStart) || isInSentence(lineStart, match) || isOtherClass(lineStart, match)) continue;
     const after = text.slice(index, index + 200);
     if (mentionsOtherBroker(before + after) || isArticle(before, after)) continue;
     const end = index + match.length - 1;
     if (literals.push({ name, start: end - name.length, end, tentative: 'label' }) === maxLiterals) break;
   }
   return literals.length > 0 && isForOtherBroker(text) ? [] : literals;
+}
+
+/** Returns true if the label is inside a string, such as a test's title or an error text. SQL is code. */
+function isInSentence(lineStart: string, match: string): boolean {
+  const isQuotedKey = /^\w+["']/.test(match);
+  const openString = /["'`].*/.exec(lineStart.replace(/^(?:[^"'`]|"[^"]*"|'[^']*'|`[^`]*`)*/, ''))?.[0];
+  return !isQuotedKey && openString !== undefined && !/\b(?:WHERE|where|SET|AND|DEFAULT)\b/.test(openString + match);
+}
+
+/** Returns true for a constructor such as `Topic("news")`. The library rules cover Kafka's own classes. */
+function isOtherClass(lineStart: string, match: string): boolean {
+  const prefix = /(?:\bnew\s+[\w.]*|(?<![\w.@[])(?:[A-Z]\w*)?)$/.exec(lineStart)?.[0];
+  return /^Topic\s*\(/.test(match) && prefix !== undefined && !/Kafka|New|Create|With/.test(prefix);
 }
 
 /** Tests the other properties of the object or call that contains the label. */

@@ -70,7 +70,7 @@ export function createOutline(path: string, text: string): Outline | undefined {
   const reExportPattern = path.endsWith('__init__.py') ? packageImports : reExport;
   return {
     path,
-    module: path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [],
+    module: toModuleParts(path),
     family,
     package: packageDeclaration
       .exec(text)
@@ -80,6 +80,11 @@ export function createOutline(path: string, text: string): Outline | undefined {
     names: [...names],
     reExports: [...text.matchAll(reExportPattern)].map(([, module, rustPath]) => module ?? rustPath ?? ''),
   };
+}
+
+/** See `Outline.module`. */
+export function toModuleParts(path: string): readonly string[] {
+return path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [];
 }
 
 /** Returns the names that a JavaScript module exports, or undefined if it may export any name. */

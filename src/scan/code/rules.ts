@@ -42,6 +42,8 @@ export interface TopicCallSite extends UsePurpose {
    * The ID of the wrapper parameter or property (the sink) that this call passes the topic to. See `sinkId`.
    */
   readonly supplies?: string;
+  /** True if the call writes to a dead-letter or retry topic whose full name is unknown. */
+  readonly isDeadLetter?: true | undefined;
   /**
    * Unset for a normal use. A `nameOnly` use is never shown on the topic map. A `fallback` use is shown only
    * if the topic has no other use with the same role.
@@ -365,7 +367,8 @@ function matchesChain({ callee }: Call, { chain }: LibraryRule): boolean {
   return chain === undefined || (callee.kind === 'member' && chain.test(formatChain(callee.object)));
 }
 
-function formatChain(link: Expression): string {
+/** Formats a chain of members and calls, with only the first argument of each call. */
+export function formatChain(link: Expression): string {
   if (link.kind === 'call')
     return `${formatChain(link.callee)}(${expressionText(link.arguments[0]?.value ?? unknownValue)})`;
   return link.kind === 'member' ? `${formatChain(link.object)}.${link.name}` : expressionText(link);

@@ -8,7 +8,7 @@ import { addTo } from '../../base/multimap.ts';
 import { expressionKey } from '../../scan/code/crossFileResolver.ts';
 import type { ExternalUse, FileContext, FileExports } from '../../scan/code/findNames.ts';
 import { getLanguageFamily, type LanguageFamily } from '../../scan/code/outline.ts';
-import { expressionText } from '../../scan/code/program.ts';
+import { formatChain } from '../../scan/code/rules.ts';
 import { getRequiredWords, type Sink, sinkId } from '../../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../../scan/code/wordSet.ts';
 import { type FileRecord, hashContent, type SourceFile } from './sourceFile.ts';
@@ -81,7 +81,7 @@ export class CrossFileIndex {
       const uses = this.#externalUses.get(declaringPath) ?? new Map<string, ExternalUse>();
       this.#externalUses.set(declaringPath, uses);
       const key = `${expressionKey(expression)} ${tentative}`;
-      uses.set(key, { expression, tentative, through: { name: expressionText(expression), path } });
+      uses.set(key, { expression, tentative, through: { name: formatChain(expression), path } });
     }
   }
 

@@ -3,10 +3,11 @@
  * first refers to it.
  */
 
+import { TypescriptModules } from '../../scan/payload/typescript/typescriptModules.ts';
 import { addTo } from '../../base/multimap.ts';
 import type { Language } from '../../scan/code/codeRecogniser.ts';
 import type { ParsedFile, Project, Resolution } from '../../scan/code/crossFileResolver.ts';
-import { fileKeyPrefix, outlineKey, wholeProjectKey } from '../../scan/code/dependencies.ts';
+import { aliasKeyPrefix, fileKeyPrefix, outlineKey, wholeProjectKey } from '../../scan/code/dependencies.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
 import type { OutlineIndex } from '../../scan/code/imports.ts';
 import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/outline.ts';
@@ -27,11 +28,13 @@ export class FolderPrograms implements Project {
   readonly resolutions = new Map<string, Resolution>();
   readonly outlines: OutlineIndex = {
     findDeclaring: (name, family) => this.#findDeclaringFiles(family, name),
+    expandAlias: (specifier, importer) => this.#modules.expandAlias(specifier, importer),
     findReExporting: (family) => this.#findDeclaringFiles(family, ''),
   };
   /** The total length of the sources that `read` has parsed. */
   parsedLength = 0;
   readonly #files: ReadonlyMap<string, SourceFile>;
+  readonly #modules: TypescriptModules;
   readonly #grammars: Grammars;
   /**
    * The outlines (the declared names of each file), by `outlineKey`. It covers only the language families in
@@ -46,7 +49,8 @@ export class FolderPrograms implements Project {
   readonly #fingerprints = new Map<string, string>();
 
   constructor(files: readonly SourceFile[], grammars: Grammars) {
-    this.#files = new Map(files.flatMap((file) => (file.family === undefined ? [] : [[file.path, file]])));
+    this.#files = new Map(files.flatMap((file) => (file.family !== undefined || file.path.endsWith('.json') ? [[file.path, file]] : [])));
+    this.#modules = new TypescriptModules({ read: (path) => this.#files.get(path)?.readText(), findFiles: () => [] });
     this.#grammars = grammars;
   }
 
@@ -93,6 +97,10 @@ export class FolderPrograms implements Project {
       );
     if (key.startsWith(fileKeyPrefix))
       return this.#files.get(key.slice(fileKeyPrefix.length))?.record.hash ?? '';
+    if (key.startsWith(aliasKeyPrefix)) {
+      const [specifier = '', importer = ''] = key.slice(aliasKeyPrefix.length).split('\n');
+      return this.#modules.expandAlias(specifier, importer).join();
+    }
     const [family, name = ''] = key.split(' ') as [LanguageFamily, string?];
     const outlines = this.#findDeclaringFiles(family, name);
     if (outlines.length === 0) return '';

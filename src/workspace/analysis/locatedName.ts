@@ -56,6 +56,8 @@ export interface LocatedUse extends UseIds {
   readonly isServiceInferred?: true;
   /** True if the call creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
+  /** True if the topic is unknown, but certainly a dead-letter or retry topic. */
+  readonly isDeadLetter?: true;
   /** The path relative to the folder, with forward slashes. */
   readonly path: string;
   /** The zero-based line. */

@@ -19,19 +19,22 @@ const minSingularLength = 4;
  * makes a different event, as in `payment.refund.failed`.
  */
 const impliedActions = new Set(['create', 'creation', 'process', 'processing']);
+const deadLetterWord = /dlq|dlt|dead.?letter|retry/i;
 
 /**
  * Pairs the topics that have only publishers with similar topics that have only listeners. Returns the first
  * use of the other topic, by topic name. The result is empty if a publisher or listener has an unknown topic,
- * because it may be the missing side of any pair.
+ * because it may be the missing side of any pair. A dead-letter handler only excludes dead-letter topics.
  */
 export function findMismatchedTopics<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): ReadonlyMap<string, Location> {
   const counterparts = new Map<string, Location>();
-  if (locations.some(({ name }) => name === '')) return counterparts;
+  const unresolved = locations.filter(({ name }) => name === '');
+  if (unresolved.some(({ isDeadLetter }) => !isDeadLetter)) return counterparts;
+  const mayHaveUnknownPublisher = (name: string) => unresolved.length > 0 && deadLetterWord.test(name);
   const topics = buildTopicMap(locations).filter(
-    ({ name, unknown }) => unknown.length === 0 && validateTopicName(name) === undefined,
+    ({ name, unknown }) => unknown.length === 0 && !mayHaveUnknownPublisher(name) && validateTopicName(name) === undefined,
   );
   const unread = topics.filter(({ writes, reads }) => writes.length > 0 && reads.length === 0);
   const unwritten = topics.filter(({ writes, reads }) => writes.length === 0 && reads.length > 0);

@@ -25,6 +25,8 @@ export interface UsedTopic extends Omit<NameOccurrence, 'mention'>, UseIds {
   readonly role: 'writes' | 'reads' | undefined;
   /** The use creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
+  /** True if the topic is unknown, but certainly a dead-letter or retry topic. */
+  readonly isDeadLetter?: true;
 }
 
 /** A location that refers to a topic. In configuration, scripts and tests, `act` is always `named`. */

@@ -1,38 +1,43 @@
 /** Resolves a module specifier to a file: relative paths, `tsconfig.json` aliases and workspace packages. */
+import type { SourceWorkspace } from '../payloadType.ts';
 import { parse } from 'jsonc-parser';
-import { joinPath, listFolders, type Sources } from '../dynamic/sources.ts';
+import { joinPath, listFolders, } from '../dynamic/sources.ts';
 
 const suffixes = ['.ts', '.tsx', '.d.ts', '.mts', '.cts', '/index.ts', '/index.d.ts'];
+const configNames = ['tsconfig.json', 'tsconfig.base.json', 'jsconfig.json'];
 const maxExtendedConfigs = 5;
 const maxPackages = 200;
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
+type ProjectFiles = Pick<SourceWorkspace, 'read' | 'findFiles'>;
+
 export class TypescriptModules {
-  readonly #sources: Sources;
+  readonly #files: ProjectFiles;
   readonly #configs = new Map<string, JsonObject | undefined>();
 
-  constructor(sources: Sources) {
-    this.#sources = sources;
+  constructor(files: ProjectFiles) {
+    this.#files = files;
   }
 
   /** Returns the path of the module's file, or undefined if it is outside the workspace. */
   resolve(specifier: string, importer: string): string | undefined {
-    const folders = listFolders(importer);
-    if (specifier.startsWith('.')) return this.#findFile([joinPath(folders[0] ?? '', specifier)]);
-    const aliases = folders.flatMap((folder) =>
-      ['tsconfig.json', 'tsconfig.base.json'].flatMap((name) =>
-        this.#applyConfig(joinPath(folder, name), specifier),
-      ),
+    if (specifier.startsWith('.')) return this.#findFile([joinPath(importer, `../${specifier}`)]);
+    return this.#findFile(this.expandAlias(specifier, importer)) ?? this.#findFile(this.#findInPackages(specifier, importer));
+  }
+
+  /** Returns the paths that the configurations above `importer` give to a specifier, nearest first. */
+  expandAlias(specifier: string, importer: string): readonly string[] {
+    return listFolders(importer).flatMap((folder) =>
+      configNames.flatMap((name) => this.#applyConfig(joinPath(folder, name), specifier)),
     );
-    return this.#findFile(aliases) ?? this.#findFile(this.#findInPackages(specifier, importer));
   }
 
   #findFile(paths: readonly string[]): string | undefined {
     const candidates = paths.flatMap((path) =>
       suffixes.map((suffix) => path.replace(/\.[cm]?[jt]s$/, '') + suffix),
     );
-    return candidates.find((candidate) => this.#sources.workspace.read(candidate) !== undefined);
+    return candidates.find((candidate) => this.#files.read(candidate) !== undefined);
   }
 
   /** Returns the paths that a configuration and its parents give to the specifier. */
@@ -59,7 +64,7 @@ export class TypescriptModules {
 
   /** The entry point of a package is usually build output, so the usual source folders are tried too. */
   #findInPackages(specifier: string, importer: string): readonly string[] {
-    const manifests = this.#sources.workspace
+    const manifests = this.#files
       .findFiles(importer, /(?:^|\/)package\.json$/)
       .slice(0, maxPackages);
     for (const path of manifests) {
@@ -76,7 +81,7 @@ export class TypescriptModules {
 
   #readJson(path: string): JsonObject | undefined {
     if (!this.#configs.has(path)) {
-      const text = this.#sources.workspace.read(path);
+      const text = this.#files.read(path);
       this.#configs.set(path, text === undefined ? undefined : toObject(parse(text)));
     }
     return this.#configs.get(path);

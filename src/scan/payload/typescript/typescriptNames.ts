@@ -33,7 +33,7 @@ export class TypescriptNames {
 
   constructor(sources: Sources) {
     this.#sources = sources;
-    this.#modules = new TypescriptModules(sources);
+    this.#modules = new TypescriptModules(sources.workspace);
   }
 
   resolve(node: SyntaxNode | undefined, space: NameSpace = 'value'): SyntaxNode | undefined {

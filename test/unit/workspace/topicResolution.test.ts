@@ -1,0 +1,131 @@
+/** The topic of each publisher and listener is correct, or it is reported as unknown. */
+import assert from 'node:assert/strict';
+import { FolderScan } from '../../../src/workspace/folderScan.ts';
+import { findMismatchedTopics } from '../../../src/workspace/model/mismatchedTopics.ts';
+import { topicLocations } from '../../../src/workspace/model/topicMap.ts';
+import { unresolvedLocations } from '../../../src/workspace/model/unresolvedLocations.ts';
+import { installedGrammars } from '../lint/installedGrammars.ts';
+import { producerSource, TestFolder } from '../lint/testFolder.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const spring = `import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;\n`;
+
+function listener(attributes: string): string {
+  return `${spring}class Desk { @KafkaListener(${attributes}) void on(String text) {} }`;
+}
+
+function publisher(members: string): string {
+  return `${spring}class Sender { KafkaTemplate<String, String> kafka;\n${members} }`;
+}
+
+describe('the topics of publishers and listeners', () => {
+  const folder = new TestFolder();
+  let folderScan: FolderScan;
+  beforeEach(() => {
+    folder.create();
+    folderScan = new FolderScan(folder.root, installedGrammars);
+  });
+  afterEach(() => folder.remove());
+
+  function scan(files: Files) {
+    folder.write(files);
+    return folderScan.scan();
+  }
+
+  async function listArrows(files: Files): Promise<readonly string[]> {
+    const { uses } = await scan(files);
+    return uses.flatMap(({ role, name }) => (role ? [`${role} ${name || '?'}`] : [])).sort();
+  }
+
+  it('follows static wildcard imports to the class that has the constant', async () => {
+    const arrows = await listArrows({
+      'far/Sea.java': 'package far; public class Sea { public static final String SAILED = "sailed"; }',
+      'app/Air.java': 'package app; public class Air { public interface Jets { String FLOWN = "flown"; } }',
+      'app/Desk.java': `import static far.Sea.*;\nimport static app.Air.Jets.*;\n${listener('topics = {SAILED, FLOWN}')}`,
+    });
+    assert.deepEqual(arrows, ['reads flown', 'reads sailed']);
+  });
+
+  it('follows an import from a companion object', async () => {
+    const arrows = await listArrows({
+      'Sea.kt': 'package far\nclass Sea {\n  companion object {\n    const val SAILED = "sailed"\n  }\n}',
+      'Desk.kt': `import far.Sea.Companion.SAILED\n${spring}class Desk {\n@KafkaListener(topics = [SAILED])\nfun on(text: String) {}\n}`,
+    });
+    assert.deepEqual(arrows, ['reads sailed']);
+  });
+
+  it('follows an inherited tsconfig alias through nested barrels, also after it changes', async () => {
+    const alias = (target: string) => ({
+      'base.json': JSON.stringify({ compilerOptions: { paths: { '@names': [target] } } }),
+    });
+    const files = {
+      'app/tsconfig.json': '{ "extends": "../base" }',
+      'app/main.ts': `import { TRIP } from '@names';\n${producerSource('x').replace("'x'", 'TRIP')}`,
+      'sea/index.ts': "export * from './trips';",
+      'sea/trips/index.ts': "export * from './trip';",
+      'sea/trips/trip.ts': "export const TRIP = 'sailed';",
+      'air.ts': "export const TRIP = 'flown';",
+    };
+    assert.deepEqual(await listArrows({ ...files, ...alias('sea/index.ts') }), ['writes sailed']);
+    assert.deepEqual(await listArrows(alias('air')), ['writes flown']);
+  });
+
+  for (const attributes of ['topicPattern = "trip.*"', 'topics = "#{names.find(1)}"', `topics = "\${a}-b"`]) {
+    it(`reports ${attributes} as unknown`, async () => {
+      assert.deepEqual(await listArrows({ 'Desk.java': listener(attributes) }), ['reads ?']);
+    });
+  }
+
+  it('names the enum member through which a constant is used', async () => {
+    const { files } = await scan({
+      'Trip.java': `enum Trip { SEA("sailed"); final String topic; Trip(String topic) { this.topic = topic; }
+        String getTopic() { return topic; } }`,
+      'Sender.java': publisher('void go() { kafka.send(Trip.SEA.getTopic(), ""); }'),
+    });
+    assert.equal(files[0]?.names[0]?.through?.name, 'Trip.SEA.getTopic()');
+  });
+
+  it('ignores a known name in a title, an error text or another class called Topic', async () => {
+    const { files } = await scan({
+      'main.ts': producerSource('trip-booked'),
+      'label.ts': `log("it's done", { topic: 'trip-booked' });`,
+      'title.test.ts': `it("sends to topic: 'trip-booked'", () => {});`,
+      'error.py': `raise ValueError("expected topic='trip-booked'")`,
+      'Forum.java': 'class Forum { Object first = new Topic("trip-booked"); }',
+      'Help.kt': 'val first = HelpTopic("trip-booked")',
+    });
+    assert.deepEqual(files.map(({ path }) => path).sort(), ['label.ts', 'main.ts']);
+  });
+
+  describe('with two similar names', () => {
+    async function listMismatches(members: string, files: Files = {}): Promise<readonly string[]> {
+      const { uses } = await scan({
+        'Desk.java': listener('topics = "trip.booked"'),
+        'Sender.java': publisher(members),
+        ...files,
+      });
+      const locations = [...topicLocations([], uses), ...unresolvedLocations(uses)];
+      return [...findMismatchedTopics(locations.map((use) => ({ ...use, service: use.path }))).keys()];
+    }
+    const pair = ['trip.booked', 'trip-booked'];
+
+    it('reports them despite a dead-letter handler, but not despite another unknown publisher', async () => {
+      const sendTo = (topic: string) => `void book() { kafka.send("trip-booked", ""); }
+        void fail(ConsumerRecord failed) { String target = ${topic}; kafka.send(target, ""); }`;
+      assert.deepEqual(await listMismatches(sendTo('failed.topic() + ".DLT"')), pair);
+      assert.deepEqual(await listMismatches(sendTo('failed.key() + ".booked"')), []);
+    });
+
+    it('reports them despite an outbox relay', async () => {
+      const relay = 'Store store; void relay() { for (Outbox row : store.due()) kafka.send(row.getTopic(), ""); }';
+      const files = {
+        'Outbox.java': '@Getter class Outbox { String topic; Outbox(String topic) { this.topic = topic; } }',
+        'Store.java': 'interface Store { List<Outbox> due(); }',
+        'Trips.java': 'class Trips { Object book() { return new Outbox("trip-booked"); } }',
+      };
+      assert.deepEqual(await listMismatches(relay, files), pair);
+    });
+  });
+});
