@@ -142,8 +142,9 @@ export class ExternalSymbols {
   }
 
   #locateStaticMember(name: string): readonly SymbolLocation[] {
-    return findStaticImports(name, this.#file.importContext, this.#outlines).filter(({ path, names: [owner = ''] }) =>
-      this.inspect(path, ({ scopes }) => scopes.getMembers(owner, name).length > 0),
+    return findStaticImports(name, this.#file.importContext, this.#outlines).filter(
+      ({ path, names: [owner = ''] }) =>
+        this.inspect(path, ({ scopes }) => scopes.getMembers(owner, name).length > 0),
     );
   }
 

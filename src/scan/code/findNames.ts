@@ -4,13 +4,14 @@
  * properties that other files use as topics). Then it resolves each site to string literals, which may be in
  * other files.
  */
-import { isDeadLetterTopic } from './isDeadLetterTopic.ts';
+
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { formatAccessPath } from './accessPath.ts';
 import { messageWord } from './callPatterns.ts';
 import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
 import type { ImportContext } from './imports.ts';
+import { markDeadLetter } from './markDeadLetter.ts';
 import { findOutboxProperties } from './outboxes.ts';
 import {
   type Expression,
@@ -126,12 +127,8 @@ export function findNames(
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     sinks.add(siteSinks, use.supplies);
     if (texts.length + siteSinks.length === 0 && use.supplies === undefined) untracedUses.push(use);
-    // For `send(record)`, the topic is set by the call that created the record.
-    const recordOffsets = values
-      .resolve(value)
-      .flatMap((resolved) => (resolved.kind === 'call' ? [resolved.offset] : []));
-    const isDeadLetter = use.role === 'writes' && texts.length === 0 && isDeadLetterTopic(value, scopes, values);
-    findings.addUnknownUse(isDeadLetter ? { ...use, isDeadLetter } : use, siteSinks.map(sinkId), recordOffsets);
+    const unknownUse = texts.length > 0 ? use : markDeadLetter(use, value, scopes, values);
+    findings.addUnknownUse(unknownUse, siteSinks.map(sinkId), values.resolve(value));
   }
   for (const text of findSiblingConstants(program, (start) => findings.hasNameAt(start)))
     if (!findings.hasNameAt(text.start)) findings.add(text, {});

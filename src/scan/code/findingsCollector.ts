@@ -1,6 +1,6 @@
 /** Collects the topic names, topic uses and setting keys that are found in one program. */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
-import type { LiteralOrigin, StringLiteral } from './program.ts';
+import type { Expression, LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
 import { hasFormatPlaceholder } from './stringLiterals.ts';
@@ -75,8 +75,10 @@ export class FindingsCollector {
   /**
    * Records a use whose topic is not known yet. It is reported without a name, unless `add` finds the name.
    */
-  addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], recordOffsets: readonly number[]): void {
+  addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], values: readonly Expression[]): void {
     if (use.certainty !== undefined || use.tentative !== undefined) return;
+    // For `send(record)`, the topic is set by the call that created the record.
+    const recordOffsets = values.flatMap((value) => (value.kind === 'call' ? [value.offset] : []));
     const previous = this.#unknownUses.get(use.offset);
     this.#unknownUses.set(use.offset, {
       use,

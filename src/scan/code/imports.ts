@@ -72,11 +72,17 @@ export function resolveSymbol(
  * Returns the classes that may have a member because of `import static Topics.*` or `using static Topics`.
  * Outlines do not list members, so the caller must check each class.
  */
-export function findStaticImports(name: string, importer: ImportContext, outlines: OutlineIndex): readonly SymbolLocation[] {
+export function findStaticImports(
+  name: string,
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
   if (importer.family !== 'jvm' && importer.family !== 'csharp') return [];
   return importer.imports
     .filter(({ module, local }) => local === undefined && /\.[A-Z]\w*$/.test(module))
-    .flatMap(({ module }) => nearestFiles(importer.path, resolveImport(`${module}.${name}`, undefined, importer, outlines)))
+    .flatMap(({ module }) =>
+      nearestFiles(importer.path, resolveImport(`${module}.${name}`, undefined, importer, outlines)),
+    )
     .filter(({ path }) => path !== importer.path);
 }
 
@@ -149,7 +155,10 @@ function findInModule(
   const mayBeAlias = importer.family === 'javascript' && moduleParts[0] !== '';
   const targets = mayBeAlias ? outlines.expandAlias(moduleParts.join('/'), importer.path) : [];
   const barrels = outlines.findReExporting(importer.family);
-  for (const parts of [...targets.map((target) => ['', ...toModuleParts(target.replace(/(?:\.[cm]?[jt]sx?)?$/, '.ts'))]), moduleParts]) {
+  for (const parts of [
+    ...targets.map((target) => ['', ...toModuleParts(target.replace(/(?:\.[cm]?[jt]sx?)?$/, '.ts'))]),
+    moduleParts,
+  ]) {
     const files = filterExported(parts, declaring, barrels);
     if (files.length > 0) return files.map(({ path }) => ({ path, names }));
   }
@@ -157,7 +166,11 @@ function findInModule(
 }
 
 /** Returns the files that belong to a module, or that it re-exports through barrel files. */
-function filterExported(moduleParts: readonly string[], files: readonly Outline[], barrels: readonly Outline[]): readonly Outline[] {
+function filterExported(
+  moduleParts: readonly string[],
+  files: readonly Outline[],
+  barrels: readonly Outline[],
+): readonly Outline[] {
   let modules = [moduleParts];
   const isIncluded = (file: Outline): boolean => modules.some((parts) => matchesModule(parts, file));
   for (let depth = 0; depth < maxBarrelDepth; depth++) {

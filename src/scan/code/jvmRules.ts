@@ -2,8 +2,9 @@
  * Rules for Java and Kotlin libraries: Kafka's own clients, Kafka Streams, and the frameworks that are built
  * on them.
  */
-import { unknownValue } from './program.ts';
+
 import { containerRules } from './containerRules.ts';
+import { jvmAnnotationRules, kafkaCdi } from './jvmAnnotationRules.ts';
 import type { LibraryRule } from './rules.ts';
 import {
   afterTopicOption,
@@ -16,8 +17,6 @@ import {
 const spring = /^org\.springframework(\.|$)/;
 const streams = /kafka\.streams|kafkastreams/i;
 const flink = /^org\.apache\.flink/;
-const micronaut = /^io\.micronaut/;
-const kafkaCdi = /^(?:org\.aerogear|net\.wessendorf)\.kafka/;
 const spark = /^org\.apache\.spark/;
 const beam = /^org\.apache\.beam/;
 
@@ -32,24 +31,6 @@ const template =
   /^(?!.*(?:stream|mail|sms|cache|rest|jdbc|jms|rabbit|amqp|redis|mongo|simp|sqs|sns|pulsar)).*(?:template|operations)|^ops$/i;
 const consumer = /consumer$|^consumer|receiver|streamprocessor$/i;
 const builder = /builder|topology|^streams?$|^sb$/i;
-
-const annotations: readonly LibraryRule[] = [
-  { form: 'annotation', name: /^(?:KafkaListener|KafkaListeners|BatchKafkaListener)$/, topicAt: ['topics'] },
-  // The topics that match a pattern are known only at run time.
-  { form: 'annotation', name: /^KafkaListener$/, topicAt: ['topicPattern'], extract: (patterns) => patterns.map(() => unknownValue) },
-  { form: 'annotation', name: /^(?:TopicPartition)$/, topicAt: ['topic'], role: 'reads' },
-  { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, topicAt: ['topics', 'value', '0'] },
-  { form: 'annotation', name: /^Consumer$/, topicAt: ['topics'], library: kafkaCdi },
-  { form: 'annotation', name: /^KafkaStream$/, topicAt: ['input'], library: kafkaCdi, role: 'reads' },
-  { form: 'annotation', name: /^KafkaStream$/, topicAt: ['output'], library: kafkaCdi, role: 'writes' },
-  { form: 'annotation', name: /^Topic$/, topicAt: ['0+', 'value'], library: micronaut },
-  {
-    form: 'annotation',
-    name: /^(?:ConsumesFrom|KafkaTopic|InjectKafkaTopic|SendTo)$/,
-    topicAt: ['0', 'value', 'topic', 'name'],
-  },
-  { form: 'annotation', name: /^(?:InputTopic|OutputTopic)$/, topicAt: ['0', 'value', 'topic'] },
-];
 
 const clients: readonly LibraryRule[] = [
   { form: 'new', name: /^ProducerRecord$/, topicAt: ['0', 'topic'] },
@@ -394,7 +375,7 @@ const directions: readonly LibraryRule[] = [
 ];
 
 export const jvmRules: readonly LibraryRule[] = [
-  ...annotations,
+  ...jvmAnnotationRules,
   ...clients,
   ...springRules,
   ...headers,

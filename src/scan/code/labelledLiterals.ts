@@ -35,7 +35,8 @@ export function findLabelledLiterals(text: string): readonly NameOccurrence[] {
     // A quoted key in lower case usually belongs to the body of a message or a response.
     if (/^topic["']/.test(match) || otherLabel.test(match.slice(0, -name.length))) continue;
     const lineStart = before.slice(before.lastIndexOf('\n') + 1);
-    if (commentStart.test(lineStart) || isInSentence(lineStart, match) || isOtherClass(lineStart, match)) continue;
+    if (commentStart.test(lineStart) || isInSentence(lineStart, match) || isOtherClass(lineStart, match))
+      continue;
     const after = text.slice(index, index + 200);
     if (mentionsOtherBroker(before + after) || isArticle(before, after)) continue;
     const end = index + match.length - 1;
@@ -48,7 +49,11 @@ export function findLabelledLiterals(text: string): readonly NameOccurrence[] {
 function isInSentence(lineStart: string, match: string): boolean {
   const isQuotedKey = /^\w+["']/.test(match);
   const openString = /["'`].*/.exec(lineStart.replace(/^(?:[^"'`]|"[^"]*"|'[^']*'|`[^`]*`)*/, ''))?.[0];
-  return !isQuotedKey && openString !== undefined && !/\b(?:WHERE|where|SET|AND|DEFAULT)\b/.test(openString + match);
+  return (
+    !isQuotedKey &&
+    openString !== undefined &&
+    !/\b(?:WHERE|where|SET|AND|DEFAULT)\b/.test(openString + match)
+  );
 }
 
 /** Returns true for a constructor such as `Topic("news")`. The library rules cover Kafka's own classes. */

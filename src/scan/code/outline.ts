@@ -84,7 +84,7 @@ export function createOutline(path: string, text: string): Outline | undefined {
 
 /** See `Outline.module`. */
 export function toModuleParts(path: string): readonly string[] {
-return path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [];
+  return path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [];
 }
 
 /** Returns the names that a JavaScript module exports, or undefined if it may export any name. */

@@ -3,7 +3,6 @@
  * first refers to it.
  */
 
-import { TypescriptModules } from '../../scan/payload/typescript/typescriptModules.ts';
 import { addTo } from '../../base/multimap.ts';
 import type { Language } from '../../scan/code/codeRecogniser.ts';
 import type { ParsedFile, Project, Resolution } from '../../scan/code/crossFileResolver.ts';
@@ -14,6 +13,7 @@ import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan
 import { readProgram } from '../../scan/code/readProgram.ts';
 import { SymbolTable } from '../../scan/code/symbolTable.ts';
 import { isGenerated } from '../../scan/generated.ts';
+import { TypescriptModules } from '../../scan/payload/typescript/typescriptModules.ts';
 import type { SyntaxTree } from '../../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashContent, type SourceFile } from './sourceFile.ts';
@@ -49,8 +49,15 @@ export class FolderPrograms implements Project {
   readonly #fingerprints = new Map<string, string>();
 
   constructor(files: readonly SourceFile[], grammars: Grammars) {
-    this.#files = new Map(files.flatMap((file) => (file.family !== undefined || file.path.endsWith('.json') ? [[file.path, file]] : [])));
-    this.#modules = new TypescriptModules({ read: (path) => this.#files.get(path)?.readText(), findFiles: () => [] });
+    this.#files = new Map(
+      files.flatMap((file) =>
+        file.family !== undefined || file.path.endsWith('.json') ? [[file.path, file]] : [],
+      ),
+    );
+    this.#modules = new TypescriptModules({
+      read: (path) => this.#files.get(path)?.readText(),
+      findFiles: () => [],
+    });
     this.#grammars = grammars;
   }
 

@@ -75,6 +75,12 @@ export class FolderLinker {
       if (use.certainty === undefined)
         for (const name of this.#resolveTopics(use)) this.#nonFallbackUses.add(`${use.role} ${name}`);
     }
+    // A constructor passes its argument on to a property. The loop also visits the sinks that it adds.
+    const targets = new Map<string, string[]>();
+    for (const { sink, target } of analyses.flatMap(({ sinkLinks }) => sinkLinks))
+      addTo(targets, sink, target);
+    for (const sink of this.#suppliedSinks)
+      for (const target of targets.get(sink) ?? []) this.#suppliedSinks.add(target);
     for (const { setting: key, role, path, tentative } of uses) {
       if (key === undefined || role === undefined || tentative !== undefined) continue;
       for (const setting of this.#settings.lookUpInOtherServices(key, path))
@@ -124,6 +130,7 @@ export class FolderLinker {
         path,
         line,
         ...(isAdministrative && { isAdministrative }),
+        ...(use.isDeadLetter && { isDeadLetter: true as const }),
       }));
     });
     return [...new Map(locatedUses.map((use) => [`${use.role} ${locationKey(use)}`, use])).values()];

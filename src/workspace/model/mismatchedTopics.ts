@@ -34,7 +34,8 @@ export function findMismatchedTopics<Location extends ServiceLocation>(
   if (unresolved.some(({ isDeadLetter }) => !isDeadLetter)) return counterparts;
   const mayHaveUnknownPublisher = (name: string) => unresolved.length > 0 && deadLetterWord.test(name);
   const topics = buildTopicMap(locations).filter(
-    ({ name, unknown }) => unknown.length === 0 && !mayHaveUnknownPublisher(name) && validateTopicName(name) === undefined,
+    ({ name, unknown }) =>
+      unknown.length === 0 && !mayHaveUnknownPublisher(name) && validateTopicName(name) === undefined,
   );
   const unread = topics.filter(({ writes, reads }) => writes.length > 0 && reads.length === 0);
   const unwritten = topics.filter(({ writes, reads }) => writes.length === 0 && reads.length > 0);

@@ -31,7 +31,7 @@ export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicL
     .filter(
       ({ role, path, isAdministrative }) => !isTestPath(path) && !(isAdministrative && role === undefined),
     )
-    .map(({ name, role, path, line }) => ({ name, path, line, act: role ?? 'unknown' }) as const);
+    .map(({ role, isAdministrative: _, ...use }) => ({ ...use, act: role ?? 'unknown' }) as const);
   return [...new Map(locations.map((location) => [JSON.stringify(location), location])).values()];
 }
 

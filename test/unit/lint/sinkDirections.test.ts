@@ -58,7 +58,7 @@ const cases: readonly (readonly [title: string, files: Files, arrows: readonly s
       'Inbox.java': reader('void listen(Address from) { consumer.subscribe(List.of(from.replyTopic())); }'),
       'Till.java': 'class Till { void open() { book.add(new Address("paid", "receipts")); } }',
     },
-    ['Inbox.java reads ?', 'Post.java writes ?', 'Till.java reads receipts', 'Till.java writes paid'],
+    ['Till.java reads receipts', 'Till.java writes paid'],
   ],
   [
     'a client class that can publish and subscribe gives its creator no direction',

@@ -119,7 +119,8 @@ describe('the topics of publishers and listeners', () => {
     });
 
     it('reports them despite an outbox relay', async () => {
-      const relay = 'Store store; void relay() { for (Outbox row : store.due()) kafka.send(row.getTopic(), ""); }';
+      const relay =
+        'Store store; void relay() { for (Outbox row : store.due()) kafka.send(row.getTopic(), ""); }';
       const files = {
         'Outbox.java': '@Getter class Outbox { String topic; Outbox(String topic) { this.topic = topic; } }',
         'Store.java': 'interface Store { List<Outbox> due(); }',

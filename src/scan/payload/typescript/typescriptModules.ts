@@ -1,7 +1,8 @@
 /** Resolves a module specifier to a file: relative paths, `tsconfig.json` aliases and workspace packages. */
-import type { SourceWorkspace } from '../payloadType.ts';
+
 import { parse } from 'jsonc-parser';
-import { joinPath, listFolders, } from '../dynamic/sources.ts';
+import { joinPath, listFolders } from '../dynamic/sources.ts';
+import type { SourceWorkspace } from '../payloadType.ts';
 
 const suffixes = ['.ts', '.tsx', '.d.ts', '.mts', '.cts', '/index.ts', '/index.d.ts'];
 const configNames = ['tsconfig.json', 'tsconfig.base.json', 'jsconfig.json'];
@@ -23,7 +24,10 @@ export class TypescriptModules {
   /** Returns the path of the module's file, or undefined if it is outside the workspace. */
   resolve(specifier: string, importer: string): string | undefined {
     if (specifier.startsWith('.')) return this.#findFile([joinPath(importer, `../${specifier}`)]);
-    return this.#findFile(this.expandAlias(specifier, importer)) ?? this.#findFile(this.#findInPackages(specifier, importer));
+    return (
+      this.#findFile(this.expandAlias(specifier, importer)) ??
+      this.#findFile(this.#findInPackages(specifier, importer))
+    );
   }
 
   /** Returns the paths that the configurations above `importer` give to a specifier, nearest first. */
@@ -64,9 +68,7 @@ export class TypescriptModules {
 
   /** The entry point of a package is usually build output, so the usual source folders are tried too. */
   #findInPackages(specifier: string, importer: string): readonly string[] {
-    const manifests = this.#files
-      .findFiles(importer, /(?:^|\/)package\.json$/)
-      .slice(0, maxPackages);
+    const manifests = this.#files.findFiles(importer, /(?:^|\/)package\.json$/).slice(0, maxPackages);
     for (const path of manifests) {
       const { name, types, main } = this.#readJson(path) ?? {};
       if (typeof name !== 'string' || !`${specifier}/`.startsWith(`${name}/`)) continue;

@@ -1,12 +1,18 @@
 /** Recognises a dead-letter or retry topic whose name is only partly known: `record.topic() + ".DLT"`. */
 import { joinWords } from '../../naming/words.ts';
 import { type Expression, simpleName } from './program.ts';
+import type { TopicCallSite } from './rules.ts';
 import type { SymbolTable } from './symbolTable.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
 const maxDepth = 4;
 
-export function isDeadLetterTopic(topic: Expression, scopes: SymbolTable, values: ValueResolver): boolean {
+export function markDeadLetter(
+  use: TopicCallSite,
+  topic: Expression,
+  scopes: SymbolTable,
+  values: ValueResolver,
+): TopicCallSite {
   const matches = (expression: Expression | undefined, depth: number): boolean => {
     if (expression === undefined || depth > maxDepth) return false;
     const matchesPart = (part: Expression | undefined): boolean => matches(part, depth + 1);
@@ -16,7 +22,10 @@ export function isDeadLetterTopic(topic: Expression, scopes: SymbolTable, values
       case 'concatenation':
         return expression.parts.some(matchesPart);
       case 'call':
-        return matchesPart(expression.callee) || expression.arguments.some(({ value }) => value.kind === 'text' && matchesPart(value));
+        return (
+          matchesPart(expression.callee) ||
+          expression.arguments.some(({ value }) => value.kind === 'text' && matchesPart(value))
+        );
       case 'reference': {
         const declarations = scopes.resolveReference(expression);
         return declarations.length === 1 && matchesPart(declarations[0]?.value);
@@ -25,7 +34,7 @@ export function isDeadLetterTopic(topic: Expression, scopes: SymbolTable, values
         return false;
     }
   };
-  return matches(topic, 0);
+  return use.role === 'writes' && matches(topic, 0) ? { ...use, isDeadLetter: true } : use;
 }
 
 function hasDeadLetterWord(text: string): boolean {
