@@ -19,8 +19,8 @@ import { findMismatchedTopics } from '../workspace/model/mismatchedTopics.ts';
 import { oneSidedTopics } from '../workspace/model/oneSidedTopics.ts';
 import { serviceTopics } from '../workspace/model/topicMap.ts';
 import { TopicOrigins } from '../workspace/model/topicOrigins.ts';
+import { buildWorkspaceModel } from '../workspace/model/workspaceModel.ts';
 import { describeUnusedEntries, type LintTarget, withDefaultConfig, writeBaselines } from './baselines.ts';
-import { collectTopicUses } from './collectTopicUses.ts';
 import { formatProposal, withProposal } from './conventionProposal.ts';
 import {
   findNearestConfig,
@@ -90,7 +90,7 @@ export async function runLintCommand(
       return scanner.close();
     });
     const targets = writesBaseline ? await adoptConvention(scanned, suggestsConvention, writeNote) : scanned;
-    const report = await createReport(targets, isStrict);
+    const report = createReport(targets, isStrict);
     const printsProposal = suggestsConvention && !writesBaseline;
     if (printsProposal) writeOutput(formatProposal(targets, format === 'json'));
     else if (format === 'json') writeOutput(formatJsonReport(report, all));
@@ -238,11 +238,15 @@ async function scanPaths(
   return targets;
 }
 
-async function createReport(targets: readonly LintTarget[], isStrict: boolean): Promise<LintReport> {
+function createReport(targets: readonly LintTarget[], isStrict: boolean): LintReport {
   const configs = [...new Set(targets.map(({ config }) => config))];
-  const topics = await collectTopicUses(
-    targets.map((target) => ({ ...target, toDisplayPath: (path) => displayPathInFolder(target, path) })),
-  );
+  const model = buildWorkspaceModel(targets.map(({ folder, result }) => ({ ...result, root: folder })));
+  const targetsByFolder = new Map(targets.map((target) => [target.folder, target]));
+  const withDisplayPath = <Item extends { readonly root: string; readonly path: string }>(item: Item) => ({
+    ...item,
+    file: displayPathInFolder(targetsByFolder.get(item.root) as LintTarget, item.path),
+  });
+  const topics = model.references.map(withDisplayPath);
   // A scan of single files cannot show that a topic has no producer or no consumer.
   const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
   const oneSidedByName = new Map<string, TopicUsage['oneSided']>([

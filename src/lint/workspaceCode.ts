@@ -9,14 +9,14 @@ import { isTestPath } from '../base/projectPaths.ts';
 import { LintThread } from '../host/lintThread.ts';
 import { type NameEvaluation, NameLinter } from '../naming/nameLinter.ts';
 import type { FolderScanResult, TopicPayloads } from '../workspace/control.ts';
-import { type CollectedUse, collectTopicUses } from './collectTopicUses.ts';
+import { buildWorkspaceModel, type TopicReference } from '../workspace/model/workspaceModel.ts';
 import { findNearestConfig, toLintConfig } from './namingConfig.ts';
 
 export interface TopicUses {
   /** `file` is absolute, `path` is relative to the folder, and `line` starts at 0. */
-  readonly references: readonly CollectedUse[];
+  readonly references: readonly TopicReference[];
   /** The calls outside tests that create, describe or delete a topic. */
-  readonly declarations?: readonly Pick<CollectedUse, 'name' | 'file' | 'line'>[];
+  readonly declarations?: readonly Pick<TopicReference, 'name' | 'file' | 'line'>[];
   /** The reason why the references are missing. */
   readonly problem?: string;
 }
@@ -40,7 +40,7 @@ export class WorkspaceCode {
     const folder = this.#folder;
     const signal = AbortSignal.timeout(scanTimeoutMs);
     try {
-      return await collectFolderUses(folder, await this.#getScanner().scan(folder, { signal }));
+      return collectFolderUses(folder, await this.#getScanner().scan(folder, { signal }));
     } catch (error) {
       const problem = signal.aborted
         ? `The code scan did not finish within ${scanTimeoutMs / 1000} s. Repeat the call to continue it.`
@@ -80,10 +80,10 @@ export function openBackgroundScanner(): LintThread {
   return new LintThread(join(__dirname, 'lintWorker.cjs'));
 }
 
-export async function collectFolderUses(folder: string, result: FolderScanResult): Promise<TopicUses> {
+export function collectFolderUses(folder: string, result: FolderScanResult): TopicUses {
   const toDisplayPath = (path: string): string => join(folder, path);
   const declarations = result.uses
     .filter(({ isAdministrative, path }) => isAdministrative && !isTestPath(path))
     .map(({ name, path, line }) => ({ name, line, file: toDisplayPath(path) }));
-  return { references: await collectTopicUses([{ folder, result, toDisplayPath }]), declarations };
+  return { ...buildWorkspaceModel([{ ...result, root: folder }]), declarations };
 }

@@ -35,6 +35,7 @@ import {
   SourceFile,
 } from './analysis/sourceFile.ts';
 import { collectPayloads } from './analysis/topicPayloads.ts';
+import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
 import type { Service } from './model/service.ts';
@@ -84,6 +85,8 @@ export interface FolderScanResult {
   readonly programPackages: readonly ProgramPackage[];
   /** The services that use or name a topic. */
   readonly services: readonly Service[];
+  /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
+  readonly enclosingProject?: string | undefined;
   readonly origins: NameOrigins;
   /** The number of files of a supported type. */
   readonly fileCount: number;
@@ -239,6 +242,7 @@ export class FolderScan {
         folder,
         libraries: modules.listLibraries(folder),
       })),
+      enclosingProject: await findEnclosingProject(this.#folder),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
       fileCount: paths.length,

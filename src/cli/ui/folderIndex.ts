@@ -98,7 +98,7 @@ export class FolderIndex {
     const signal = AbortSignal.timeout(scanTimeoutMs);
     try {
       const result = await this.#scanner.scan(this.#folder, { signal });
-      this.#uses = await collectFolderUses(this.#folder, result);
+      this.#uses = collectFolderUses(this.#folder, result);
       this.#result = result;
     } catch (error) {
       this.#problem = signal.aborted

@@ -25,6 +25,9 @@ export interface UsedTopic extends Omit<NameOccurrence, 'mention'>, UseIds {
   readonly role: 'writes' | 'reads' | undefined;
   /** The use creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
+  /** See `LocatedUse`. */
+  readonly serviceFolder?: string;
+  readonly isServiceInferred?: true;
   /** True if the topic is unknown, but certainly a dead-letter or retry topic. */
   readonly isDeadLetter?: true;
 }
@@ -89,7 +92,10 @@ export function topicLocations(
   const locations = [...directedUses, ...named];
   return [
     ...new Map(
-      locations.map((location) => [`${location.act} ${location.line} ${fileAndName(location)}`, location]),
+      locations.map((location) => [
+        `${location.act} ${location.line} ${location.serviceFolder} ${fileAndName(location)}`,
+        location,
+      ]),
     ).values(),
   ];
 }

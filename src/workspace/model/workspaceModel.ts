@@ -1,0 +1,131 @@
+/**
+ * Joins the scans of one or more folders into the model that every feature queries. It adds only service
+ * names and absolute paths, and passes all other fields through. Service names are unique across the folders.
+ */
+import { addTo } from '../../base/multimap.ts';
+import type { DeclaredTopic } from './declaredTopic.ts';
+import type { Service } from './service.ts';
+import { uniquePathSuffixes } from './services.ts';
+import { type NameOccurrence, type TopicLocation, topicLocations, type UsedTopic } from './topicMap.ts';
+import { unresolvedLocations } from './unresolvedLocations.ts';
+
+export interface WorkspaceModel {
+  /** A publisher or listener with an unresolved topic has the name ''. */
+  readonly references: readonly TopicReference[];
+  readonly services: readonly WorkspaceService[];
+  readonly declaredTopics: readonly (DeclaredTopic & ServiceFile)[];
+}
+
+export type TopicReference = TopicLocation & ServiceFile;
+
+export interface WorkspaceService extends Service {
+  readonly name: string;
+  /** The absolute path of the scanned folder. */
+  readonly root: string;
+}
+
+interface ServiceFile {
+  /** The absolute path of the scanned folder. Every `path`, also that of a fact's source, is relative to it. */
+  readonly root: string;
+  /** The absolute path, with the platform's separator. */
+  readonly file: string;
+  readonly service: string;
+  readonly serviceFolder: string;
+  /** The path relative to the nearest folder with a build file. */
+  readonly pathInService: string;
+}
+
+/** The scan of the folder `root`. See `FolderScanResult`. */
+export interface FolderFacts {
+  readonly root: string;
+  readonly files: readonly {
+    readonly path: string;
+    readonly names: readonly Omit<NameOccurrence, 'path'>[];
+  }[];
+  readonly uses: readonly UsedTopic[];
+  readonly enclosingProject?: string | undefined;
+  readonly projects?: readonly string[];
+  readonly programPackages?: readonly (readonly [folder: string, program: string])[];
+  readonly services?: readonly Service[];
+  readonly declaredTopics?: readonly DeclaredTopic[];
+}
+
+export const emptyModel: WorkspaceModel = { references: [], services: [], declaredTopics: [] };
+
+export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceModel {
+  const names = uniquePathSuffixes([...new Set(scans.flatMap(listServicePaths))]);
+  const models = scans.map((scan) => buildFolderModel(scan, names));
+  return {
+    references: mergeScans(
+      models.map(({ references }) => references),
+      ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
+    ),
+    services: mergeScans(
+      models.map(({ services }) => services),
+      ({ name }) => name,
+    ),
+    declaredTopics: mergeScans(
+      models.map(({ declaredTopics }) => declaredTopics),
+      ({ file, line, name }) => `${file}:${line} ${name}`,
+    ),
+  };
+}
+
+/** Converts a path of the model to an absolute one, with the separator that `root` uses. */
+export function toAbsolutePath(root: string, path: string): string {
+  if (path === '.') return root;
+  if (root.startsWith('/')) return `${root.replace(/\/$/, '')}/${path}`;
+  return `${root.replace(/\\$/, '')}/${path}`.replaceAll('/', '\\');
+}
+
+function buildFolderModel(scan: FolderFacts, names: ReadonlyMap<string, string>): WorkspaceModel {
+  const { root, files, uses, services = [], declaredTopics = [] } = scan;
+  const projects = new Set(scan.projects);
+  const programs = new Map(scan.programPackages);
+  const getName = (folder: string): string => names.get(toServicePath(scan, folder)) ?? '';
+  const locate = <Item extends Pick<UsedTopic, 'path' | 'serviceFolder'>>(item: Item): Item & ServiceFile => {
+    let project = getParent(item.path);
+    while (project !== '.' && !projects.has(project)) project = getParent(project);
+    const serviceFolder = programs.get(getParent(item.path)) ?? item.serviceFolder ?? project;
+    const pathInService = toServicePath(scan, item.path).slice(toServicePath(scan, project).length + 1);
+    const file = toAbsolutePath(root, item.path);
+    return { ...item, root, file, service: getName(serviceFolder), serviceFolder, pathInService };
+  };
+  const occurrences = files.flatMap((file) => file.names.map((name) => ({ ...name, path: file.path })));
+  return {
+    references: [...topicLocations(occurrences, uses), ...unresolvedLocations(uses)].map(locate),
+    services: services.map((service) => ({ ...service, root, name: getName(service.folder) })),
+    declaredTopics: declaredTopics.map(locate),
+  };
+}
+
+function listServicePaths(scan: FolderFacts): readonly string[] {
+  const { projects = [], programPackages = [], services = [], declaredTopics = [], uses } = scan;
+  const folders = new Set([
+    '.',
+    ...projects,
+    ...programPackages.map(([, program]) => program),
+    ...services.map(({ folder }) => folder),
+    ...[...uses, ...declaredTopics].flatMap(({ serviceFolder }) => serviceFolder ?? []),
+  ]);
+  return [...folders].map((folder) => toServicePath(scan, folder));
+}
+
+/** Returns an absolute path with forward slashes. The scanned folder stands for the project around it. */
+function toServicePath({ root, enclosingProject = root }: FolderFacts, path: string): string {
+  return (path === '.' ? enclosingProject : toAbsolutePath(root, path)).replaceAll('\\', '/');
+}
+
+function getParent(path: string): string {
+  return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
+}
+
+/** One scanned folder may contain another. For each key, the items of the last scan that has any remain. */
+function mergeScans<Item>(scans: readonly (readonly Item[])[], toKey: (item: Item) => string): Item[] {
+  const entries = scans.flatMap((items) => {
+    const itemsByKey = new Map<string, Item[]>();
+    for (const item of items) addTo(itemsByKey, toKey(item), item);
+    return [...itemsByKey];
+  });
+  return [...new Map(entries).values()].flat();
+}
