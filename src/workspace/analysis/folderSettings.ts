@@ -9,7 +9,7 @@ import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { type ParsedSettings, SettingsFiles } from '../settings/settingsFiles.ts';
 import type { Grammars } from './grammars.ts';
 import { readSources } from './payloadWorkspace.ts';
-import type { SourceFile } from './sourceFile.ts';
+import { maxFileBytes, type SourceFile } from './sourceFile.ts';
 
 export class FolderSettings {
   readonly files: SettingsFiles;
@@ -19,7 +19,11 @@ export class FolderSettings {
 
   constructor(folder: string, files: readonly SourceFile[], modules: ModuleGraph, parsed: ParsedSettings) {
     const paths = files.flatMap((file) => (file.language ? [] : file.path));
-    this.files = new SettingsFiles(paths, (path) => readSmallFileSync(join(folder, path)), parsed);
+    this.files = new SettingsFiles(
+      paths,
+      (path) => readSmallFileSync(join(folder, path), maxFileBytes),
+      parsed,
+    );
     this.modules = modules;
     this.#sources = files.filter(({ record }) => record.propertySources?.length);
   }

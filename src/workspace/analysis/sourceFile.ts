@@ -23,7 +23,7 @@ import type { CachedAnalysis } from './analysisCache.ts';
 import { mayNameTopics } from './findNamesInFile.ts';
 import { type LocatedName, locateNames } from './locatedName.ts';
 
-const maxFileBytes = 2 * 1024 * 1024;
+export const maxFileBytes = 2 * 1024 * 1024;
 /**
  * The coarsest timestamp resolution of common file systems. A file that was modified less than this long ago
  * can change again without getting a new timestamp.

@@ -14,6 +14,7 @@ import type { Setting, SettingsDocument } from './serviceSettings.ts';
 
 /** Aliases can make a YAML tree much larger than its text. */
 const maxNodes = 50_000;
+const maxTextLength = 512 * 1024;
 const maxKeyLength = 1_000;
 const secretKey =
   /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas.config|user.info|(?:api|access|private|secret|store).?key|(?:\b|_)(?:pass|pwd))$/i;
@@ -21,6 +22,7 @@ const secretValue = /:\/\/[^\s/@:]*:[^\s/@]+@|password\s*=|^\{cipher\}|^ENC\(|PR
 
 /** Returns undefined if the file exceeds a limit. */
 export function parseSettingsFile(path: string, text: string): readonly SettingsDocument[] | undefined {
+  if (text.length > maxTextLength) return undefined;
   const lines = new LineIndex(text);
   let remainingNodes = maxNodes;
   const documents = parseTrees(path, text).map((tree) => {
