@@ -1,16 +1,19 @@
 /** Generates the JSON Schema of each file in `.eddy` from the rule that validates the file. */
+
 import { join } from 'node:path';
 import { topicChoicesRule } from '../src/client/schemas/topicChoicesRule.ts';
 import { teamConfigRule } from '../src/naming/teamConfigRule.ts';
 import { clusterFileRule } from '../src/project/clusterFileRule.ts';
 import { environmentsRule } from '../src/run/environmentsRule.ts';
 import type { JsonRule } from '../src/schema/jsonRules.ts';
+import { assignmentFileRule } from '../src/workspace/model/assignmentFile.ts';
 
 const fileRules: Readonly<Record<string, JsonRule>> = {
   cluster: clusterFileRule,
   environments: environmentsRule,
   naming: teamConfigRule,
   schemas: topicChoicesRule,
+  services: assignmentFileRule,
 };
 
 /** Returns each schema by the path of its file. */

@@ -2,6 +2,7 @@
  * Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change
  * affects.
  */
+
 import { join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { TextEncoding } from '../base/decodeText.ts';
@@ -36,8 +37,10 @@ import {
 } from './analysis/sourceFile.ts';
 import { collectPayloads } from './analysis/topicPayloads.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
+import { readAssignmentFile } from './files/readAssignmentFile.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { FolderLinker } from './linker/folderLinker.ts';
+import type { AssignmentFile } from './model/assignment.ts';
 import type { Service } from './model/service.ts';
 import { isManifest } from './model/services.ts';
 import { findProgramPackages, type ProgramPackage } from './modules/goPrograms.ts';
@@ -88,6 +91,7 @@ export interface FolderScanResult {
   /** The absolute path of the nearest folder with a build file, at or above the scanned one. */
   readonly enclosingProject?: string | undefined;
   readonly origins: NameOrigins;
+  readonly assignmentFile?: AssignmentFile;
   /** The number of files of a supported type. */
   readonly fileCount: number;
   /** The number of steps that the scan used. See `ScanLimits`. */
@@ -245,6 +249,7 @@ export class FolderScan {
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
       skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
+      assignmentFile: await readAssignmentFile(this.#folder),
       fileCount: paths.length,
       steps: analysis.steps,
     };

@@ -1,5 +1,7 @@
 /** The user's choice of the service to which a group or client belongs. It overrides the analysis. */
 
+export const assignmentsPath = '.eddy/services.json';
+
 export interface AssignmentTarget {
   readonly kind: 'group' | 'client';
   readonly id: string;
@@ -10,6 +12,51 @@ export interface AssignmentTarget {
 export interface Assignment extends AssignmentTarget {
   /** The name of the service. */
   readonly service: string;
+}
+
+export interface AssignmentFile {
+  /** `folder` is the folder of the service, relative to the scanned folder. */
+  readonly entries: readonly (AssignmentTarget & { readonly folder: string })[];
+  /** English messages, which start with the line number. */
+  readonly problems: readonly string[];
+}
+
+export interface AssignableService {
+  readonly name: string;
+  /** The absolute path of the scanned folder. */
+  readonly root: string;
+  /** The path relative to `root`. */
+  readonly folder: string;
+}
+
+/** An invalid part of the file in `root`, or an entry whose folder has no service. */
+export type AssignmentProblem = { readonly root: string } & (
+  | { readonly message: string }
+  | { readonly id: string; readonly folder: string }
+);
+
+export interface AssignmentModel {
+  readonly services: readonly AssignableService[];
+  /** `root` is the scanned folder whose file contains the assignment. */
+  readonly assignments: readonly (Assignment & { readonly root: string })[];
+  readonly assignmentProblems: readonly AssignmentProblem[];
+}
+
+export function linkAssignments(
+  files: readonly (AssignmentFile & { readonly root: string })[],
+  services: readonly AssignableService[],
+): Omit<AssignmentModel, 'services'> {
+  const assignments: AssignmentModel['assignments'][number][] = [];
+  const assignmentProblems: AssignmentProblem[] = [];
+  for (const { root, entries, problems } of files) {
+    assignmentProblems.push(...problems.map((message) => ({ root, message })));
+    for (const { folder, ...target } of entries) {
+      const service = services.find((candidate) => candidate.root === root && candidate.folder === folder);
+      if (service === undefined) assignmentProblems.push({ root, id: target.id, folder });
+      else assignments.push({ ...target, root, service: service.name });
+    }
+  }
+  return { assignments, assignmentProblems };
 }
 
 export function findAssignment<Item extends AssignmentTarget>(

@@ -2,14 +2,16 @@
  * Joins the scans of one or more folders into the model that every feature queries. It adds only service
  * names and absolute paths, and passes all other fields through. Service names are unique across the folders.
  */
+
 import { addTo } from '../../base/multimap.ts';
+import { type AssignmentFile, type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { Service } from './service.ts';
 import { uniquePathSuffixes } from './services.ts';
 import { type NameOccurrence, type TopicLocation, topicLocations, type UsedTopic } from './topicMap.ts';
 import { unresolvedLocations } from './unresolvedLocations.ts';
 
-export interface WorkspaceModel {
+export interface WorkspaceModel extends AssignmentModel {
   /** A publisher or listener with an unresolved topic has the name ''. */
   readonly references: readonly TopicReference[];
   readonly services: readonly WorkspaceService[];
@@ -43,6 +45,7 @@ export interface FolderFacts {
     readonly names: readonly Omit<NameOccurrence, 'path'>[];
   }[];
   readonly uses: readonly UsedTopic[];
+  readonly assignmentFile?: AssignmentFile;
   readonly enclosingProject?: string | undefined;
   readonly projects?: readonly string[];
   readonly programPackages?: readonly (readonly [folder: string, program: string])[];
@@ -50,12 +53,25 @@ export interface FolderFacts {
   readonly declaredTopics?: readonly DeclaredTopic[];
 }
 
-export const emptyModel: WorkspaceModel = { references: [], services: [], declaredTopics: [] };
+export const emptyModel: WorkspaceModel = {
+  references: [],
+  services: [],
+  declaredTopics: [],
+  assignments: [],
+  assignmentProblems: [],
+};
 
 export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceModel {
   const names = uniquePathSuffixes([...new Set(scans.flatMap(listServicePaths))]);
   const models = scans.map((scan) => buildFolderModel(scan, names));
+  const assignmentFiles = scans.flatMap(({ root, assignmentFile }) =>
+    assignmentFile === undefined ? [] : { ...assignmentFile, root },
+  );
   return {
+    ...linkAssignments(
+      assignmentFiles,
+      models.flatMap(({ services }) => services),
+    ),
     references: mergeScans(
       models.map(({ references }) => references),
       ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
@@ -78,7 +94,10 @@ export function toAbsolutePath(root: string, path: string): string {
   return `${root.replace(/\\$/, '')}/${path}`.replaceAll('/', '\\');
 }
 
-function buildFolderModel(scan: FolderFacts, names: ReadonlyMap<string, string>): WorkspaceModel {
+function buildFolderModel(
+  scan: FolderFacts,
+  names: ReadonlyMap<string, string>,
+): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems'> {
   const { root, files, uses, services = [], declaredTopics = [] } = scan;
   const projects = new Set(scan.projects);
   const programs = new Map(scan.programPackages);
