@@ -1,19 +1,4 @@
-/**
- * Extracts the name that a module declares in its Spring configuration or manifest. This file depends on the
- * YAML parser, so only the linter's bundle may import it.
- */
-import { listSettings } from './text/configTree.ts';
-import { parsePropertiesTree } from './text/properties.ts';
-import { parseYamlTrees } from './text/yamlTree.ts';
-
-/** Returns `spring.application.name`, or its default if the value is a placeholder. */
-export function readSpringApplicationName(fileName: string, text: string): string | undefined {
-  const trees = fileName.endsWith('.properties') ? [parsePropertiesTree(text)] : parseYamlTrees(text);
-  const value = trees
-    .flatMap((tree) => listSettings(tree))
-    .find(({ path }) => path.join('.') === 'spring.application.name')?.text.value;
-  return asLiteralName(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
-}
+/** Extracts the name that a module declares in its manifest. */
 
 /** Returns the package name in a manifest. `read` is called only for file formats that can declare a name. */
 export function readManifestName(fileName: string, read: () => string): string | undefined {
@@ -42,6 +27,6 @@ export function readManifestName(fileName: string, read: () => string): string |
 }
 
 /** Returns undefined for a value that a build tool fills in, such as `@project.name@`. */
-function asLiteralName(value: string | undefined): string | undefined {
+export function asLiteralName(value: string | undefined): string | undefined {
   return value !== undefined && /^[\w. -]+$/.test(value) ? value : undefined;
 }

@@ -89,10 +89,22 @@ export interface TopicSite extends CodeLocation {
   readonly role: DeclaredPayload['role'];
 }
 
+/** The settings of the service that contains a site. */
+export interface SiteSettings {
+  /** The keys on the site's line, if it is in a configuration file. */
+  readonly siteKeys: readonly string[];
+  get(key: string): string | undefined;
+  /** Returns the settings below the prefixes, by relaxed key. A later prefix overrides an earlier one. */
+  getBelow(prefixes: readonly string[]): Map<string, string>;
+  /** Returns the text unchanged if one of its placeholders is unknown. */
+  expand(text: string): string;
+}
+
 /** The files of a scanned folder. One request can read and parse only a limited number of them. */
 export interface SourceWorkspace {
   /** The folders with a build file. The root is `.`. */
   readonly projects: readonly string[];
+  getSettings(site: CodeLocation): SiteSettings;
   /** Returns the matching paths, those nearest to `near` first. */
   findFiles(near: string, pathPattern: RegExp): readonly string[];
   /** Like `findFiles`, but only the programs that probably contain the identifier. It reads no file. */

@@ -5,7 +5,7 @@ import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findPropertySources } from '../../scan/payload/jvm/serviceConfig.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
-import type { ServiceSettings } from '../settings/serviceSettings.ts';
+import { ServiceSettings } from '../settings/serviceSettings.ts';
 import { type ParsedSettings, SettingsFiles } from '../settings/settingsFiles.ts';
 import type { Grammars } from './grammars.ts';
 import { readSources } from './payloadWorkspace.ts';
@@ -33,6 +33,13 @@ export class FolderSettings {
     this.#services.set(serviceFolder, settings);
     return settings;
   };
+
+  /** Returns the settings that can apply to a file, the most likely first. The last is the file on its own. */
+  listCandidates(path: string): readonly ServiceSettings[] {
+    const services = this.modules.findServices(path).map(this.getSettings);
+    const own = new ServiceSettings({ documents: this.files.read(path) ?? [] });
+    return [...services, ...services.flatMap(({ variants }) => variants), own];
+  }
 
   #read(folder: string): ServiceSettings {
     const libraries = this.modules.listLibraries(folder);

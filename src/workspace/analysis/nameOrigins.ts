@@ -7,14 +7,18 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { findConnectorRules, mayDefineConnector } from '../../naming/derivedNames.ts';
-import { readManifestName, readSpringApplicationName } from '../../scan/declaredNames.ts';
+import { asLiteralName, readManifestName } from '../../scan/declaredNames.ts';
 import { isManifest } from '../model/services.ts';
 import type { NameOrigins } from '../model/topicOrigins.ts';
+import { readServiceSettings } from '../settings/readServiceSettings.ts';
+import { getValue } from '../settings/serviceSettings.ts';
+import { SettingsFiles } from '../settings/settingsFiles.ts';
 
 export type { NameOrigins };
 
 const maxFileBytes = 256 * 1024;
-const springConfigPattern = /^(?:application|bootstrap)\.(?:properties|ya?ml)$/;
+const resources = 'src/main/resources';
+const springConfigPattern = /\/(?:application|bootstrap)\.(?:properties|ya?ml)$/;
 
 /** `projects` and `paths` are relative to `folder`. Files that cannot be read are skipped. */
 export function readNameOrigins(
@@ -59,15 +63,21 @@ function isRepository(folder: string): boolean {
 }
 
 function readDeclaredNames(module: string): readonly string[] {
-  const resources = join(module, 'src', 'main', 'resources');
   return [
-    ...listFileNames(resources)
-      .filter((name) => springConfigPattern.test(name))
-      .map((name) => readSpringApplicationName(name, readText(join(resources, name)))),
+    asLiteralName(readApplicationName(module)),
     ...listFileNames(module)
       .filter(isManifest)
       .map((name) => readManifestName(name, () => readText(join(module, name)))),
   ].filter((name) => name !== undefined);
+}
+
+/** The module can be above the scanned folder, so the scan's settings do not cover it. */
+function readApplicationName(module: string): string | undefined {
+  const read = (path: string): string => readText(join(module, path));
+  const paths = listFileNames(join(module, resources)).map((name) => `${resources}/${name}`);
+  if (!paths.some((path) => springConfigPattern.test(path) && /application(?:\.name|:)/.test(read(path))))
+    return undefined;
+  return getValue(readServiceSettings(new SettingsFiles(paths, read), '.').get('spring.application.name'));
 }
 
 function listFileNames(folder: string): readonly string[] {

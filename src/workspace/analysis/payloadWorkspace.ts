@@ -5,8 +5,9 @@ import { SyntaxNode } from '../../scan/code/syntaxNode.ts';
 import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import { findPayloads } from '../../scan/payload/findPayloads.ts';
 import type { SourceWorkspace, TopicSite } from '../../scan/payload/payloadType.ts';
-import type { FolderSettings } from './folderSettings.ts';
+import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
+import { toSiteSettings } from './siteSettings.ts';
 import type { SourceFile } from './sourceFile.ts';
 
 /** The limits for one use of a topic. */
@@ -17,7 +18,7 @@ const maxParsedLength = 256 * 1024;
 export interface ScannedFiles {
   readonly files: readonly SourceFile[];
   readonly projects: readonly string[];
-  readonly settings?: Pick<FolderSettings, 'getSettings' | 'modules'>;
+  readonly settings?: { listCandidates(path: string): readonly ServiceSettings[] };
 }
 
 export function readPayloads(
@@ -47,14 +48,16 @@ export async function readSources<Result>(
 
 class PayloadWorkspace implements SourceWorkspace {
   readonly projects: readonly string[];
+  readonly getSettings: SourceWorkspace['getSettings'];
   isExhausted = false;
   readonly #files: ReadonlyMap<string, SourceFile>;
   readonly #grammars: Grammars;
   readonly #texts = new Map<string, string>();
   readonly #trees = new Map<string, { readonly root: SyntaxNode; readonly lines: LineIndex }>();
 
-  constructor({ files, projects }: ScannedFiles, grammars: Grammars) {
+  constructor({ files, projects, settings }: ScannedFiles, grammars: Grammars) {
     this.projects = projects;
+    this.getSettings = (site) => toSiteSettings(site, settings?.listCandidates(site.path) ?? []);
     this.#files = new Map(files.map((file) => [file.path, file]));
     this.#grammars = grammars;
   }

@@ -60,7 +60,7 @@ export function readListenerProperties(
   const { values, methods } = readSpringClient('consumer', roots, beans, config);
   for (const node of listValues(listener, 'properties')) {
     const [, key, value = ''] =
-      /^([^=:\s]+)\s*[=:\s]\s*(.*)$/s.exec(config.expand(evaluate(node) ?? '')) ?? [];
+      /^([^=:\s]+)\s*[=:\s]\s*(.*)$/s.exec(config.settings.expand(evaluate(node) ?? '')) ?? [];
     if (key !== undefined) values.set(relaxKey(key), value);
   }
   const code = methods.map(({ body }) => getCode(body)).join('\n');
@@ -118,7 +118,8 @@ function listBeanMethods(config: ServiceConfig, typeNames: readonly string[]): r
     !isTestFile(path) && /(?:common|shared|core|lib)[^/]*\/(?:.*\/)?src\//.test(path);
   const listShared = () => typeNames.flatMap((name) => config.index.findFiles(name, /@Bean/, isShared));
   const hasOwnSettings =
-    own.length > 0 || [...config.getBelow(['spring.kafka']).keys()].some((key) => key.endsWith('serializer'));
+    own.length > 0 ||
+    [...config.settings.getBelow(['spring.kafka']).keys()].some((key) => key.endsWith('serializer'));
   const classes = hasOwnSettings ? own : listShared().flatMap(listClasses);
   return [...new Set(classes)].flatMap(({ methods }) => methods);
 }
@@ -134,7 +135,7 @@ function readSpringClient(
   const ignoresFiles =
     /DefaultKafka\w+Factory\s*[<(]/.test(code) && !/build(?:Consumer|Producer)?Properties/.test(code);
   const prefixes = ['spring.kafka.properties', `spring.kafka.${client}`, `spring.kafka.${client}.properties`];
-  const values = config.getBelow(ignoresFiles ? [] : prefixes);
+  const values = config.settings.getBelow(ignoresFiles ? [] : prefixes);
   for (const method of methods.toReversed()) addCodeProperties(method, values, config);
   // A shared helper gets the class as a parameter: `createFactory(Order.class)`.
   if (values.get('spring.json.value.default.type') === unknownValue) {
@@ -170,7 +171,7 @@ function listDependencies(roots: readonly JvmMethod[], beans: readonly JvmMethod
 
 function addCodeProperties(method: JvmMethod, values: Map<string, string>, config: ServiceConfig): void {
   const evaluate = (node: SyntaxNode | undefined): string =>
-    config.expand(evaluateText(node, method.owner, config.index) ?? unknownValue);
+    config.settings.expand(evaluateText(node, method.owner, config.index) ?? unknownValue);
   const append = (key: string, item: string) => values.set(key, `${values.get(key) ?? ''},${item}`);
   const hasTypeMapper = /[iI]dClassMapping/.test(getCode(method.body));
   const keyTypes = ['identifier', 'field_access', 'navigation_expression', 'string_literal'];

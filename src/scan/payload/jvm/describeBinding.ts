@@ -3,7 +3,6 @@
  * configuration file, and only the name of the binding leads to the code.
  */
 import { relaxKey } from '../../../base/clientConfig.ts';
-import { LineIndex } from '../../../base/lineIndex.ts';
 import type { PayloadSite, TopicSite } from '../payloadType.ts';
 import { type Annotated, findAnnotation, hasAnnotation, listValues } from './annotations.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
@@ -17,7 +16,7 @@ import { usesSpringJson } from './findTypeId.ts';
 import type { JvmClass, JvmMethod } from './jvmClass.ts';
 import type { JvmType } from './jvmType.ts';
 import { readKey } from './readParts.ts';
-import { readConfigDocuments, type ServiceConfig } from './serviceConfig.ts';
+import type { ServiceConfig } from './serviceConfig.ts';
 import { unwrapMessage } from './unwrapMessage.ts';
 
 /** The function of a Cloud Stream binding. */
@@ -29,18 +28,11 @@ interface BoundFunction {
 
 const functionTypePattern = /^(?:Bi)?(?:Function|Consumer)$|^Supplier$/;
 
-export function describeBinding(
-  { path, line, topic }: TopicSite,
-  config: ServiceConfig,
-): readonly PayloadSite[] {
-  const text = config.index.workspace.read(path) ?? '';
-  const lines = new LineIndex(text);
-  const keys = readConfigDocuments(path, text)
-    .flat()
-    .filter((setting) => lines.positionAt(setting.text.start).line === line)
-    .map((setting) => setting.path.join('.'));
+export function describeBinding({ topic }: TopicSite, config: ServiceConfig): readonly PayloadSite[] {
+  const keys = config.settings.siteKeys;
   // A YAML file in flow style can have several bindings on one line.
-  const ownKeys = keys.length > 1 ? keys.filter((key) => config.get(key)?.split(',').includes(topic)) : keys;
+  const ownKeys =
+    keys.length > 1 ? keys.filter((key) => config.settings.get(key)?.split(',').includes(topic)) : keys;
   return ownKeys.flatMap((key) => {
     const binding = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/.exec(key)?.[1];
     if (binding !== undefined) return describeFunction(binding, topic, config);
@@ -53,7 +45,7 @@ export function describeBinding(
 
 function describeChannel(direction: string, channel: string, config: ServiceConfig): readonly PayloadSite[] {
   const { index } = config;
-  const values = config.getBelow([
+  const values = config.settings.getBelow([
     'kafka',
     'mp.messaging.connector.smallrye-kafka',
     `mp.messaging.${direction}.${channel}`,
@@ -103,8 +95,8 @@ function describeFunction(binding: string, topic: string, config: ServiceConfig)
   if (direction === undefined) return [];
   // `clean|pack` has the bindings `cleanpack-in-0` and `clean|pack-in-0`.
   const definitions = (
-    config.get('spring.cloud.function.definition') ??
-    config.get('spring.cloud.stream.function.definition') ??
+    config.settings.get('spring.cloud.function.definition') ??
+    config.settings.get('spring.cloud.stream.function.definition') ??
     ''
   ).split(';');
   const steps = (
@@ -123,7 +115,7 @@ function describeFunction(binding: string, topic: string, config: ServiceConfig)
     /^Tuple\d$/.test(item.name) ? item.arguments : item,
   );
   const messageType = candidates[Number(position)];
-  const settings = config.getBelow([
+  const settings = config.settings.getBelow([
     'spring.cloud.stream.default',
     `spring.cloud.stream.bindings.${binding}`,
   ]);
@@ -144,13 +136,13 @@ function describeFunction(binding: string, topic: string, config: ServiceConfig)
 
 /** `spring.cloud.stream.function.bindings.ship-in-0=orders` gives a binding another name. */
 function resolveAlias(binding: string, config: ServiceConfig): string {
-  const aliases = [...config.getBelow(['spring.cloud.stream.function.bindings'])];
+  const aliases = [...config.settings.getBelow(['spring.cloud.stream.function.bindings'])];
   return aliases.find(([, alias]) => alias === binding)?.[0].replace(/(in|out)(\d+)$/, '-$1-$2') ?? binding;
 }
 
 function readBindingProperties(binding: string, client: string, config: ServiceConfig): ClientProperties {
   const kafka = 'spring.cloud.stream.kafka';
-  const values = config.getBelow([
+  const values = config.settings.getBelow([
     'spring.kafka.properties',
     `spring.kafka.${client}.properties`,
     `${kafka}.binder.configuration`,

@@ -77,7 +77,10 @@ function selectForTopic(
       .flatMap((condition) =>
         condition.descendants(['string_literal', 'identifier', 'field_access', 'navigation_expression']),
       )
-      .some((node) => config.expand(evaluateText(node, method.owner, config.index) ?? '') === sharedTopic);
+      .some(
+        (node) =>
+          config.settings.expand(evaluateText(node, method.owner, config.index) ?? '') === sharedTopic,
+      );
   };
   const selected = calls.filter(
     (call) => !isUntyped(call.type) && (sharedTopic === undefined || servesTopic(call)),

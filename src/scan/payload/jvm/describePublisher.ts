@@ -37,7 +37,7 @@ export function describePublisher(site: CodeSite, config: ServiceConfig): readon
   if (sites.length > 0) return sites;
   // The linter reports a wrapper's own call if the same file passes it the topic.
   const isTopic = (argument: SyntaxNode): boolean =>
-    config.expand(evaluateText(argument, method.owner, config.index) ?? '') === site.topic;
+    config.settings.expand(evaluateText(argument, method.owner, config.index) ?? '') === site.topic;
   return method.owner.methods.flatMap((caller) =>
     listCalls(caller.body)
       .filter((call) => call.name === method.name && call.arguments.some(isTopic))

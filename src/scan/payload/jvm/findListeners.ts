@@ -77,7 +77,7 @@ function isBatchListener(
   const code = methods.map(({ body }) => getCode(body)).join('\n');
   if (
     /BatchListener\s*[(=]\s*true/.test(code) ||
-    config.get('spring.kafka.listener.type')?.toLowerCase() === 'batch'
+    config.settings.get('spring.kafka.listener.type')?.toLowerCase() === 'batch'
   )
     return true;
   return !/MessageConverter|TypeReference|constructCollectionType/.test(code);

@@ -31,7 +31,7 @@ export function findApplicationMapper(config: ServiceConfig): JsonMapper {
   const code = beans.map(({ body }) => getCode(body)).join('\n');
   const configured = creationPattern.test(code)
     ? undefined
-    : namingKeys.map((key) => config.get(key)).find(Boolean);
+    : namingKeys.map((key) => config.settings.get(key)).find(Boolean);
   return { naming: findNamingStrategy(namingPattern.exec(code)?.[1] ?? configured) };
 }
 

@@ -13,7 +13,7 @@ export const jvmPayloads: PayloadLanguage = { paths: /\.(?:java|kt|ya?ml|propert
 function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly PayloadSite[] {
   const { path, line, topic, role } = topicSite;
   const index = new ClassIndex(workspace, path);
-  if (configFilePattern.test(path)) return describeBinding(topicSite, new ServiceConfig(index, path));
+  if (configFilePattern.test(path)) return describeBinding(topicSite, new ServiceConfig(index, topicSite));
   const file = index.readFile(path);
   if (file === undefined) return [];
   const lines = new LineIndex(workspace.read(path) ?? '');
@@ -23,7 +23,7 @@ function findSites(topicSite: TopicSite, workspace: SourceWorkspace): readonly P
     isOnLine: ({ startIndex, endIndex }) =>
       lines.positionAt(startIndex).line <= line && line <= lines.positionAt(endIndex).line,
   };
-  const config = new ServiceConfig(index, path);
+  const config = new ServiceConfig(index, topicSite);
   if (role === 'writes') return describePublisher(site, config);
   return findListeners(site, config).flatMap((listener) => describeListener(listener, config));
 }
